@@ -20,6 +20,7 @@ COPY GossipLab.Analysis/GossipLab.Analysis.csproj GossipLab.Analysis/
 COPY GossipLab.UserNodes/GossipLab.UserNodes.csproj GossipLab.UserNodes/
 COPY GossipLab.Labs/GossipLab.Labs.csproj GossipLab.Labs/Portable.props GossipLab.Labs/
 COPY GossipLab.Teaching/GossipLab.Teaching.csproj GossipLab.Teaching/
+COPY GossipLab.Views/GossipLab.Views.csproj GossipLab.Views/
 COPY GossipLab.Services/GossipLab.Services.csproj GossipLab.Services/
 COPY GossipLab.Operations/GossipLab.Operations.csproj GossipLab.Operations/
 COPY GossipLab.Web/GossipLab.Web.csproj GossipLab.Web/StaticAssets.targets GossipLab.Web/

@@ -1,6 +1,7 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Membership;
+using GossipLab.Screens.Parts;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Design;
 using static GossipLab.Benchmarks.Inputs.InputShape;

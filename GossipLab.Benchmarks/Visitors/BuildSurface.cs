@@ -1,5 +1,5 @@
 using GossipLab.UserNodes;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Benchmarks.Visitors;
 

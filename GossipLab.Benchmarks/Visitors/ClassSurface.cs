@@ -1,6 +1,6 @@
 using System.Net.Http.Json;
 using GossipLab.Benchmarks.Classes;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Benchmarks.Visitors;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using static System.FormattableString;
 
 namespace GossipLab.Benchmarks.Visitors;

@@ -1,6 +1,6 @@
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.UserNodes;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Benchmarks.Visitors;
 

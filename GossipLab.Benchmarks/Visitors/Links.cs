@@ -1,5 +1,5 @@
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Benchmarks.Visitors;
 

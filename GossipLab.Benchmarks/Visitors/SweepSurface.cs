@@ -1,7 +1,9 @@
+using GossipLab.Views.Links;
+
 namespace GossipLab.Benchmarks.Visitors;
 
 /// <summary>Six sweeps of the largest clusters run, while a visitor runs the default one.</summary>
-internal sealed class SweepSurface() : Surface("/sweep", Web.Resources.PageRoutes.Sweep)
+internal sealed class SweepSurface() : Surface("/sweep", PageRoutes.Sweep)
 {
     /// <summary>Starts the sweep in the form of a page, and waits for a text about its progress.</summary>
     public static async Task StartAsync(Tab tab, string progress)

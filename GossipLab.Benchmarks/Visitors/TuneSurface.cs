@@ -1,4 +1,4 @@
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Benchmarks.Visitors;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Benchmarks.Visitors;
 

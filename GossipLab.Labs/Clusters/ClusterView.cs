@@ -116,6 +116,15 @@ public record ClusterView
 
     /// <summary>Number of links and nodes with network settings of their own.</summary>
     public int LinksChanged { get; init; }
+
+    /// <summary>A value to set that differs from the present ones: the newest plus one, or 7 as the first.</summary>
+    public long ProposedValue => !IsWritten || Values.Count == 0 ? 7 : unchecked(Values[0].Value + 1);
+
+    /// <summary>Returns a node; null if it is not known. In a large simulation only the selected one is.</summary>
+    public ClusterNode? Find(NodeId node) => Selected?.Id == node ? Selected : NodeRows.ElementAtOrDefault(node.Index);
+
+    /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
+    public bool IsUp(NodeId node) => Find(node)?.IsUp ?? true;
 }
 
 /// <summary>A partition and the nodes on one of its sides.</summary>

@@ -16,6 +16,9 @@ public sealed record LessonOptions
 
     /// <summary>Where runs with other seeds are stored, and their watch; null to simulate none.</summary>
     public (LessonCatalog Catalog, JobWatch Watch)? OtherSeeds { get; init; }
+
+    /// <summary>Returns the stored answers of other seeds for a step, or null; null if none are stored.</summary>
+    public Func<CoursePosition, LessonBand?>? FindBand { get; init; }
 }
 
 /// <summary>
@@ -44,7 +47,10 @@ internal sealed class LessonCourse(Lesson lesson, LessonOptions options) : Cours
             { Seed: { } seed } => (step.Scenario with { Seed = seed }, LessonText.WithSeed(step.Title, seed)),
             _ => (step.Scenario, step.Title),
         };
-        var attempt = new LessonAttempt(step, scenario);
+        var attempt = new LessonAttempt(step, scenario)
+        {
+            Band = options.FindBand?.Invoke(position) ?? LessonBand.Empty,
+        };
         _attempt = attempt;
         _question = new Slide(Lesson, position, SlidePhase.Waiting)
         {

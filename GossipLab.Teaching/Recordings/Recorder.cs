@@ -60,8 +60,11 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
     }
 
     /// <summary>Returns the frame with which a scene begins.</summary>
-    public RecordedFrame RecordStart(Scene scene) =>
-        Record(new RecordingPart("", "", scene), scene.Pace, epoch: 1, maxFrames: 1).Frames[0];
+    public RecordedFrame RecordStart(Scene scene) => RecordStart(scene, maxFrames: 1)[0];
+
+    /// <summary>Returns the first frames of a scene; fewer if it ends before.</summary>
+    public IReadOnlyList<RecordedFrame> RecordStart(Scene scene, int maxFrames) =>
+        Record(new RecordingPart("", "", scene), scene.Pace, epoch: 1, maxFrames).Frames;
 
     private RecordedPart Record(RecordingPart part, Pace pace, int epoch, int maxFrames = MaxFrames)
     {

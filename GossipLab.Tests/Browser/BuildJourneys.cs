@@ -2,7 +2,7 @@ using GossipLab.Analysis.Challenges;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.TestKit;
 using GossipLab.UserNodes;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;

@@ -3,7 +3,7 @@ using GossipLab.Benchmarks.Classes;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Stage;
+using GossipLab.Views.Stage;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,7 +1,7 @@
-using GossipLab.Tests.TestKit;
 using System.Globalization;
-using GossipLab.Web.Features.Home;
-using GossipLab.Web.Features.Stage;
+using GossipLab.Tests.TestKit;
+using GossipLab.Views.Home;
+using GossipLab.Views.Stage;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,7 +1,7 @@
 using GossipLab.Benchmarks.Pictures;
 using GossipLab.Labs.Playback;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using Microsoft.Extensions.DependencyInjection;
 using static Microsoft.Playwright.Assertions;
 

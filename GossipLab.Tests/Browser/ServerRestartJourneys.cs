@@ -3,7 +3,7 @@ using GossipLab.Benchmarks;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Tests.Conventions;
 

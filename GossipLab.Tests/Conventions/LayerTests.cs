@@ -29,6 +29,12 @@ public sealed partial class LayerTests
     public void Teaching_uses_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Teaching", Layers.OfTeaching));
 
     [Fact]
+    public void Views_use_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Views", Layers.OfViews));
+
+    [Fact]
+    public void Screens_use_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Screens", Layers.OfScreens));
+
+    [Fact]
     public void Operations_use_no_higher_layer() =>
         Faults.AssertNone(ErrorsIn("GossipLab.Operations", Layers.OfOperations));
 
@@ -55,6 +61,7 @@ public sealed partial class LayerTests
     [Theory]
     [InlineData("GossipLab.Labs", "Analysis Core Simulation UserNodes", "")]
     [InlineData("GossipLab.Teaching", "Analysis Core Labs Simulation UserNodes", "YamlDotNet")]
+    [InlineData("GossipLab.Screens", "Analysis Core Labs Simulation Teaching UserNodes Views", "YamlDotNet")]
     public void Playing_a_run_or_a_course_needs_no_server(string project, string projects, string package)
     {
         string[] allowed =
@@ -69,6 +76,8 @@ public sealed partial class LayerTests
     [Theory]
     [InlineData("GossipLab.Labs")]
     [InlineData("GossipLab.Teaching")]
+    [InlineData("GossipLab.Views")]
+    [InlineData("GossipLab.Screens")]
     public void Playing_a_run_or_a_course_uses_no_thread_process_or_socket(string project)
     {
         string[] banned =

@@ -43,6 +43,17 @@ internal sealed class Layers
         ["Recordings"],
         ["Classes"]);
 
+    public static Layers OfViews { get; } = new("GossipLab.Views",
+        ["Texts"],
+        ["Links", "Stage", "Faults"],
+        ["Why", "Race", "Game", "Home"]);
+
+    public static Layers OfScreens { get; } = new("GossipLab.Screens",
+        ["Pages"],
+        ["Hosting"],
+        ["Parts"],
+        ["Routes"]);
+
     public static Layers OfServices { get; } = new("GossipLab.Services",
         ["Scheduling", "Files", "Classes"],
         ["Sweeps"]);
@@ -53,7 +64,10 @@ internal sealed class Layers
 
     /// <summary>The projects with all that dashboard and command line do without a screen.</summary>
     public static IReadOnlyList<string> BelowScreens { get; } =
-        ["GossipLab.Labs", "GossipLab.Teaching", "GossipLab.Services", "GossipLab.Operations"];
+    [
+        "GossipLab.Labs", "GossipLab.Teaching", "GossipLab.Views", "GossipLab.Screens", "GossipLab.Services",
+        "GossipLab.Operations",
+    ];
 
     public static Layers OfWeb { get; } = new("GossipLab.Web",
         ["Resources"],

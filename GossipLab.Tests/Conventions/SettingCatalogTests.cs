@@ -10,8 +10,8 @@ using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Parameters;
-using GossipLab.Web.Features.Scenarios;
 
 namespace GossipLab.Tests.Conventions;
 

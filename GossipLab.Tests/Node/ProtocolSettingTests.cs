@@ -7,6 +7,7 @@ using GossipLab.Core.Settings;
 using GossipLab.Node.Running;
 using GossipLab.Node.Settings;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Node;
 

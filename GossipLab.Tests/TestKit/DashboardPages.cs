@@ -1,5 +1,5 @@
 using System.Reflection;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Tests.TestKit;

@@ -1,6 +1,5 @@
 using System.Reflection;
 using GossipLab.Tests.Browser;
-using GossipLab.Tests.TestKit;
 using Xunit.Sdk;
 using Xunit.v3;
 

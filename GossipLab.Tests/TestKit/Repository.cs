@@ -7,7 +7,7 @@ internal static class Repository
         ["bin", "obj", ".git", ".vs", ".idea", "node_modules", "TestResults", "artifacts"];
 
     // Bundles with few long lines; their README describes how they are built.
-    private static readonly string[] MadeByOthers = ["signalr.mjs", "codemirror.mjs"];
+    private static readonly string[] MadeByOthers = ["signalr.mjs", "codemirror.mjs", "minisearch.mjs"];
 
     /// <summary>The folder that contains the solution.</summary>
     public static string Root { get; } = FindRoot();

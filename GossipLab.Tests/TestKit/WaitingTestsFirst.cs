@@ -1,4 +1,3 @@
-using GossipLab.Tests.TestKit;
 using Xunit.Sdk;
 using Xunit.v3;
 

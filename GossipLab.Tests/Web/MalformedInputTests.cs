@@ -15,8 +15,8 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Benchmarks;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Lessons;
-using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Sweep;
 using Microsoft.CodeAnalysis.CSharp;
 

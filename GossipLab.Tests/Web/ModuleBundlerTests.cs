@@ -1,4 +1,4 @@
-using GossipLab.Web.Shell;
+using GossipLab.Services.Files;
 
 namespace GossipLab.Tests.Web;
 

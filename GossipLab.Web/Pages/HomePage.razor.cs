@@ -2,8 +2,8 @@ using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Home;
+using GossipLab.Views.Links;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -40,7 +40,7 @@ public sealed partial class HomePage(
 
     private void Open()
     {
-        var scene = _link.Scene with { Cue = HomeRun.Suggested };
+        var scene = _link.Scene with { Cue = HomeSession.Suggested };
         if (_own.OpenOrShare(scene, _link.Start, () => scene with { End = SharedEnd }) is { } lab)
         {
             _labAddress = LabLinkWriter.Open(_link, lab.Id);

@@ -3,9 +3,9 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Why;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Playback;
-using GossipLab.Web.Features.Why;
 using GossipLab.Web.Pages.Labs;
 
 namespace GossipLab.Web.Pages;

@@ -1,6 +1,7 @@
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Scenarios;
 using Microsoft.JSInterop;
 

@@ -1,5 +1,5 @@
+using GossipLab.Views.Texts;
 using GossipLab.Web.Pages.Labs;
-using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Pages;
 

@@ -1,6 +1,6 @@
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Causes;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Why;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -1,5 +1,5 @@
 using GossipLab.Labs.Visitors;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
 

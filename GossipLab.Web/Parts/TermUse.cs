@@ -1,3 +1,4 @@
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Parts;

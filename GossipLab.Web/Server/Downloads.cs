@@ -1,6 +1,6 @@
 using System.Threading.RateLimiting;
 using GossipLab.Node.Security;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Server;
 

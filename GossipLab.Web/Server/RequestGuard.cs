@@ -1,5 +1,5 @@
 using System.Net;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Server;
 

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using GossipLab.Labs.Visitors;
 using GossipLab.Services.Files;
+using GossipLab.Views.Links;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Authentication;

@@ -1,4 +1,4 @@
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;
 using Microsoft.AspNetCore.Components.Web;
@@ -26,7 +26,15 @@ public sealed partial class App
         new(new Dictionary<string, string> { [$".{AssetBundles.StageModule}"] = Bundles.AddressOf(AssetBundles.Stage) },
             scopes: null, integrity: null));
 
-    private bool HasStage => PageRoutes.HasStage(Http.Request.Path);
+    // Whether the page shows a stage as soon as it opens.
+    private bool HasStage => Http.Request.Path == PageRoutes.Home
+        || (Http.Request.Path != PageRoutes.Learn && PagesWithStage.Any(Http.Request.Path.StartsWithSegments));
+
+    private static PathString[] PagesWithStage =>
+    [
+        PageRoutes.Lab, PageRoutes.Learn, PageRoutes.Story, PageRoutes.Compare, PageRoutes.Present, PageRoutes.Embed,
+        "/watch",
+    ];
 
     /// <summary>Interactive for all pages except the error page, which must work without a connection.</summary>
     private IComponentRenderMode? PageRenderMode =>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
+using GossipLab.Services.Files;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace GossipLab.Web.Shell;

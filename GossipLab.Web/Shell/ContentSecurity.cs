@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Web.Shell;
 

@@ -1,5 +1,6 @@
 using GossipLab.Labs.Visitors;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Server;
 
 namespace GossipLab.Web.Shell;

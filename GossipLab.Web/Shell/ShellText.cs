@@ -1,3 +1,5 @@
+using GossipLab.Views.Texts;
+
 namespace GossipLab.Web.Shell;
 
 /// <summary>The texts of the frame around every page.</summary>

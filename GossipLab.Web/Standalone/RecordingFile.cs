@@ -9,7 +9,7 @@ using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Engine;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Recordings;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Shell;
 
 namespace GossipLab.Web.Standalone;

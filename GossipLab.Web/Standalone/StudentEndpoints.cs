@@ -2,7 +2,8 @@ using System.Text.Json;
 using GossipLab.Labs.Clusters;
 using GossipLab.Node.Security;
 using GossipLab.Teaching.Classes;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Shell;
 
 namespace GossipLab.Web.Standalone;

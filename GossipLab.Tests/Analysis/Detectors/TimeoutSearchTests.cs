@@ -1,6 +1,7 @@
 using Akka.Configuration;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Analysis.Detectors;
 

@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Labs.Expressions;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Services.Expressions;
 

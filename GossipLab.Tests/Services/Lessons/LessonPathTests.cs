@@ -1,5 +1,5 @@
 using GossipLab.Teaching.Lessons;
-using GossipLab.Web.Features.Lessons;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Tests.Services.Lessons;
 

@@ -1,6 +1,5 @@
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Services.Labs;
-using GossipLab.Web.Features.Lessons;
 
 namespace GossipLab.Tests.Services.Lessons;
 

@@ -5,8 +5,7 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Recordings;
-using GossipLab.Web.Pages.Learn;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Tests.Services.Lessons;
 

@@ -10,9 +10,9 @@ using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Stage;
 using GossipLab.Web.Features.EventLog;
 using GossipLab.Web.Features.Nodes;
-using GossipLab.Web.Features.Stage;
 
 namespace GossipLab.Tests.Simulation.Protocols;
 

@@ -1,4 +1,5 @@
 using CsCheck;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Simulation.Tables;
 

@@ -6,6 +6,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Race;
 using GossipLab.Web.Features.Compare;
 
 namespace GossipLab.Tests.Web.Features;

@@ -1,6 +1,6 @@
 using GossipLab.Analysis.Detectors;
 using GossipLab.Labs.Clusters;
-using GossipLab.Web.Features.Compare;
+using GossipLab.Views.Race;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
-using GossipLab.Web.Features.Faults;
+using GossipLab.Views.Faults;
 
 namespace GossipLab.Tests.Web.Features;
 

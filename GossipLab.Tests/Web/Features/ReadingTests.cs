@@ -9,6 +9,7 @@ using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Stage;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Stage;

@@ -1,6 +1,7 @@
 using Bunit;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Scenarios;
 
 namespace GossipLab.Tests.Web.Features;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Tests.Web.Features;
 

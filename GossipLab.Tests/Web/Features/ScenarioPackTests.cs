@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.IO.Compression;
 using System.Text;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Tests.Web.Features;
 

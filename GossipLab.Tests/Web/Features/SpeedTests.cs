@@ -1,4 +1,5 @@
 using GossipLab.Labs.Playback;
+using GossipLab.Views.Stage;
 using GossipLab.Web.Features.Playback;
 
 namespace GossipLab.Tests.Web.Features;

@@ -9,7 +9,7 @@ using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
-using GossipLab.Web.Features.Stage;
+using GossipLab.Views.Stage;
 
 namespace GossipLab.Tests.Web.Features;
 

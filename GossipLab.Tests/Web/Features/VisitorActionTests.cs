@@ -7,6 +7,7 @@ using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Faults;
 using GossipLab.Web.Features.Faults;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;

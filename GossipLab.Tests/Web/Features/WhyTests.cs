@@ -5,6 +5,7 @@ using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.Services.Scheduling;
+using GossipLab.Views.Why;
 using GossipLab.Web.Features.Why;
 
 namespace GossipLab.Tests.Web.Features;

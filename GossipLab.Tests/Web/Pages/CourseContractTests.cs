@@ -11,6 +11,7 @@ using GossipLab.Teaching.Recordings;
 using GossipLab.Tests.Services.Classes;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Classes;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Presenter;
@@ -19,7 +20,6 @@ using GossipLab.Web.Features.Stage;
 using GossipLab.Web.Pages;
 using GossipLab.Web.Pages.Learn;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -3,7 +3,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using GossipLab.Web.Pages.Labs;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -7,8 +7,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
-using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Web.Parts;
 

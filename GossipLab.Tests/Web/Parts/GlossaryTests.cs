@@ -1,5 +1,5 @@
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Web.Parts;
 

@@ -6,6 +6,7 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Stage;
 using GossipLab.Web.Pages.Learn;
 using GossipLab.Web.Parts;
 

@@ -1,4 +1,4 @@
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Web.Parts;
 

@@ -4,6 +4,7 @@ using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Lessons;
+using GossipLab.Views.Links;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Compare;
 

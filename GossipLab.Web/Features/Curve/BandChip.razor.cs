@@ -1,7 +1,7 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

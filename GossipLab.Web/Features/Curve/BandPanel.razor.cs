@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Operations.RealClusters;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

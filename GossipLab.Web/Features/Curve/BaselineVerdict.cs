@@ -1,6 +1,6 @@
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.SimulatedBaseline;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Curve;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Curve;

@@ -3,7 +3,7 @@ using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Curve;

@@ -2,7 +2,7 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;

@@ -2,7 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Design;
 

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Design;
 

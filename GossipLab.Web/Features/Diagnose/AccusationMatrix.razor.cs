@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Diagnosis;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Diagnose;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Diagnose;
 

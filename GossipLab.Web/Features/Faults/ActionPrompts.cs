@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Faults;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Faults;

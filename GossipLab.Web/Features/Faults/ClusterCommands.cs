@@ -3,7 +3,8 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Faults;
+using GossipLab.Views.Texts;
 using MudBlazor;
 
 namespace GossipLab.Web.Features.Faults;
@@ -13,6 +14,8 @@ namespace GossipLab.Web.Features.Faults;
 /// </summary>
 public sealed class ClusterCommands(IClusterSession session, IDialogService dialogs, ISnackbar snackbar)
 {
+    private const int NoticeMs = 15_000;
+
     private static readonly DialogOptions Small = new()
     {
         MaxWidth = MaxWidth.ExtraSmall,
@@ -30,7 +33,8 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
         NodeActionKind.Leave => PostAsync(new LeaveNode(node)),
         NodeActionKind.SetValue when !IsUp(node) || IsPaused(node) => WarnAsync(FaultText.TakesNoValue(node)),
         NodeActionKind.SetValue => AskAsync(
-            ActionPrompts.Value(node, ProposedValue()), ActionPrompts.ReadValue, value => new SetValue(node, value)),
+            ActionPrompts.Value(node, session.View.ProposedValue), ActionPrompts.ReadValue,
+            value => new SetValue(node, value)),
         NodeActionKind.PauseFor => AskAsync(
             ActionPrompts.Pause(node), ActionPrompts.ReadSpan, span => new PauseNode(node, span)),
         NodeActionKind.Slow => AskAsync(
@@ -68,12 +72,8 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Sets a value at the selected node if it can take one, or else at the first node that can.</summary>
     public Task SetValueAsync() => ExecuteAsync(NodeActionKind.SetValue, Chosen());
 
-    /// <summary>Returns the newest value plus one, so that the next value differs from the current ones.</summary>
-    public long ProposedValue() => !session.View.IsWritten || session.View.Values.Count == 0
-        ? 7 : unchecked(session.View.Values[0].Value + 1);
-
     /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
-    public bool IsUp(NodeId node) => Find(node)?.IsUp ?? true;
+    public bool IsUp(NodeId node) => session.View.IsUp(node);
 
     /// <summary>Kills a random running node. The selected node is killed only if no other node runs.</summary>
     public Task KillRandomAsync()
@@ -104,12 +104,28 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
             return false;
         }
 
-        if (session is Lab lab && lab.View.Timeline.Branch.Id != branch)
+        if (session is Lab lab && lab.View.Timeline.Branch.Id != branch && LaterActions.Find(lab.View) is { } later)
         {
-            LaterActions.Announce(lab, snackbar);
+            Announce(lab, later);
         }
 
         return true;
+    }
+
+    private void Announce(Lab lab, LaterActions later) => snackbar.Add(later.Text, Severity.Info, options =>
+    {
+        options.Action = FaultText.RemoveLater;
+        options.RequireInteraction = false;
+        options.VisibleStateDuration = NoticeMs;
+        options.OnClick = _ => RemoveAsync(lab, later);
+    });
+
+    private async Task RemoveAsync(Lab lab, LaterActions later)
+    {
+        if (lab.View.Epoch == later.Noticed.Epoch && await lab.SendAsync(later.Removal) is { Refusal: { } refusal })
+        {
+            await WarnAsync(refusal.Text);
+        }
     }
 
     private Task WarnAsync(string error)
@@ -132,11 +148,7 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
 
     private static NodeId? ReadNode(string text) => NodeNames.TryRead(text, out var node) ? node : null;
 
-    // In large simulated clusters only the selected node is known.
-    private ClusterNode? Find(NodeId node) => session.View.Selected is { } selected && selected.Id == node
-        ? selected : session.View.NodeRows.ElementAtOrDefault(node.Index);
-
-    private bool IsPaused(NodeId node) => Find(node)?.Process == ProcessState.Paused;
+    private bool IsPaused(NodeId node) => session.View.Find(node)?.Process == ProcessState.Paused;
 
     private NodeId Chosen() =>
         session.View.Selected is { Process: ProcessState.Running } selected ? selected.Id : FirstRunning();

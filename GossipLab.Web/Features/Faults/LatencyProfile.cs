@@ -1,5 +1,5 @@
 using GossipLab.Simulation.Network;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Faults;
 

@@ -1,4 +1,5 @@
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Faults;
 
 namespace GossipLab.Web.Features.Faults;
 

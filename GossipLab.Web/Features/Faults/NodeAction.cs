@@ -1,4 +1,5 @@
 using GossipLab.Labs.Clusters;
+using GossipLab.Views.Faults;
 using MudBlazor;
 
 namespace GossipLab.Web.Features.Faults;

@@ -1,4 +1,5 @@
 using GossipLab.Labs.Clusters;
+using GossipLab.Views.Faults;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Faults;

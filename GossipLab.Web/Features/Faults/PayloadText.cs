@@ -1,7 +1,8 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Faults;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Faults;
 

@@ -1,4 +1,4 @@
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Keyboard;
 

@@ -1,4 +1,6 @@
 using System.Globalization;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Launch;
 
@@ -38,6 +40,14 @@ internal static class LaunchText
 
     public const string Panel = "Cluster";
     public const string Stopped = "The cluster and all its nodes were stopped.";
+
+    /// <summary>Returns the text for a kind, for example <c>processes</c>.</summary>
+    public static string KindOf(NodeKind kind) => kind switch
+    {
+        NodeKind.Processes => UiText.Real.Processes.ToLowerInvariant(),
+        NodeKind.InProcess => UiText.Real.InProcess.ToLowerInvariant(),
+        _ => UiText.Real.Watched,
+    };
 
     public static string Running(string count, string kind) => $"{count} {kind}";
 

@@ -1,6 +1,7 @@
 using System.Text;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Teaching.Lessons;
+using GossipLab.Views.Links;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;

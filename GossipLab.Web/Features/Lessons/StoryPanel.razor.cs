@@ -2,8 +2,9 @@ using GossipLab.Operations.Storytelling;
 using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Stories;
+using GossipLab.Views.Links;
+using GossipLab.Views.Why;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

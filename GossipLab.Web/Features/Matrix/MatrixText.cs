@@ -1,8 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
-using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Matrix;
 

@@ -3,8 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
-using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Nodes;
 

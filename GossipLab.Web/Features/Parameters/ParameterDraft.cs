@@ -1,7 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Parameters;
 

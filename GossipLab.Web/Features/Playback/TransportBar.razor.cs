@@ -1,4 +1,5 @@
 using GossipLab.Labs.Playback;
+using GossipLab.Views.Stage;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Playback;

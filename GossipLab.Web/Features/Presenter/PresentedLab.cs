@@ -2,8 +2,8 @@ using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Presenter;
 

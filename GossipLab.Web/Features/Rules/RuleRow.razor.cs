@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback.Rules;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Rules;

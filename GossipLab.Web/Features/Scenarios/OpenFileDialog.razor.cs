@@ -1,5 +1,6 @@
 using System.Text;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Links;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using MudBlazor;

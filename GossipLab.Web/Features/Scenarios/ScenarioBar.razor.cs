@@ -1,5 +1,5 @@
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Scenarios;

@@ -1,3 +1,4 @@
+using GossipLab.Views.Links;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

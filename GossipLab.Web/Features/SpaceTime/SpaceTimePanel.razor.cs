@@ -3,7 +3,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

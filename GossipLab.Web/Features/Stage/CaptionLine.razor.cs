@@ -2,7 +2,8 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Stage;
+using GossipLab.Views.Texts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Stage;
@@ -13,9 +14,6 @@ namespace GossipLab.Web.Features.Stage;
 public sealed partial class CaptionLine(TimeProvider time)
 {
     private const long OfferedValue = 7;
-
-    // A caption of an older event begins with its time, because the state may have changed since.
-    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
     private Announcer _announcer = null!; // Set before the first render.
     private string? _note;
@@ -40,23 +38,8 @@ public sealed partial class CaptionLine(TimeProvider time)
 
     private ClusterSummary Summary => ClusterSummary.Of(View);
 
-    private string Earlier => View.Sentence.At switch
-    {
-        { } at when View.Now - at > MaxAge && HasOtherClock => CaptionText.EarlierWithoutTime,
-        { } at when View.Now - at > MaxAge => CaptionText.Earlier(TimeText.Of(at)),
-        _ => "",
-    };
-
     private bool IsUntouched => View is { Capabilities: { CanControl: true, HasValues: true }, IsWritten: false }
         && (View is LabView run ? run.Scenario.Commands.Count : View.Moments.Count) == 0;
-
-    private string Quiet => View.Capabilities switch
-    {
-        _ when View is LabView { Scenario.UserCode: not null } => CaptionText.UserNodeQuiet,
-        { KnowsTruth: true } => CaptionText.Quiet,
-        { CanControl: true } => CaptionText.RealQuiet,
-        _ => View.ObservedNodes == 0 ? CaptionText.RealNothingHeard : CaptionText.AttachQuiet,
-    };
 
     // A node that is known to be stopped is not expected to report.
     private int Reporters => View.NodeRows.Count(node => node.IsUp || node.Process == ProcessState.Unknown);

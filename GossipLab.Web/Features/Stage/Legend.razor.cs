@@ -1,3 +1,4 @@
+using GossipLab.Views.Stage;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Stage;

@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Views.Stage;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Stage;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Operations.RealClusters;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using Microsoft.AspNetCore.SignalR;
 
 namespace GossipLab.Web.Features.Stage;

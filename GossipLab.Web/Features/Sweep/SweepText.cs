@@ -2,7 +2,6 @@ using System.Globalization;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Sweep;
 

@@ -2,8 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Timeline;
 

@@ -1,5 +1,5 @@
 using GossipLab.Labs.Playback;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Traffic;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Tuning;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -3,7 +3,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Operations.RealClusters.Watching;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Watch;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using GossipLab.Views.Why;
 using Microsoft.Msagl.Core;
 using Microsoft.Msagl.Core.Geometry;
 using Microsoft.Msagl.Core.Geometry.Curves;

@@ -1,5 +1,5 @@
 using GossipLab.Simulation.Causes;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Why;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Why;
@@ -18,28 +18,5 @@ public sealed partial class WhatIfList
     [Parameter]
     public EventCallback<RunChange> BranchWanted { get; set; }
 
-    private IEnumerable<(string Heading, List<Counterfactual> Results)> Groups => Run.Results
-        .Where(result => result.Flips)
-        .GroupBy(result => result.Prevents)
-        .OrderByDescending(group => group.Key)
-        .Select(group => (group.Key ? WhyText.Prevents : WhyText.Moves, group.ToList()));
-
     private List<Counterfactual> Same => [.. Run.Results.Where(result => !result.Flips)];
-
-    private string Status => Run.Candidates == 0 ? WhyText.NothingToTry
-        : WhyText.Tried(Numbers.Of(Run.Results.Count), Numbers.Of(Run.Candidates),
-            Numbers.Of(Run.Results.Count(result => result.Prevents)));
-
-    private string Sentence(Counterfactual result)
-    {
-        if (Run.Question.Kind != CauseQuestionKind.Belief)
-        {
-            return UiSentence.Of($"{result.Change.Text}: {result.Outcome}");
-        }
-
-        var effect = result.Prevents
-            ? WhyText.Never(Run.Question, Run.Graph?.Root.Belief)
-            : $"it happens {result.Recurrence(Run.Moment.At)}; {result.Outcome}";
-        return UiSentence.Of($"{result.Change.Text}: {effect}");
-    }
 }

@@ -4,8 +4,8 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Texts;
+using GossipLab.Views.Why;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using GossipLab.Simulation.Causes;
+using GossipLab.Views.Why;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Why;

@@ -1,14 +1,12 @@
 using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Hosting;
-using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Services.Sweeps;
-using GossipLab.Web.Features.Compare;
-using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Features.Stage;
+using GossipLab.Views.Links;
+using GossipLab.Views.Race;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
@@ -24,17 +22,6 @@ public sealed partial class CompareDetectors(
 {
     private const string VerdictId = "race-verdict";
     private const string ResultsId = "race-results";
-
-    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(1);
-
-    private static readonly LegendEntry[] Beliefs =
-    [
-        LegendEntry.Of(MemberState.Alive, DetectorText.Alive),
-        LegendEntry.Of(MemberState.Suspect, DetectorText.Suspect),
-        LegendEntry.Of(MemberState.Dead, DetectorText.Dead),
-        LegendEntry.Of(MemberState.Left, DetectorText.Removed),
-        new("gauge-0", DetectorText.Gauge),
-    ];
 
     private readonly PageLifetime _lifetime = new();
     private readonly List<PageLab> _labs = [];
@@ -57,9 +44,6 @@ public sealed partial class CompareDetectors(
     private BrowserPreferences Preferences { get; set; } = null!;
 
     private bool TakesBets => !_choice.ShowsResults && !_hasStarted;
-
-    /// <summary>Returns the address at which the lab shows a run shortly before its fault.</summary>
-    public static string? LinkTo(DetectorTrial trial) => LabLinkWriter.Share(trial.Scenario, trial.FaultAt - Lead);
 
     private bool IsClosed => _lifetime.Closed.IsCancellationRequested;
 
@@ -164,24 +148,18 @@ public sealed partial class CompareDetectors(
     // Returns null, or why the server has no room for the runs.
     private async Task<Refusal?> OpenAsync(DetectorChoice choice)
     {
-        // The same for every choice, so that the run of a cluster does not depend on the others.
-        var warmUp = ComparedDetector.All.Max(detector => choice.TrialOf(detector).WarmUp);
-        var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
-        var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()), _lifetime.Closed);
-        var race = new DetectorRace(
-            [.. choice.Detectors.Select((detector, place) => new RaceEntry(detector, trials[place], outcomes[place]))]);
+        var race = await runs.AnswerAsync(_ => DetectorRace.Run(choice), _lifetime.Closed);
         var speed = _group?.Speed ?? 1;
         _group?.Dispose();
         var shown = new List<Lab>();
-        foreach (var (place, trial) in trials.Index())
+        foreach (var (place, entry) in race.Entries.Index())
         {
             if (place == _labs.Count)
             {
                 _labs.Add(new PageLab(labs, visitor));
             }
 
-            var scene = new Scene(trial.Scenario) { End = race.End, Subject = StageSubject.Of(trials[0].Victim) };
-            if (await _labs[place].ShowAsync(scene, LabStart.Paused) is not { } lab)
+            if (await _labs[place].ShowAsync(race.SceneOf(entry), LabStart.Paused) is not { } lab)
             {
                 return _labs[place].Refusal;
             }
@@ -195,7 +173,7 @@ public sealed partial class CompareDetectors(
         _hasEnded = false;
         _group = new LabGroup(shown, race.End)
         {
-            From = race.FaultAt - Lead,
+            From = race.Start,
             PlaysAtOnce = choice.ShowsResults && !Preferences.IsMotionReduced,
         };
         await _group.SetSpeedAsync(speed);

@@ -3,6 +3,8 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Links;
+using GossipLab.Views.Race;
 using GossipLab.Web.Features.Compare;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;

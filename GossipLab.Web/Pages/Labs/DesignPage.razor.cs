@@ -2,6 +2,7 @@ using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;
 using Microsoft.AspNetCore.Components;

@@ -2,7 +2,7 @@ using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;

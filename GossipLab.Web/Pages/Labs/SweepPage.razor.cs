@@ -5,7 +5,7 @@ using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Sweep;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -7,6 +7,7 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.UserNodes;
 using GossipLab.UserNodes.Scripts;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Build;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;

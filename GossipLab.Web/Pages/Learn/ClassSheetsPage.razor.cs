@@ -3,6 +3,8 @@ using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Classes.Activities;
 using GossipLab.Teaching.Lessons;
+using GossipLab.Views.Links;
+using GossipLab.Views.Texts;
 using GossipLab.Web.Features.Classes;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;

@@ -11,8 +11,10 @@ using GossipLab.Simulation.Causes;
 using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Stories;
+using GossipLab.Views.Links;
+using GossipLab.Views.Stage;
+using GossipLab.Views.Why;
 using GossipLab.Web.Features.Lessons;
-using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -86,11 +88,7 @@ public sealed partial class CourseScreen(
 
     private EventCallback Why => EventCallback.Factory.Create(this, AskWhyAsync);
 
-    // Only a simulation knows the causes of an event.
-    private CauseQuestion? Question =>
-        _player.Slide is { Scene: not null, Story: { Outcome.State: var state, Step.Goal: StoryGoal.Dead } }
-        && state.Running.Where(index => index != state.Node.Index).ToList() is [.., var other]
-            ? CauseQuestion.OfBelief(new NodeId(other), state.Node) : null;
+    private CauseQuestion? Question => WhyQuestion.OfStory(_player.Slide);
 
     public ValueTask DisposeAsync()
     {
@@ -160,7 +158,7 @@ public sealed partial class CourseScreen(
         await _player.UpdateAsync();
         var slide = _player.Slide;
         var beliefs = slide is { Phase: not SlidePhase.Waiting, Attempt.Step.View.Panel: "matrix" }
-            && Lab.View.Nodes <= BeliefPicture.MaxNodes ? await Lab.ReadBeliefsAsync() : null;
+            && Lab.View.Nodes <= BeliefDrawing.MaxNodes ? await Lab.ReadBeliefsAsync() : null;
         _beliefs = ReferenceEquals(slide.Scene, _player.Slide.Scene) ? beliefs : null;
         StateHasChanged();
         WriteAddress();

@@ -3,9 +3,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
-using GossipLab.Web.Features.Lessons;
-using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 

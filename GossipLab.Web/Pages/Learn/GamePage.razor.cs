@@ -2,8 +2,8 @@ using System.Globalization;
 using GossipLab.Analysis.Detectors;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
-using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Views.Game;
+using GossipLab.Views.Links;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
@@ -17,8 +17,6 @@ namespace GossipLab.Web.Pages.Learn;
 /// </summary>
 public sealed partial class GamePage(LabDirectory labs, Visitor visitor, NavigationManager navigation, IJSRuntime js)
 {
-    private const int SeedCount = 1_000_000;
-
     private PageLab _own = new(labs, visitor);
     private ulong? _seed;
     private bool _hasBadSeed;
@@ -44,8 +42,6 @@ public sealed partial class GamePage(LabDirectory labs, Visitor visitor, Navigat
         }
     }
 
-    private static ulong DrawSeed() => (ulong)Random.Shared.Next(SeedCount);
-
     private bool IsOwnGame(Lab? lab) =>
         lab?.Owner == visitor.Id && lab.View.Scene.Scenario.Name == DetectorGame.ScenarioName
         && lab.View.Scene.End == DetectorGame.End;
@@ -54,7 +50,7 @@ public sealed partial class GamePage(LabDirectory labs, Visitor visitor, Navigat
     {
         if (_own.Lab is null)
         {
-            await StartAsync(_seed ?? DrawSeed());
+            await StartAsync(_seed ?? GamePlay.DrawSeed());
         }
     }
 
@@ -65,14 +61,8 @@ public sealed partial class GamePage(LabDirectory labs, Visitor visitor, Navigat
             return;
         }
 
-        var scene = new Scene(new DetectorGame(seed).Scenario)
-        {
-            End = DetectorGame.End,
-            Pace = Pace.At(1),
-            Lens = DetectorGame.Player,
-        };
         _isStarting = true;
-        var lab = await _own.ShowAsync(scene, new LabStart());
+        var lab = await _own.ShowAsync(GamePlay.SceneOf(seed), new LabStart());
         _isStarting = false;
         _round++;
         if (lab is not null)

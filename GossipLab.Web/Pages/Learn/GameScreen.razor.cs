@@ -4,8 +4,9 @@ using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Protocols.Manual;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Game;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Game;
-using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -17,8 +18,6 @@ namespace GossipLab.Web.Pages.Learn;
 public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, NavigationManager navigation, IJSRuntime js)
     : IDisposable
 {
-    private static readonly Pace ReplayPace = Pace.Narrated(4);
-
     private readonly PageLifetime _lifetime = new();
     private IReadOnlyList<MemberContact> _members = [];
     private GameScore[] _scores = []; // That of the player, then those of the rivals.
@@ -37,8 +36,7 @@ public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, Naviga
 
     private string Link => navigation.ToAbsoluteUri(PageRoutes.GameOf(Lab.View.Scenario.Seed)).AbsoluteUri;
 
-    // The replay goes back in time, but the branch keeps its end.
-    private bool HasEnded => Lab.View.HasEnded || Lab.View.Timeline.Branch.Edge >= DetectorGame.End;
+    private bool HasEnded => GamePlay.HasEnded(Lab.View);
 
     public void Dispose()
     {
@@ -95,11 +93,9 @@ public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, Naviga
     {
         _isOver = true;
         StateHasChanged();
-        await Lab.SendAsync(new SetPace(ReplayPace));
+        await Lab.SendAsync(new SetPace(GamePlay.ReplayPace));
         var played = Lab.View.Scenario;
-        var game = new DetectorGame(played.Seed);
-        _scores = await runs.AnswerAsync<GameScore[]>(
-            _ => [game.Score(played), .. DetectorGame.Rivals.Select(game.Score)], _lifetime.Closed);
+        _scores = await runs.AnswerAsync(_ => GamePlay.Score(played), _lifetime.Closed);
         _focusId = GameResult.HeadingId;
     }
 

@@ -1,4 +1,5 @@
 using GossipLab.Teaching.Lessons;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Lessons;
 using Microsoft.AspNetCore.Components;
 

@@ -1,7 +1,7 @@
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Presenter;
-using GossipLab.Web.Features.Scenarios;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages.Learn;

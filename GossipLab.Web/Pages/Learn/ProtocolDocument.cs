@@ -1,4 +1,4 @@
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
 using Markdig.Syntax;

@@ -1,9 +1,8 @@
 using System.Globalization;
 using GossipLab.Analysis.Diagnosis;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Diagnose;
-using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Tune;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace GossipLab.Web.Pages.Operate;

@@ -2,8 +2,8 @@ using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Operations.RealClusters;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Launch;
-using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
@@ -82,7 +82,7 @@ public sealed partial class RealPage(
     private static string AddressOf(RealCluster cluster) => PageRoutes.RealOf(cluster.Id);
 
     private static string Describe(RealCluster cluster) =>
-        LaunchText.Title(cluster.Options.Nodes, ProcessText.KindOf(cluster.Options.Kind));
+        LaunchText.Title(cluster.Options.Nodes, LaunchText.KindOf(cluster.Options.Kind));
 
     private async Task AttachAsync(WatchRequest request)
     {

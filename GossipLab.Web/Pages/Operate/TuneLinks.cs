@@ -6,8 +6,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Operations.Tuning;
-using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using GossipLab.Web.Server;
 
 namespace GossipLab.Web.Pages.Operate;

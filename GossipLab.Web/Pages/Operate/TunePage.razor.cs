@@ -4,9 +4,9 @@ using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

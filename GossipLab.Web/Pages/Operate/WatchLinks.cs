@@ -5,9 +5,8 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Scenarios;
+using GossipLab.Views.Links;
 using GossipLab.Web.Features.Tune;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace GossipLab.Web.Pages.Operate;

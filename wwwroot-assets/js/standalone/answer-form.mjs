@@ -14,15 +14,17 @@ const Fields = { number: numberField, choice: choiceField, node: nodeField, orde
 
 export class AnswerForm {
   #send;
+  #label;
   /** @type {Field | null} */
   #field = null;
   #form = el("div");
   #status = el("p.sent", { role: "status", "data-testid": "sent" });
   element = el("div.answer", { hidden: true }, this.#form, this.#status);
 
-  /** @param {(question: string, values: number[]) => void} send */
-  constructor(send) {
+  /** @param {(question: string, values: number[]) => void} send @param {string} label of the button that sends */
+  constructor(send, label = "Send answer") {
     this.#send = send;
+    this.#label = label;
   }
 
   /**
@@ -83,7 +85,7 @@ export class AnswerForm {
       question.round > 1 && el("p.callout", {}, "Second vote: answer again, the same or differently."),
       el("fieldset", {}, el("legend", {}, question.text), field.element),
       el("div.stack.send", {}, alert,
-        el("div.row", {}, el("button.main", {}, "Send answer"), button("I don't know", () => send([])))));
+        el("div.row", {}, el("button.main", {}, this.#label), button("I don't know", () => send([])))));
     return form;
   }
 }

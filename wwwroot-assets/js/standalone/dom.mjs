@@ -47,6 +47,18 @@ export function update(element, source, build) {
   if (hadFocus) (element.querySelector("button") ?? element.closest("[tabindex]"))?.focus({ preventScroll: true });
 }
 
+/** Sets or removes attributes as {@link el} does. Those that stay the same are not touched. */
+export function setAttributes(element, attributes) {
+  for (const [key, value] of Object.entries(attributes)) {
+    const text = value === true ? "" : `${value}`;
+    if (value === false || value === undefined) element.removeAttribute(key);
+    else if (element.getAttribute(key) !== text) element.setAttribute(key, text);
+  }
+}
+
+/** Returns the bytes of a text in Base64. */
+export const toBytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+
 /** Formats a number as the server does. */
 export const formatNumber = (number) =>
   number.toLocaleString("en-US", { maximumFractionDigits: Math.abs(number) >= 100 ? 0 : 2 });

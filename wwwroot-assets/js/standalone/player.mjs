@@ -2,13 +2,11 @@
 import { savePicture } from "../lab/stage-picture.mjs";
 import "../shell/double-clicks.mjs";
 import { FrameKind } from "../stage/frame-format.mjs";
-import { button, el, formatTime, update } from "./dom.mjs";
+import { button, el, formatTime, toBytes, update } from "./dom.mjs";
 import { StageView } from "./stage-view.mjs";
 
 /** The runs of one step count once. */
 const countSteps = (parts) => parts.filter((part) => !part.continuesStep).length;
-
-const toBytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
 
 class Player {
   #recording;

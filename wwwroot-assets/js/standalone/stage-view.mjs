@@ -10,32 +10,44 @@ export class StageView {
   #observer = el("p.observer");
   #lost = el("p.observer");
   #callbacks;
+  #closing = new AbortController();
   element = el("div.stage-view", {}, this.#observer, this.#lost, this.#canvas, this.#caption);
 
-  /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks */
+  /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks with onMarks if the page has a legend */
   constructor(callbacks = {}) {
     this.#callbacks = {
-      ...callbacks,
-      onBeliefs: (observer, subject) => this.#explainBeliefs(observer, subject),
       onMarks: (marks) => this.#explainLosses(marks),
+      ...callbacks,
+      onBeliefs: (observer, subject) => this.#explainBeliefs(observer, callbacks.onMarks ? null : subject),
     };
-    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage?.setTheme());
-    document.fonts.addEventListener("loadingdone", () => this.stage?.redraw());
-    Object.assign(this.#canvas, { report: () => this.stage?.report() }); // For tests.
+    // For tests.
+    Object.assign(this.#canvas, {
+      report: () => this.stage?.report(),
+      placeOf: (index) => this.stage?.placeOf(index),
+      textBoxes: () => this.stage?.textBoxes(),
+    });
   }
 
   get sentence() {
     return this.#caption.textContent;
   }
 
-  /** Begins with an empty stage. The element must be in the document. */
-  open() {
+  /**
+   * Begins with an empty stage. The element must be in the document.
+   * @param {import("../stage/stage.mjs").StageOptions} options
+   */
+  open(options = {}) {
     this.close();
     this.#lost.textContent = "";
-    this.stage = create(this.#canvas, {}, this.#callbacks);
+    this.stage = create(this.#canvas, options, this.#callbacks);
+    this.#closing = new AbortController();
+    const { signal } = this.#closing;
+    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage.setTheme(), { signal });
+    document.fonts.addEventListener("loadingdone", () => this.stage.redraw(), { signal });
   }
 
   close() {
+    this.#closing.abort();
     this.stage?.dispose();
     this.stage = null;
   }
@@ -48,7 +60,7 @@ export class StageView {
   }
 
   /**
-   * These pages have no legend, and a small badge has no room for a name.
+   * Most of these pages have no legend, and a small badge has no room for a name.
    * @param {string | null} observer the node whose view is shown
    * @param {string | null} subject the member that the badges are about
    */

@@ -1,0 +1,39 @@
+using GossipLab.Labs.Playback;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Views.Faults;
+
+/// <summary>
+/// A branch that an action in the past creates keeps the later actions of the visitor. Without a notice, they would
+/// seem to happen by themselves.
+/// </summary>
+/// <param name="Noticed">The view of the new branch.</param>
+/// <param name="Own">The visitor's actions that are still to come; at least one.</param>
+internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand> Own)
+{
+    /// <summary>The notice, which names the first action.</summary>
+    public string Text => FaultText.StillToCome(Own);
+
+    /// <summary>
+    /// The requests for a branch without these actions. The run may have played on, so it first returns to the moment
+    /// of the notice.
+    /// </summary>
+    public PlaybackRequest[] Removal =>
+    [
+        new JumpToBranch(Noticed.Timeline.Branch.Id), new JumpTo(Noticed.Now),
+        new ForkWithCommands(FaultText.WithoutLater(Noticed.Now), Now: [], Planned:
+            [.. Noticed.Scenario.Commands.Where(timed => timed.At > Noticed.Now && !Own.Contains(timed))]),
+    ];
+
+    /// <summary>Returns the visitor's actions that are still to come; null if there are none.</summary>
+    public static LaterActions? Find(LabView view)
+    {
+        var later = view.Scenario.Commands.Where(timed => timed.At > view.Now);
+        var own = later.Except(view.InitialScenario.Commands).ToList();
+        return own.Count == 0 ? null : new LaterActions(view, own);
+    }
+
+    /// <summary>Returns whether a view shows the same branch before the last of the actions.</summary>
+    public bool IsAheadIn(LabView view) =>
+        view.Timeline.Branch.Id == Noticed.Timeline.Branch.Id && view.Now < Own[^1].At;
+}

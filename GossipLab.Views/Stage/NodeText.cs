@@ -1,0 +1,34 @@
+using GossipLab.Labs.Clusters;
+using GossipLab.Views.Texts;
+
+namespace GossipLab.Views.Stage;
+
+/// <summary>Describes a node of the stage.</summary>
+internal static class NodeText
+{
+    /// <summary>
+    /// Returns the description, for example <c>n7, informed, value 42 generation 3, suspected by 2</c>.
+    /// </summary>
+    public static string Of(ClusterNode node)
+    {
+        var words = new List<string> { node.Name ?? node.Id.ToString() };
+        if (node.IsUp && node.Value is { } value)
+        {
+            words.Add(node.IsInformed ? StageText.Informed : StageText.DoesNotKnow);
+            words.Add(StageText.Value(value.Value, value.Generation.Number));
+        }
+
+        if (node.Value is null || node.Process != ProcessState.Running || node.Slowness > TimeSpan.Zero)
+        {
+            words.Add(ProcessText.Of(node));
+        }
+
+        words.AddRange(ProcessText.OpinionsOf(node));
+        if (node.Believed is { } belief)
+        {
+            words.Add(StageText.BelievedByObserver(BeliefText.Of(belief)));
+        }
+
+        return string.Join(", ", words);
+    }
+}

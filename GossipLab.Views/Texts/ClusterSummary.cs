@@ -1,0 +1,56 @@
+using GossipLab.Labs.Clusters;
+
+namespace GossipLab.Views.Texts;
+
+/// <summary>A one-line summary of a cluster: its values, or its failures if the run sets no value.</summary>
+/// <param name="Figure">The number or name at the start of the line.</param>
+/// <param name="Text">The rest of the line.</param>
+internal sealed record ClusterSummary(string Figure, string Text)
+{
+    private const int MaxValues = 3;
+
+    /// <summary>The complete line.</summary>
+    public string Line => $"{Figure} {Text}";
+
+    /// <summary>Returns the summary of a view.</summary>
+    /// <param name="view">The view.</param>
+    public static ClusterSummary Of(ClusterView view)
+    {
+        if (view.Values.Count > 1)
+        {
+            return OfValues(view);
+        }
+
+        if (view.ExpectsValue && (view.IsWritten || view.Beliefs.BelievedDead == 0))
+        {
+            return new(Numbers.Of(view.Informed), UiText.Caption.OfRunning(Numbers.Of(view.Running)));
+        }
+
+        if (!view.Capabilities.KnowsTruth && !view.Capabilities.CanControl)
+        {
+            var alive = view.NodeRows.Count(
+                node => node is { Suspecting: 0, BelievingDead: 0 } && (node.IsUp || node.Others is { Alive: > 0 }));
+            return new(Numbers.Of(alive), UiText.Caption.BelievedAlive(Numbers.Of(view.Nodes)));
+        }
+
+        return view.Beliefs switch
+        {
+            { BelievedDead: > 1 and var several } =>
+                new(Numbers.Of(several), UiText.Caption.AreBelievedDead(Numbers.Of(view.Nodes))),
+            { MostBelievedDead: { IsValid: true } dead } => new(view.Names.Of(dead), UiText.Caption.BelievedDead(
+                Numbers.Of(view.Beliefs.Observers), Numbers.Of(view.Observers))),
+            { Forgotten: > 0 and var forgotten } =>
+                new(Numbers.Of(forgotten), UiText.Caption.AreForgotten(Numbers.Of(view.Nodes))),
+            _ => new(Numbers.Of(view.Running - view.Paused), UiText.Caption.AreRunning(Numbers.Of(view.Nodes))),
+        };
+    }
+
+    private static ClusterSummary OfValues(ClusterView view)
+    {
+        var values = view.Values;
+        var parts = values.Take(MaxValues)
+            .Select(held => Quantity.Holders(held.Holders, held.Value) + view.Names.WriterOf(held, values));
+        return new(UiText.Caption.Values(values.Count),
+            string.Join(", ", parts) + (values.Count > MaxValues ? ", …" : ""));
+    }
+}

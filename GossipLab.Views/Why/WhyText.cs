@@ -1,0 +1,185 @@
+using System.Globalization;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Causes;
+using GossipLab.Views.Texts;
+
+namespace GossipLab.Views.Why;
+
+/// <summary>The texts of the "Why?" dialog, and its questions in plain words.</summary>
+internal static class WhyText
+{
+    public const string Event = "Why did this happen?";
+    public const string Message = "Why was this message sent, and what was its effect?";
+    public const string Nothing = "No event on record explains this: it happened too long ago, or not at all.";
+    public const string Graph = "Graph of causes";
+    public const string GraphHint =
+        "Causes on the left lead to the event in question on the right; the list shows the same";
+    public const string ToldBy = "told by";
+    public const string Others = "Related questions";
+    public const string ShowAll = "Show all causes";
+    public const string ShowNearest = "Show only the nearest causes";
+    public const string AllOf = "because of all of these:";
+    public const string WasFalse = "The verdict was wrong.";
+    public const string WasTrue = "The verdict was right.";
+    public const string Truncated =
+        "Earlier causes are left out: the answer has reached its maximum length, or the record does not show them.";
+    public const string WhatIf = "What would have changed it";
+    public const string Prevents = "Prevents it";
+    public const string Moves = "Only moves it to another time";
+    public const string Verified = "verified by re-run";
+    public const string Branch = "Open as branch";
+    public const string BranchHint = "Opens a branch of this run with only this change";
+    public const string OpenRun = "Open as run";
+    public const string Stop = "Stop";
+    public const string Continue = "Continue";
+    public const string NothingToTry = "Nothing to try: the answer contains no message, action or setting.";
+    public const string Model = "model";
+    public const string StillOpen = " (it may still arrive)";
+    public const string Close = "Close";
+
+    public static string Belief(string node, string subject) => $"Why does {node} believe this about {subject}?";
+
+    public static string Value(string node) => $"Why does {node} hold this value?";
+
+    public static string NotInformed(string node) => $"Why does {node} not hold the newest value yet?";
+
+    public static string NotDead(string node, string subject) => $"Why does {node} not believe {subject} dead?";
+
+    public static string NotCleared(string node, string subject) =>
+        $"Why does {node} not believe {subject} alive?";
+
+    public static string AskedAt(string moment) =>
+        $"Asked at {moment}. The run is replayed separately from the lab.";
+
+    public static string Playing(string share) => $"Replaying the run: {share}";
+
+    public static string Path(string path) => $"The update went {path}.";
+
+    public static string Truth(string moment, string truth) => $"Truth at {moment}: {truth}.";
+
+    public static string Since(string line) => $"Since then: {line}.";
+
+    public static string Tried(string tried, string all, string flips) =>
+        $"{tried} of {all} changes tried, one at a time; {flips} of them prevent it.";
+
+    public static string Never(CauseQuestion question, MemberState? belief) => belief switch
+    {
+        MemberState.Dead => $"{question.Node} never believes {question.Subject} dead",
+        MemberState.Suspect => $"{question.Node} never suspects {question.Subject}",
+        _ => $"{question.Node} never forms this belief about {question.Subject}",
+    };
+
+    public static string NoChange(string count) => $"{count} would have changed nothing";
+
+    public static string NoneSoFar(string chance) => $"The chance that none has succeeded so far is {chance}.";
+
+    public static string Opportunities(string count) => $"Events that could have caused it ({count})";
+
+    /// <summary>Returns the text of a question.</summary>
+    public static string Title(CauseQuestion question)
+    {
+        var node = question.Node.ToString();
+        var subject = question.Subject.ToString();
+        return question.Kind switch
+        {
+            CauseQuestionKind.Belief => Belief(node, subject),
+            CauseQuestionKind.Value => Value(node),
+            CauseQuestionKind.Event => Event,
+            CauseQuestionKind.Message => Message,
+            CauseQuestionKind.NotInformed => NotInformed(node),
+            CauseQuestionKind.NotDead => NotDead(node, subject),
+            _ => NotCleared(node, subject),
+        };
+    }
+
+    /// <summary>Returns the changes that prevent the result, and then those that only shift its time.</summary>
+    public static IEnumerable<(string Heading, List<Counterfactual> Results)> GroupsOf(WhyRun run) => run.Results
+        .Where(result => result.Flips)
+        .GroupBy(result => result.Prevents)
+        .OrderByDescending(group => group.Key)
+        .Select(group => (group.Key ? Prevents : Moves, group.ToList()));
+
+    /// <summary>Returns how many changes were tried.</summary>
+    public static string StatusOf(WhyRun run) => run.Candidates == 0 ? NothingToTry
+        : Tried(Numbers.Of(run.Results.Count), Numbers.Of(run.Candidates),
+            Numbers.Of(run.Results.Count(result => result.Prevents)));
+
+    /// <summary>Returns a change and its effect.</summary>
+    public static string SentenceOf(WhyRun run, Counterfactual result)
+    {
+        if (run.Question.Kind != CauseQuestionKind.Belief)
+        {
+            return UiSentence.Of($"{result.Change.Text}: {result.Outcome}");
+        }
+
+        var effect = result.Prevents
+            ? Never(run.Question, run.Graph?.Root.Belief)
+            : $"it happens {result.Recurrence(run.Moment.At)}; {result.Outcome}";
+        return UiSentence.Of($"{result.Change.Text}: {effect}");
+    }
+
+    /// <summary>Returns the true state at the time of the result, and whether a verdict was right.</summary>
+    public static string TruthOf(CauseGraph graph)
+    {
+        var verdict = graph.IsFalse switch { true => WasFalse, false => WasTrue, null => "" };
+        return $"{Truth(TimeText.Of(graph.Root.At), graph.ActualState)} {verdict}".TrimEnd();
+    }
+
+    /// <summary>Returns the sign before a cause in a list.</summary>
+    public static string SignOf(CauseForm form) => form switch
+    {
+        CauseForm.Message => "✉",
+        CauseForm.Absence => "∅",
+        CauseForm.Command => "●",
+        CauseForm.More => "…",
+        _ => "◂",
+    };
+
+    /// <summary>Returns a share in percent, with at most one decimal.</summary>
+    public static string Percent(double share) => share is > 0 and < 0.001
+        ? "less than 0.1 %" : (100 * share).ToString("0.#", CultureInfo.InvariantCulture) + " %";
+
+    /// <summary>Returns related questions about the same nodes, without those that the answer contradicts.</summary>
+    /// <param name="question">The question that was answered.</param>
+    /// <param name="belief">What the node believes about the subject; null if that is unknown.</param>
+    /// <param name="isInformed">Whether the node is known to lack no newer value.</param>
+    public static IReadOnlyList<CauseQuestion> RelatedTo(
+        CauseQuestion question, MemberState? belief = null, bool isInformed = false)
+    {
+        CauseQuestion[] all = question.Kind switch
+        {
+            CauseQuestionKind.Belief or CauseQuestionKind.NotDead or CauseQuestionKind.NotCleared =>
+            [
+                CauseQuestion.OfBelief(question.Node, question.Subject),
+                CauseQuestion.OfNotDead(question.Node, question.Subject),
+                CauseQuestion.OfNotCleared(question.Node, question.Subject),
+            ],
+            CauseQuestionKind.Value when isInformed => [],
+            CauseQuestionKind.Value or CauseQuestionKind.NotInformed =>
+                [CauseQuestion.OfValue(question.Node), CauseQuestion.OfNotInformed(question.Node)],
+            _ => [],
+        };
+        return [.. all.Where(other => other != question && (other.Kind, belief) is not
+            ((CauseQuestionKind.NotDead, MemberState.Dead) or (CauseQuestionKind.NotCleared, MemberState.Alive)))];
+    }
+}
+
+/// <summary>The test ids of the "Why?" dialog.</summary>
+internal static class WhyTestIds
+{
+    public const string Why = "why";
+    public const string Graph = "why-graph";
+    public const string Lines = "why-lines";
+    public const string Path = "why-path";
+    public const string Truth = "why-truth";
+    public const string Unfold = "why-unfold";
+    public const string Not = "why-not";
+    public const string OtherPrefix = "why-other-";
+    public const string Close = "why-close";
+    public const string WhatIf = "what-if";
+    public const string WhatIfStatus = "what-if-status";
+    public const string WhatIfStop = "what-if-stop";
+    public const string WhatIfMore = "what-if-more";
+    public const string WhatIfFlip = "what-if-flip";
+    public const string WhatIfBranch = "what-if-branch";
+}

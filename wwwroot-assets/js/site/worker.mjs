@@ -1,0 +1,71 @@
+// Runs the engine in a worker. WorkerPort.cs is the other side of these calls.
+
+/** @type {(message: object, transfer?: Transferable[]) => void} */
+const send = (message, transfer = []) => self.postMessage(message, { transfer });
+
+/** Downloads the packed engine, and reports the share that has arrived. */
+async function download(address) {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${address} answered with status ${response.status}`);
+  const size = Number(response.headers.get("Content-Length")) || Infinity;
+  const parts = [];
+  let count = 0;
+  const reader = response.body.getReader();
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    parts.push(part.value);
+    count += part.value.length;
+    send({ type: "progress", share: Math.min(1, count / size) });
+  }
+  return new Blob(parts);
+}
+
+/** Returns the files by name. The pack is one line of JSON with their lengths, and then their bytes, all in gzip. */
+async function unpack(packed) {
+  const bytes = new Uint8Array(await new Response(packed.stream().pipeThrough(new DecompressionStream("gzip")))
+    .arrayBuffer());
+  const files = new Map();
+  let start = bytes.indexOf(10) + 1;
+  for (const [name, length] of Object.entries(JSON.parse(new TextDecoder().decode(bytes.subarray(0, start))))) {
+    files.set(name, bytes.subarray(start, start + length));
+    start += length;
+  }
+  return files;
+}
+
+async function read(path) {
+  const response = await fetch(new URL(path, import.meta.url));
+  if (response.status === 404) return null;
+  if (!response.ok) throw new Error(`${path} answered with status ${response.status}`);
+  return response.text();
+}
+
+async function start() {
+  const loader = new URL("dotnet.js", import.meta.url).href;
+  const [{ dotnet }, packed] = await Promise.all([import(loader), download(new URL("engine.bin", loader))]);
+  const files = await unpack(packed);
+  const load = (type, name) => (type === "dotnetjs"
+    ? URL.createObjectURL(new Blob([files.get(name)], { type: "text/javascript" }))
+    : Promise.resolve(new Response(files.get(name), { headers: { "Content-Type": "application/wasm" } })));
+  const runtime = await dotnet.withResourceLoader(load).create();
+  runtime.setModuleImports("port", {
+    sendPage: (json) => send({ type: "page", json }),
+    sendFrame: (source, frame) => send({ type: "frame", source, frame }, [frame.buffer]),
+    navigate: (address) => send({ type: "navigate", address }),
+    fail: (error) => send({ type: "failure", error }),
+    read,
+  });
+  const exports = await runtime.getAssemblyExports(runtime.getConfig().mainAssemblyName);
+  return exports.GossipLab.WebWorker.WorkerPort;
+}
+
+const engine = start();
+
+// With "onmessage", the runtime would take this worker for one of its own threads, and never start.
+self.addEventListener("message", async ({ data: { id, method, values } }) => {
+  try {
+    await (await engine)[method](...values);
+    send({ type: "done", id });
+  } catch (error) {
+    send({ type: "failure", error: `${error?.message ?? error}` });
+  }
+});
