@@ -50,8 +50,8 @@ internal static partial class BenchmarkDocument
 
     private static string Read() => System.IO.File.Exists(File) ? System.IO.File.ReadAllText(File) : string.Empty;
 
-    // Finds the folder of the solution, wherever the program was started.
-    private static string FindRoot()
+    /// <summary>Finds the folder of the solution, wherever the program was started.</summary>
+    public static string FindRoot()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
         {

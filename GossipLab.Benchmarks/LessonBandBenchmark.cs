@@ -1,5 +1,7 @@
 using System.CommandLine;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 
 namespace GossipLab.Benchmarks;
 
@@ -21,10 +23,13 @@ internal static class LessonBandBenchmark
 
     private static bool Run(TextWriter output)
     {
-        var steps = new LessonCatalog().All.SelectMany(lesson => lesson.Steps.Select(
+        var catalog = new LessonCatalog();
+        var steps = catalog.All.SelectMany(lesson => lesson.Steps.Select(
             (step, index) => (Name: $"{lesson.Slug}, step {index + 1}", Step: step))).ToList();
-        steps.ForEach(one => Measure(one.Step, WarmUpRuns));
-        var times = steps.Select(one => (one.Name, Band: Measure(one.Step, LessonBand.Seeds)))
+        steps.ForEach(one => Measure(() => LessonBand.RunsOf(one.Step, one.Step.Scenario), WarmUpRuns));
+        var times = steps
+            .Select(one => (one.Name, Band: Measure(
+                () => catalog.RunsOf(one.Step, one.Step.Scenario), LessonBand.Seeds)))
             .Select(one => (one.Name, one.Band.Time, one.Band.Runs)).OrderByDescending(one => one.Time).ToList();
         foreach (var (name, time, runs) in times.Take(Shown))
         {
@@ -35,10 +40,10 @@ internal static class LessonBandBenchmark
         return times[0].Time <= MaxTime;
     }
 
-    private static (TimeSpan Time, int Runs) Measure(LessonStep step, int runs)
+    private static (TimeSpan Time, int Runs) Measure(Func<RunSeries<LessonAnswer, LessonBand>> begin, int runs)
     {
         var meter = Meter.Start();
-        var series = LessonBand.RunsOf(step, step.Scenario);
+        var series = begin();
         while (series.Done < runs && series.MeasureNext(static () => false))
         {
         }

@@ -68,7 +68,9 @@ public sealed class LessonCatalog
     /// <param name="step">The step.</param>
     /// <param name="scenario">The scenario of the step, or of a variation.</param>
     public RunSeries<LessonAnswer, LessonBand> RunsOf(LessonStep step, Scenario scenario) =>
-        _runs.GetOrCreateValue(step).GetValue(scenario, _ => LessonBand.RunsOf(step, scenario));
+        _runs.GetOrCreateValue(step).GetValue(scenario, _ =>
+            ReferenceEquals(step, StoredBand.FindStep(this)) && ReferenceEquals(scenario, step.Scenario)
+                ? StoredBand.Read() : LessonBand.RunsOf(step, scenario));
 
     /// <summary>Parses a lesson without playing it.</summary>
     /// <returns>The errors in the file; empty if there are none.</returns>
