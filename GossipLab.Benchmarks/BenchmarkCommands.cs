@@ -33,6 +33,8 @@ internal static class BenchmarkCommands
             Challenges.ChallengeBenchmark.CreateCommand(), Challenges.SeedBenchmark.CreateCommand(),
             PictureBenchmark.CreateCommand(), OperatorBenchmark.CreateCommand(),
             StillnessBenchmark.CreateCommand(), Visitors.VisitorBenchmark.CreateCommand(),
+            StoredResults.CreateCommand(), Download.DownloadBenchmark.CreateCommand(),
+            Download.FirstMinuteBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();
     }

@@ -11,7 +11,8 @@ namespace GossipLab.Benchmarks;
 /// </summary>
 internal static class FirstFrameBenchmark
 {
-    private const string Watch = """
+    /// <summary>A script for a page that defines the promise <c>firstFrameMs</c>.</summary>
+    public const string Watch = """
         window.firstFrameMs = new Promise(resolve => new MutationObserver((_, observer) => {
           if (!document.querySelector("[data-shown]") || !(document.querySelector("[data-t]")?.dataset.t > 0)) return;
           observer.disconnect();

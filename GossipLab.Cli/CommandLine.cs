@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using GossipLab.Cli.Setup;
+using GossipLab.Node.Running;
 using GossipLab.Simulation.Scenarios;
 using Spectre.Console;
 
@@ -8,9 +10,10 @@ namespace GossipLab.Cli;
 /// <summary>Runs the commands of the command line and reports errors.</summary>
 public static class CommandLine
 {
+    private const string NodeName = "node";
     private const string Description = """
-        Simulates gossip protocols without a browser, with the same files, results and trace hashes, and watches
-        running clusters.
+        Starts the dashboard. Simulates gossip protocols without a browser, with the same files, results and trace
+        hashes, and watches running clusters.
 
         Results go to standard output, progress and errors to standard error.
         Exit codes: 0 success; 1 a lesson has an error; 2 invalid file or option, or a file cannot be written; 3 at the
@@ -29,6 +32,11 @@ public static class CommandLine
     {
         ArgumentNullException.ThrowIfNull(words);
         ArgumentNullException.ThrowIfNull(terminal);
+        if (words is [NodeName, .. var flags])
+        {
+            return await NodeProgram.RunAsync(flags); // It has its own parser, help and exit codes.
+        }
+
         var parsed = Root(terminal).Parse(words.Length == 0 ? ["--help"] : words);
         if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
         {
@@ -63,6 +71,7 @@ public static class CommandLine
         version.Aliases.Add("--version");
         var root = new RootCommand(Description)
         {
+            DashboardCommand.Create(terminal),
             SimulateCommand.Create(terminal),
             SweepCommand.Create(terminal),
             TuneCommand.Create(terminal),
@@ -74,6 +83,8 @@ public static class CommandLine
             Challenges.ChallengeCommand.Create(terminal),
             Challenges.TestCommand.Create(terminal),
             Challenges.TestCommand.CreateServe(),
+            new Command(NodeName, "Runs a real node of the one-value database, until Ctrl+C."),
+            AddCommand.Create(terminal),
             version,
         };
         root.Options.Remove(root.Options.Single(option => option is VersionOption));

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GossipLab.Cli.Setup;
 using GossipLab.Services.Files;
 using GossipLab.Workers;
 
@@ -47,11 +48,18 @@ internal static class FarmOptions
 
     /// <summary>Reads the options; null if no address is given.</summary>
     /// <exception cref="FormatException">An option is invalid; the message says what to do.</exception>
-    public static WorkerClusterOptions? Read(ParseResult given) => given.GetValue(Address) is { } address
-        ? WorkerClusterOptions.Read(
+    public static WorkerClusterOptions? Read(ParseResult given)
+    {
+        if (given.GetValue(Address) is not { } address)
+        {
+            return null;
+        }
+
+        AddCommand.Require(OptionalPart.Workers, Address.Name);
+        return WorkerClusterOptions.Read(
             address, SecretIn(given.GetValue(SecretFile)), SecretIn(given.GetValue(PasswordFile)), out var error)
-            ?? throw new FormatException($"--farm {error}")
-        : null;
+            ?? throw new FormatException($"--farm {error}");
+    }
 
     private static string? SecretIn(string? file) => file is null ? null : SecretFileAttribute.Read(file)
         ?? throw new FormatException($"{file}: must be a readable file with 8 to 4,096 characters");

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using GossipLab.Cli.Setup;
 
 namespace GossipLab.Cli;
 
@@ -21,6 +22,7 @@ internal static class Program
             interrupt.Cancel();
         });
         var terminal = new Terminal(Console.Out, Console.Error, IsLive: !Console.IsErrorRedirected);
-        return await CommandLine.RunAsync(words, terminal, interrupt.Token);
+        var command = words.Length == 0 && DashboardCommand.IsIncluded ? [DashboardCommand.Name] : words;
+        return await CommandLine.RunAsync(command, terminal, interrupt.Token);
     }
 }

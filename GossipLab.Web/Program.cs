@@ -81,6 +81,7 @@ var app = builder.Build();
 app.UseResponseCompression();
 app.Use(ContentSecurity.Guard);
 app.UseServer(options);
+app.UseLauncher();
 app.UseExceptionHandler(PageRoutes.Error, createScopeForErrors: true);
 app.UseStatusCodePagesWithReExecute(PageRoutes.NotFound, createScopeForStatusCodePages: true);
 app.UseAntiforgery();
@@ -100,5 +101,4 @@ app.MapGet(PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"), TuneLinks.Ope
 app.MapRazorComponents<App>()
     .AddInteractiveServerRenderMode(mode => mode.ContentSecurityFrameAncestorsPolicy = null);
 
-await app.RunAsync();
-return 0;
+return await app.RunToEndAsync();

@@ -31,7 +31,7 @@ RUN dotnet publish GossipLab.Node/GossipLab.Node.csproj -c Release --no-restore 
 RUN dotnet publish GossipLab.Web/GossipLab.Web.csproj -c Release -p:UseAppHost=false -o /app/dashboard
 
 FROM build AS build-worker
-RUN dotnet publish GossipLab.Cli/GossipLab.Cli.csproj -c Release -p:UseAppHost=false -o /app/worker
+RUN dotnet publish GossipLab.Cli/GossipLab.Cli.csproj -c Release -p:UseAppHost=false -p:WithOptionalParts=true -o /app/worker
 
 FROM ubuntu:26.04 AS runtime
 RUN apt-get update \

@@ -1,4 +1,6 @@
 using GossipLab.Analysis.Challenges;
+using GossipLab.Cli.Setup;
+using GossipLab.Services.Files;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.UserNodes;
 using GossipLab.UserNodes.Commands;
@@ -34,6 +36,7 @@ internal sealed class UserCodeSource : IDisposable
                 Way = Interpreter;
                 break;
             case ".wasm":
+                AddCommand.Require(OptionalPart.Wasm, file);
                 _module = File.Exists(file) ? new WasmHost(file) : throw new FormatException($"{file}: file not found");
                 _createHost = _ => _module.CreateHost();
                 Way = "WebAssembly";

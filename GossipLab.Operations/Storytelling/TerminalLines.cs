@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Node.Settings;
+using GossipLab.Services.Files;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons.Stories;
@@ -14,6 +15,12 @@ namespace GossipLab.Operations.Storytelling;
 public static class TerminalLines
 {
     private const int FirstPort = SimulatedStory.FirstPort;
+
+    // Whoever has started the dashboard with gossiplab may have neither .NET nor the source.
+    private static readonly string NodeCommand =
+        Launcher.Parent is { } command ? $"{command} node" : "dotnet run --project GossipLab.Node --";
+
+    private static readonly string NodeProcess = Launcher.Parent is null ? "GossipLab.Node" : "gossiplab";
 
     /// <summary>Returns the lines for the commands of a step, and for its reads once it is done.</summary>
     /// <param name="slide">A step of a story; one of a lesson has no lines.</param>
@@ -53,7 +60,7 @@ public static class TerminalLines
         var access = node.IsValid ? action.AccessTo(node) : new NodeAccess("");
         var token = access.TokenFile is { } file ? $"-H \"Authorization: Bearer $(cat {file})\" " : "";
         string Signal(string name) => access.ProcessId is { } id
-            ? FormattableString.Invariant($"kill -{name} {id}") : $"pkill -{name} -f 'GossipLab.Node.*name {node} '";
+            ? FormattableString.Invariant($"kill -{name} {id}") : $"pkill -{name} -f '{NodeProcess}.*name {node} '";
         return command switch
         {
             SetValue set => FormattableString.Invariant($"curl {token}{access.Address}/set/{set.Value}{suffix}"),
@@ -82,7 +89,7 @@ public static class TerminalLines
         var usual = new NodeSettings().Protocol;
         FormattableString?[] parts =
         [
-            $"dotnet run --project GossipLab.Node -- --name {node} --port {FirstPort + node.Index}",
+            $"{NodeCommand} --name {node} --port {FirstPort + node.Index}",
             contact is null ? null : (FormattableString)$"--join 127.0.0.1:{FirstPort + contact}",
             own.Value.TieBreak == usual.Value.TieBreak
                 ? null : (FormattableString)$"--tie-break {SettingTable.NameOf(own.Value.TieBreak)}",

@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.IO.Pipes;
-using System.Runtime.InteropServices;
 using System.Text;
 using GossipLab.Core.Primitives;
 using GossipLab.Simulation.UserNodes;
@@ -27,13 +26,10 @@ internal sealed class ScriptProcess : IDisposable
     /// <exception cref="Win32Exception">The process cannot be started.</exception>
     public ScriptProcess(int maxMegabytes)
     {
-        string[] arguments = [typeof(ScriptWorker).Assembly.Location, _lifeline.GetClientHandleAsString()];
-        var start = new ProcessStartInfo(DotnetPath(), arguments)
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+        var start = OwnProgram.StartOf(typeof(ScriptWorker).Assembly.Location, [_lifeline.GetClientHandleAsString()]);
+        start.RedirectStandardInput = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
 
         // The server's environment may have secrets.
         foreach (var name in start.Environment.Keys.Where(name => name is not ("SystemRoot" or "DOTNET_ROOT"))
@@ -152,14 +148,6 @@ internal sealed class ScriptProcess : IDisposable
         {
             // The process has ended.
         }
-    }
-
-    // The program that runs this process is three folders above the files of the runtime.
-    private static string DotnetPath()
-    {
-        var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
-        var path = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..", name));
-        return File.Exists(path) ? path : name;
     }
 
     private void Send(string? script, int node, uint? seed)

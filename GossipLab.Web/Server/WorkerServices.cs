@@ -22,8 +22,15 @@ internal static partial class WorkerServices
         }
     }
 
-    private static string? FindFarmError(ServerOptions options) =>
-        Read(options, out var error) is null ? $"--farm {error}" : null;
+    private static string? FindFarmError(ServerOptions options)
+    {
+        if (OptionalPart.Named(OptionalPart.Workers).Load() is { } advice)
+        {
+            return $"--farm {advice}";
+        }
+
+        return Read(options, out var error) is null ? $"--farm {error}" : null;
+    }
 
     private static void AddPool(IServiceCollection services, ServerOptions options) =>
         services.AddHostedService(provider =>

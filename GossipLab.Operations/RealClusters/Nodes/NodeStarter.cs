@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Runtime.InteropServices;
 using GossipLab.Node.Running;
 using GossipLab.Node.Security;
 using GossipLab.Node.Settings;
 using GossipLab.Node.Transport;
+using GossipLab.UserNodes.Scripts;
 
 namespace GossipLab.Operations.RealClusters.Nodes;
 
@@ -44,11 +44,8 @@ public sealed class NodeStarter : IDisposable
     private static ProcessStartInfo Process(NodeSettings settings, string secretFile, string tokenFile)
     {
         var program = typeof(NodeSettings).Assembly.Location;
-        var start = new ProcessStartInfo(
-            DotnetPath(), [program, .. FlagsOf(settings, secretFile), $"--token-file={tokenFile}"])
-        {
-            WorkingDirectory = Path.GetDirectoryName(secretFile),
-        };
+        var start = OwnProgram.StartOf(program, [.. FlagsOf(settings, secretFile), $"--token-file={tokenFile}"]);
+        start.WorkingDirectory = Path.GetDirectoryName(secretFile);
 
         // The dashboard's own settings must not be inherited by its nodes.
         foreach (var variable in SettingTable.All.SelectMany(one => new[] { one.Variable, one.ArticleVariable }))
@@ -84,13 +81,5 @@ public sealed class NodeStarter : IDisposable
         {
             yield return $"--data={folder}";
         }
-    }
-
-    // The path of the dotnet program that runs this process: it is three folders above the runtime files.
-    private static string DotnetPath()
-    {
-        var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
-        var path = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..", name));
-        return File.Exists(path) ? path : name;
     }
 }
