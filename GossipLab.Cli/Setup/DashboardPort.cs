@@ -17,6 +17,9 @@ internal sealed record DashboardPort(int Number, bool HasDashboard)
     private static readonly int[] Candidates = [Usual, .. Enumerable.Range(Usual + 2, 18)];
     private static readonly TimeSpan MaxAnswerTime = TimeSpan.FromSeconds(3);
 
+    // Windows tries a closed port again for two seconds.
+    private static readonly TimeSpan MaxConnectTime = TimeSpan.FromMilliseconds(100);
+
     /// <summary>The address for the browser.</summary>
     public string Address => FormattableString.Invariant($"http://localhost:{Number}");
 
@@ -51,18 +54,17 @@ internal sealed record DashboardPort(int Number, bool HasDashboard)
     /// <summary>Returns whether a program accepts connections on the port.</summary>
     public async Task<bool> IsListeningAsync()
     {
-        // Windows tries a closed port again for two seconds.
-        using var patience = new CancellationTokenSource(TimeSpan.FromMilliseconds(200));
+        // An exception for each refusal would take processor time from the dashboard while it starts.
+        using var attempt = new SocketAsyncEventArgs { RemoteEndPoint = new IPEndPoint(IPAddress.Loopback, Number) };
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        try
+        var completed = new TaskCompletionSource();
+        attempt.Completed += (_, _) => completed.TrySetResult();
+        if (socket.ConnectAsync(attempt))
         {
-            await socket.ConnectAsync(IPAddress.Loopback, Number, patience.Token);
-            return true;
+            await Task.WhenAny(completed.Task, Task.Delay(MaxConnectTime));
         }
-        catch (Exception error) when (error is SocketException or OperationCanceledException)
-        {
-            return false;
-        }
+
+        return socket.Connected;
     }
 
     private static bool IsTaken(IPAddress address, int port)
