@@ -32,6 +32,7 @@ internal static class BenchmarkCommands
             DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
             Challenges.ChallengeBenchmark.CreateCommand(), Challenges.SeedBenchmark.CreateCommand(),
             PictureBenchmark.CreateCommand(), OperatorBenchmark.CreateCommand(),
+            StaticSite.SiteBenchmark.CreateCommand(),
             StillnessBenchmark.CreateCommand(), Visitors.VisitorBenchmark.CreateCommand(),
             StoredResults.CreateCommand(), Download.DownloadBenchmark.CreateCommand(),
             Download.FirstMinuteBenchmark.CreateCommand(),

@@ -8,7 +8,7 @@ namespace GossipLab.Benchmarks;
 
 /// <summary>
 /// A port on loopback that leads to a server as a distant network would: each connection takes one round trip to open,
-/// and all bytes take half a round trip in each direction. The bandwidth is not limited.
+/// and all bytes take half a round trip in each direction. The bandwidth can be limited.
 /// </summary>
 public sealed class DelayedNetwork : IDisposable
 {
@@ -16,7 +16,11 @@ public sealed class DelayedNetwork : IDisposable
 
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource _closing = new();
+    private readonly Lock _gate = new();
+    private readonly long _bornAt = Stopwatch.GetTimestamp();
     private readonly TimeSpan _roundTrip;
+    private TimeSpan _busyUntil;
+    private long _received;
 
     /// <summary>Opens the port.</summary>
     /// <param name="server">The address of a server on loopback.</param>
@@ -32,6 +36,14 @@ public sealed class DelayedNetwork : IDisposable
 
     /// <summary>The address at which the server answers with the delay.</summary>
     public Uri Address { get; }
+
+    /// <summary>The bandwidth from the server, which all connections share, in bit/s. Default: no limit.</summary>
+    public double BitsPerSecond { get; init; } = double.PositiveInfinity;
+
+    /// <summary>Number of bytes that have come from the server.</summary>
+    public long ReceivedBytes => Interlocked.Read(ref _received);
+
+    private TimeSpan Now => Stopwatch.GetElapsedTime(_bornAt);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -57,16 +69,27 @@ public sealed class DelayedNetwork : IDisposable
         far.NoDelay = true;
         await Task.Delay(_roundTrip, cancel);
         await far.ConnectAsync(IPAddress.Loopback, port, cancel);
-        await Task.WhenAny(CopyAsync(near, far, cancel), CopyAsync(far, near, cancel));
+        await Task.WhenAny(CopyAsync(near, far, _ => Now, cancel), CopyAsync(far, near, Transmit, cancel));
     }
 
-    private async Task CopyAsync(Socket from, Socket to, CancellationToken cancel)
+    // Returns when some bytes from the server have passed the line.
+    private TimeSpan Transmit(int count)
     {
-        var parts = Channel.CreateBounded<(long ReadAt, byte[] Bytes)>(MaxWaitingParts);
-        ReadAsync(from, parts.Writer, cancel).Observe(); // Its end completes the channel.
-        await foreach (var (readAt, bytes) in parts.Reader.ReadAllAsync(cancel))
+        Interlocked.Add(ref _received, count);
+        lock (_gate)
         {
-            if (_roundTrip / 2 - Stopwatch.GetElapsedTime(readAt) is { Ticks: > 0 } left)
+            _busyUntil = (_busyUntil > Now ? _busyUntil : Now) + TimeSpan.FromSeconds(8.0 * count / BitsPerSecond);
+            return _busyUntil;
+        }
+    }
+
+    private async Task CopyAsync(Socket from, Socket to, Func<int, TimeSpan> transmit, CancellationToken cancel)
+    {
+        var parts = Channel.CreateBounded<(TimeSpan SentAt, byte[] Bytes)>(MaxWaitingParts);
+        ReadAsync(from, parts.Writer, transmit, cancel).Observe(); // Its end completes the channel.
+        await foreach (var (sentAt, bytes) in parts.Reader.ReadAllAsync(cancel))
+        {
+            if (sentAt + _roundTrip / 2 - Now is { Ticks: > 0 } left)
             {
                 await Task.Delay(left, cancel);
             }
@@ -75,14 +98,15 @@ public sealed class DelayedNetwork : IDisposable
         }
     }
 
-    private static async Task ReadAsync(Socket from, ChannelWriter<(long, byte[])> parts, CancellationToken cancel)
+    private static async Task ReadAsync(
+        Socket from, ChannelWriter<(TimeSpan, byte[])> parts, Func<int, TimeSpan> transmit, CancellationToken cancel)
     {
         try
         {
             var buffer = new byte[64 * 1024];
             while (await from.ReceiveAsync(buffer, cancel) is > 0 and var count)
             {
-                await parts.WriteAsync((Stopwatch.GetTimestamp(), buffer[..count]), cancel);
+                await parts.WriteAsync((transmit(count), buffer[..count]), cancel);
             }
         }
         catch (SocketException)

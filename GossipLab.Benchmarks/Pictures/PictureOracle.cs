@@ -16,9 +16,9 @@ namespace GossipLab.Benchmarks.Pictures;
 /// that overlap.
 /// It asks the simulated nodes themselves, not the frames that were made of them.
 /// </summary>
-/// <param name="labs">The labs of the server that the pages come from.</param>
+/// <param name="findLab">Returns the lab for the id of a stage; null if there is none.</param>
 /// <param name="patience">How long the picture may need to catch up with a paused run.</param>
-public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
+public sealed class PictureOracle(Func<string, Lab?> findLab, TimeSpan patience)
 {
     private const string Nothing = "nothing";
     private const string SummaryPrefix = "stage-summary-";
@@ -36,6 +36,12 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
         """;
 
     private static readonly string Reader = PageScript.Read("picture-reader.mjs");
+
+    /// <summary>Creates the oracle for the pages of a server.</summary>
+    public PictureOracle(LabDirectory labs, TimeSpan patience)
+        : this(labs.FindWatched, patience)
+    {
+    }
 
     /// <summary>How long the picture may need to catch up with a paused run.</summary>
     public TimeSpan Patience { get; set; } = patience;
@@ -62,7 +68,7 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
     public async Task PauseAsync(IPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        foreach (var lab in await FindLabsAsync(page))
+        foreach (var (_, lab) in await FindLabsAsync(page))
         {
             await lab.SendAsync(new Pause());
         }
@@ -80,20 +86,24 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
         return found;
     }
 
-    private async Task<IEnumerable<Lab>> FindLabsAsync(IPage page)
+    private async Task<IEnumerable<(string Summary, Lab Lab)>> FindLabsAsync(IPage page)
     {
         var summaries = await page.EvaluateAsync<string[]>(FindLabs);
-        return summaries.Select(summary => labs.FindWatched(summary[SummaryPrefix.Length..])).OfType<Lab>();
+        return from summary in summaries
+               let lab = findLab(summary[SummaryPrefix.Length..])
+               where lab is not null
+               select (summary, lab);
     }
 
     // Returns null if no stage could be compared.
     private async Task<List<string>?> CompareAsync(IPage page)
     {
         List<string>? found = null;
-        foreach (var lab in (await FindLabsAsync(page)).Where(lab => lab.View.Status == LabStatus.Paused))
+        var stages = await FindLabsAsync(page);
+        foreach (var (summary, lab) in stages.Where(one => one.Lab.View.Status == LabStatus.Paused))
         {
             var view = lab.View;
-            object[] stage = [SummaryPrefix + lab.WatchId, view.Nodes];
+            object[] stage = [summary, view.Nodes];
             var json = await page.EvaluateAsync<string>(Reader, stage);
             if (JsonSerializer.Deserialize<StageReading>(json, JsonSerializerOptions.Web) is not { } picture)
             {

@@ -224,7 +224,7 @@ async ([summaryId, count]) => {
     .map((other) => `"${one.text}" overlaps "${other.text}"`));
 
   // The narrator's sentence has colored words. It may begin with its time, and a note may follow it.
-  const sentence = frame.querySelector(".caption .sentence p:has(b)");
+  const sentence = frame.querySelector(".caption .sentence p:has(b), p.sentence > span:has(b)");
   const caption = [...sentence?.childNodes ?? []].filter((part) => part.nodeName === "#text" || part.nodeName === "B")
     .map((part) => part.textContent).join("");
   const tidy = (text = "") => text.replace(/[ \n]+/g, " ").trim();

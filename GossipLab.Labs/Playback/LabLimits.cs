@@ -1,10 +1,12 @@
 using System.ComponentModel.DataAnnotations;
+using System.Diagnostics.CodeAnalysis;
 using GossipLab.Core.Nodes;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Labs.Playback;
 
 /// <summary>Limits of the labs on this server. A visitor who reaches a limit gets a message that explains it.</summary>
+[UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Only the dashboard checks the ranges.")]
 public sealed record LabLimits
 {
     /// <summary>Limits for a public server.</summary>

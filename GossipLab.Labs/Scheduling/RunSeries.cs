@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace GossipLab.Labs.Scheduling;
 
 /// <summary>
@@ -11,6 +13,7 @@ namespace GossipLab.Labs.Scheduling;
 /// Measures the run with an index from 0. Returns null if neither this run nor later ones can be measured.
 /// </param>
 /// <param name="summarize">Summarizes the results, in the order of the runs. Called when the summary is read.</param>
+[UnconditionalSuppressMessage("Trimming", "IL2091", Justification = "Each Lazy gets a function, and creates nothing.")]
 public sealed class RunSeries<TRun, TSummary>(
     int planned, Func<int, Func<bool>, TRun?> measure, Func<IReadOnlyList<TRun>, TSummary> summarize) : IRunSource
     where TRun : class

@@ -48,7 +48,8 @@ internal static class SiteText
     public static string SizeWithoutDetector(int nodes, int max) =>
         $"It has {Numbers.Of(nodes)} nodes. This site simulates at most {Numbers.Of(max)}.";
 
-    public static string Slower(string speed) => $"This device simulates only {speed} of real time.";
+    public static string Slower(string speed) =>
+        $"This device is too slow for the chosen speed. It reaches {speed}.";
 
     public static string Moving(double? share) =>
         share is { } done ? $"{Simulating} {Numbers.Percent(done)}" : Simulating;

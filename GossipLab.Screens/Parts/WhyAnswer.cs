@@ -101,15 +101,16 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
 
     private static List<PageBlock> Describe(CauseGraph graph) => Blocks.Of(
     [
+        Blocks.Text(UiSentence.Of(graph.Root.Text), "semibold"),
         Blocks.Text(graph.Path.Count > 1 ? WhyText.Path(string.Join(" → ", graph.Path)) : null),
-        Blocks.Group("causes", CauseOutline.Of(graph).Select(Describe)) with { Id = WhyTestIds.Lines },
-        Blocks.Text(graph.IsTruncated ? WhyText.Truncated : null, "note"),
         graph.ActualState.Length == 0 ? null : new TextBlock(WhyText.TruthOf(graph))
         {
             Id = WhyTestIds.Truth,
             Style = graph.IsFalse is true ? "callout error" : "callout holds",
         },
         .. graph.LaterRefutations.Select(line => Blocks.Text(WhyText.Since(line), "note")),
+        Blocks.Group("causes", CauseOutline.Of(graph).Select(Describe)) with { Id = WhyTestIds.Lines },
+        Blocks.Text(graph.IsTruncated ? WhyText.Truncated : null, "note"),
     ]);
 
     private static GroupBlock Describe(OutlineLine line) => Blocks.Group($"cause depth-{line.Depth}",

@@ -81,7 +81,7 @@ internal sealed class SiteCourse : SiteScreen
         var slide = Player.Slide;
         var address = LessonPath.AddressOf(slide, slide.Index);
         var isFinished = slide.Phase == SlidePhase.Done || slide.Story?.Step.IsOptional is true;
-        var hasTime = slide.HasTimeline && Player.Session is not null;
+        var hasTime = slide.HasTimeline && Player.Session is not null && !_why.IsOpen;
         return new SitePage(PageLayout.Course, $"{slide.Title} · {slide.Lesson.Title}")
         {
             Address = address,

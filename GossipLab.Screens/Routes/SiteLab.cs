@@ -68,7 +68,8 @@ internal sealed class SiteLab : SiteScreen
         {
             Address = _hasActed ? address : null,
             Place = _why.Place,
-            Run = [RunBlocks.Stage(_lab) with { IsStill = _link.IsStill }, RunBlocks.Time(view)],
+            Run = Blocks.Of(
+                RunBlocks.Stage(_lab) with { IsStill = _link.IsStill }, _why.IsOpen ? null : RunBlocks.Time(view)),
             Side = _why.IsOpen ? _why.Describe() : Blocks.Of(
             [
                 .. Notices(view), Actions(view), .. Inspector(view), .. About(view), Links(view, address),

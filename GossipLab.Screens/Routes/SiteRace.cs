@@ -176,7 +176,7 @@ internal sealed class SiteRace(ScreenHost host, IReadOnlyList<SitePauses> pauses
             .. from detector in ComparedDetector.All
                join stored in pauses on detector.Key equals stored.Line.Key
                select DescribeReading(detector, chosen.Contains(detector), stored.Readings[_wanted.Place]),
-            .. _heat.Race.Entries.Zip(_heat.Links, DescribeOutcome),
+            .. _isOpening ? [] : _heat.Race.Entries.Zip(_heat.Links, DescribeOutcome),
         ];
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -118,6 +119,7 @@ public sealed class RecordedCode : IUserCode
     // A timer that follows a line at the same instant must not fire before that line.
     private static long KeepAfter(long wake, Instant line) => wake > line.Microseconds ? wake : long.MaxValue;
 
+    [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "A browser has no Brotli, and fails before.")]
     private static List<RecordedTurn>[]? Unpack(string text)
     {
         using var packed = new MemoryStream(Convert.FromBase64String(text));

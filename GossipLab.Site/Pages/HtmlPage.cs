@@ -1,4 +1,5 @@
 using System.Net;
+using GossipLab.Screens.Pages;
 using GossipLab.Views.Links;
 using GossipLab.Views.Texts;
 
@@ -64,7 +65,7 @@ internal sealed record HtmlPage(string Route, string Title, string Description, 
     {
         var root = Relative(Route, PageRoutes.Home);
         var assets = root + assetFolder;
-        var preview = Screen?.Preview is { } name
+        var preview = Screen is { Preview: { } name, Arrangement: PageLayout.Home or PageLayout.Course }
             ? $"<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{assets}previews/{name}.json\">" : "";
         var marks = Screen is null ? "data-layout=\"reader\""
             : $"data-layout=\"{Screen.Layout}\" data-address=\"{Screen.Address}\" data-preview=\"{Screen.Preview}\"";

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using GossipLab.Operations.RealClusters;
+using GossipLab.Tests.Browser;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;

@@ -1,5 +1,6 @@
 using System.Reflection;
 using GossipLab.Tests.Browser;
+using GossipLab.Tests.TestKit;
 using Xunit.Sdk;
 using Xunit.v3;
 

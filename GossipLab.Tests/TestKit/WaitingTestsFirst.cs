@@ -1,3 +1,4 @@
+using GossipLab.Tests.TestKit;
 using Xunit.Sdk;
 using Xunit.v3;
 

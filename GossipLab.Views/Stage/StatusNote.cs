@@ -60,9 +60,10 @@ internal static class StatusNote
         return view.HasSpreadEnded ? CaptionText.Stopped(missing, value) : null;
     }
 
-    // The nodes that reach each other either all have the value, or none of them has it.
-    private static bool IsStoppedByPartitions(LabView view) => view.Informed > 0 && view.NodeRows
-        .Where(row => row.IsUp)
-        .GroupBy(row => string.Concat(view.Partitions.Select(partition => partition.Side.Contains(row.Id))))
-        .All(group => group.DistinctBy(row => row.IsInformed).Count() == 1);
+    // The nodes that reach each other either all have the value, or none of them has it. A large run has no
+    // rows, so nothing is known of it.
+    private static bool IsStoppedByPartitions(LabView view) => view is { Informed: > 0, NodeRows.Count: > 0 }
+        && view.NodeRows.Where(row => row.IsUp)
+            .GroupBy(row => string.Concat(view.Partitions.Select(partition => partition.Side.Contains(row.Id))))
+            .All(group => group.DistinctBy(row => row.IsInformed).Count() == 1);
 }

@@ -1,6 +1,6 @@
 using GossipLab.Node.Api;
 using GossipLab.Services.Files;
-using GossipLab.Web.Resources;
+using GossipLab.Views.Links;
 using Microsoft.AspNetCore.Connections;
 
 namespace GossipLab.Web.Server;

@@ -102,6 +102,19 @@ public sealed class ExpressionTests
         Assert.Equal("this is a number, but a condition (true or false) is needed",
             Expression.Parse("informed", ExpressionType.Truth, out _)?.Reason);
 
+    /// <summary>The results are those of ECMAScript 2023, chapter 13.</summary>
+    [Theory]
+    [InlineData("2 + 3 * 4 - 1 == 13 && 7 / 2 == 3.5 && 2 ** 3 ** 2 == 512")]
+    [InlineData("-7 % 3 == -1 && +2 == - -2")]
+    [InlineData("1 < 2 && 2 <= 2 && 3 > 2 && 2 >= 2 && !(2 < 2) && !(2 > 2)")]
+    [InlineData("'a' != 'b' && 'a' === 'a' && n1 !== n2 && true != false")]
+    [InlineData("0 / 0 != 0 / 0 && 1 / 0 > 1e300")]
+    [InlineData("(false ? 1 : true ? 2 : 3) == 2")]
+    [InlineData("true || value(n999) == 0")]
+    [InlineData("!(false && value(n999) == 0)")]
+    public void Operators_mean_what_they_mean_in_JavaScript(string text) =>
+        Assert.True(new ObservedRun(Rumour).IsTrue(text));
+
     [Fact]
     public void Observations_are_read_from_the_run()
     {

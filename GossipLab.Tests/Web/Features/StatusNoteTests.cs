@@ -78,6 +78,15 @@ public sealed class StatusNoteTests
     }
 
     [Fact]
+    public async Task A_value_that_spreads_in_a_large_cluster_is_not_said_to_be_held_up_by_a_partition()
+    {
+        var view = await ViewAfter(LabRig.Rumour() with { Nodes = 65 }, rounds: 2);
+
+        Assert.InRange(view.Informed, 1, 64);
+        Assert.Null(StatusNote.Of(view));
+    }
+
+    [Fact]
     public async Task A_rumor_that_stopped_early_leaves_a_residue()
     {
         var script = LabRig.Rumour() with

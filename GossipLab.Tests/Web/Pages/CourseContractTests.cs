@@ -4,12 +4,15 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Screens.Pages;
+using GossipLab.Screens.Routes;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Recordings;
 using GossipLab.Tests.Services.Classes;
 using GossipLab.Tests.Services.Labs;
+using GossipLab.Tests.Site;
 using GossipLab.Tests.TestKit;
 using GossipLab.Views.Links;
 using GossipLab.Web.Features.Classes;
@@ -26,8 +29,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace GossipLab.Tests.Web.Pages;
 
 /// <summary>
-/// Every step of every built-in story and lesson shows the same runs and the same result in all five places: its own
-/// screen, the presenter, a class, an embedded frame and a recording.
+/// Every step of every built-in story and lesson shows the same runs and the same result in all six places: its own
+/// screen, the presenter, a class, an embedded frame, a recording and the static site.
 /// </summary>
 public sealed class CourseContractTests : MudContext
 {
@@ -63,13 +66,14 @@ public sealed class CourseContractTests : MudContext
 
     [Theory]
     [MemberData(nameof(Courses))]
-    public async Task All_five_places_show_the_same_runs_and_results(string slug, string choices)
+    public async Task All_six_places_show_the_same_runs_and_results(string slug, string choices)
     {
         var lesson = Catalog.Find(slug)!;
         var course = Course.Of(lesson);
         course.Choices = choices;
         await using var rig = new ClassRig();
         await rig.StartAsync(ClassContent.Of(lesson) with { Choices = choices }, students: 0);
+        await using var site = (SiteCourse)await SiteRig.OpenScreenAsync(LessonPath.AddressOf(lesson, 0));
         var recorded = new Queue<RecordingPart>(RecordingPlan.Of(lesson, choices).Parts);
 
         foreach (var step in Enumerable.Range(0, lesson.StepCount).Where(step => !course.IsLeftOut(step)))
@@ -80,6 +84,7 @@ public sealed class CourseContractTests : MudContext
             Assert.Equal(Math.Max(1, own.Slide.SceneNames.Count), own.Runs.Count);
             AssertSame(own, await InPresenterAsync(LessonPath.On(PageRoutes.Present, own.Slide)));
             AssertSame(own, await InClassAsync(rig, step));
+            AssertSame(own, await OnSiteAsync(site, PageRoutes.StoryStep(lesson.Slug, step, choices)));
             Assert.Equal(own.Runs, await EmbeddedAsync(LessonPath.On(PageRoutes.Embed, own.Slide)));
             Assert.Equal(own.Runs, parts.Select(part => EndOf(part.Scene)));
             Assert.All(parts, part => Assert.StartsWith(own.Slide.Text, part.Text, StringComparison.Ordinal));
@@ -158,6 +163,23 @@ public sealed class CourseContractTests : MudContext
     {
         await rig.Live.GoToAsync(step);
         return await LeadAsync(async () => (await rig.ViewAsync()).Slide!, rig.AdvanceAsync, () => rig.Live.View!.Lab!);
+    }
+
+    private static async Task<Shown> OnSiteAsync(SiteCourse site, string address)
+    {
+        Assert.True(await site.TryShowAsync(ScreenRouter.AddressOf(address)));
+        var player = site.Player;
+        var shown = await LeadAsync(LookAsync, NextAsync, () => player.Lab);
+        Assert.Contains(shown.Slide.Result, SiteRig.TextOf(await site.DescribeAsync()), StringComparison.Ordinal);
+        return shown;
+
+        Task NextAsync() => site.ActAsync(new SiteRequest(SiteAction.Next) { Text = player.Slide.Next?.Id });
+
+        async Task<Slide> LookAsync()
+        {
+            await site.DescribeAsync();
+            return player.Slide;
+        }
     }
 
     // Presses "next" whenever the step waits for that, and watches each run to its end.

@@ -26,7 +26,8 @@ export function curveBlock() {
         dots.map((dot) => el("svg:polyline.line.dot", { points: `${dot} ${dot}` })),
         el("svg:polyline.drawn", { points: pointsOf(scale, drawn) })),
       axisOf("columns", names),
-      el("figcaption.row.note", {}, axisTitle, key("drawn", "You", drawn), key("run", "This run", run),
+      axisOf("columns", [axisTitle]),
+      el("figcaption.row.note", {}, key("drawn", "You", drawn), key("run", "This run", run),
         key("band", "90 % of other runs", band)));
   }
   return { element, style: "chart", show };

@@ -3,6 +3,8 @@
 /** @type {(message: object, transfer?: Transferable[]) => void} */
 const send = (message, transfer = []) => self.postMessage(message, { transfer });
 
+const fail = (error) => send({ type: "failure", error: `${error?.message ?? error}` });
+
 /** Downloads the packed engine, and reports the share that has arrived. */
 async function download(address) {
   const response = await fetch(address);
@@ -46,12 +48,13 @@ async function start() {
   const load = (type, name) => (type === "dotnetjs"
     ? URL.createObjectURL(new Blob([files.get(name)], { type: "text/javascript" }))
     : Promise.resolve(new Response(files.get(name), { headers: { "Content-Type": "application/wasm" } })));
-  const runtime = await dotnet.withResourceLoader(load).create();
+  // Without locateFile, the runtime resolves a name against the address of its own script, which is that of a blob.
+  const runtime = await dotnet.withResourceLoader(load).withModuleConfig({ locateFile: (name) => name }).create();
   runtime.setModuleImports("port", {
     sendPage: (json) => send({ type: "page", json }),
     sendFrame: (source, frame) => send({ type: "frame", source, frame }, [frame.buffer]),
     navigate: (address) => send({ type: "navigate", address }),
-    fail: (error) => send({ type: "failure", error }),
+    fail,
     read,
   });
   const exports = await runtime.getAssemblyExports(runtime.getConfig().mainAssemblyName);
@@ -60,12 +63,15 @@ async function start() {
 
 const engine = start();
 
+// The runtime reports some failures of its start only in this way.
+self.addEventListener("unhandledrejection", ({ reason }) => fail(reason));
+
 // With "onmessage", the runtime would take this worker for one of its own threads, and never start.
 self.addEventListener("message", async ({ data: { id, method, values } }) => {
   try {
     await (await engine)[method](...values);
     send({ type: "done", id });
   } catch (error) {
-    send({ type: "failure", error: `${error?.message ?? error}` });
+    fail(error);
   }
 });
