@@ -85,6 +85,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var (kind, headline) = verdict switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
+            { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
+                $"{Share(failed, all, "is", "are")} down, and {missing:N0} more {(missing == 1 ? "is" : "are")} "
+                + "missing."),
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down."),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),

@@ -67,6 +67,14 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void The_headline_counts_members_without_a_name_apart_from_those_that_it_names()
+    {
+        _assessor = new MemberAssessor(_cluster) { Expected = 4 };
+
+        Assert.StartsWith("Down: 1 of 4 members is down, and 1 more is missing. Down: n2.", TextOf(Round([Dead])));
+    }
+
+    [Fact]
     public void A_removal_before_watching_began_is_no_proof_of_a_leave() => Assert.Equal(
         "Unknown: The state of the cluster is unknown. n2 left, or failed and was removed, before watching began.",
         TextOf(Round([Removed])));
