@@ -36,17 +36,21 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
 
     /// <summary>Writes other settings into the file, and returns a message about that.</summary>
     /// <exception cref="FormatException">That would change more than the settings; nothing is written.</exception>
-    public string Write(ConfigurationChange change) =>
-        $"{Replace(Path, Configuration.Text, change.Text)}; restart all members with it";
+    public string Write(ConfigurationChange change)
+    {
+        var text = change.Text ?? throw Unwritable(Path, Configuration.FindUnwritable(change.Options));
+        return $"{Replace(Path, Configuration.Text, text)}; restart all members with it";
+    }
+
+    /// <summary>Returns the error for settings that cannot be written, with the member if it is known.</summary>
+    public static FormatException Unwritable(string path, string? member) => new(
+        $"{path}: the settings cannot be written for {member ?? "every member"} without changing other parts. "
+        + "Nothing was written; enter them by hand");
 
     /// <summary>Replaces the text of a file, and returns a message about that.</summary>
-    /// <exception cref="FormatException">There is no new text, or the file no longer has the old one.</exception>
-    public static string Replace(string path, string before, string? after)
+    /// <exception cref="FormatException">The file no longer has the old text.</exception>
+    public static string Replace(string path, string before, string after)
     {
-        var text = after ?? throw new FormatException(
-            $"{path}: the settings cannot be written for every member without changing other parts. Nothing was "
-            + "written; enter them by hand");
-
         // A new file in its place would lose the owner, the rights and the links.
         using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
         var mark = Encoding.UTF8.GetPreamble();
@@ -59,7 +63,7 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
             throw new FormatException($"{path}: was changed during the search, or is not UTF-8; nothing was written");
         }
 
-        OutputFile.Overwrite(file, [.. mark.AsSpan(0, start), .. Encoding.UTF8.GetBytes(text)]);
+        OutputFile.Overwrite(file, [.. mark.AsSpan(0, start), .. Encoding.UTF8.GetBytes(after)]);
         return $"{path} was changed";
     }
 }

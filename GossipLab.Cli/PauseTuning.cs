@@ -86,8 +86,14 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
         var detector = searches[0].Configuration;
         var needed = searches.Select(search => search.After).OfType<TimeoutFigures>()
             .OrderBy(figures => detector.Timeout.Get(figures.Node)).ToList();
-        return needed.Count == 0 || needed.Exists(figures => figures.Deaths > 0) ? $"{Path} was not changed"
-            : ConfigurationFile.Replace(Path, detector.Text, detector.Write(needed[^1].Node));
+        if (needed.Count == 0 || needed.Exists(figures => figures.Deaths > 0))
+        {
+            return $"{Path} was not changed";
+        }
+
+        var node = needed[^1].Node;
+        var text = detector.Write(node) ?? throw ConfigurationFile.Unwritable(Path, detector.FindUnwritable(node));
+        return ConfigurationFile.Replace(Path, detector.Text, text);
     }
 
     private static object JsonOf(DetectorConfiguration detector, TimeoutFigures figures) => new

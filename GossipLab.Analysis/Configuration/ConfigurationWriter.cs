@@ -41,6 +41,13 @@ internal static class ConfigurationWriter
         return again.Count == members.Count && again.TrueForAll(member => Has(member, options)) ? written : null;
     }
 
+    /// <summary>Returns the first of several members that cannot be written; null if there is none.</summary>
+    /// <param name="members">The configurations of all members in one text.</param>
+    /// <param name="options">The new settings.</param>
+    public static SettingReading? FindUnwritable(IReadOnlyList<SettingReading> members, MembershipOptions options) =>
+        members.Count < 2 || members.Count * members[0].Found.Text.Whole.Length > MaxChecked ? null
+            : members.FirstOrDefault(member => Write(member, options, isAlone: false) is null);
+
     /// <summary>
     /// Returns the whole text with other settings; null if no result can be read back with these settings and without
     /// other differences.

@@ -165,6 +165,11 @@ public sealed class GossipConfiguration
         return Groups.Count == 1 ? ConfigurationWriter.WriteAll(_members, options) : null;
     }
 
+    /// <summary>Names the member that prevents <see cref="Write"/>; null unless it is one of several.</summary>
+    /// <param name="options">The new settings.</param>
+    public string? FindUnwritable(MembershipOptions options) =>
+        ConfigurationWriter.FindUnwritable(_members, options)?.Found.Label;
+
     private static GossipConfiguration Find(string text, GossipPool pool, ProgramChoice choice)
     {
         var all = ConfigurationFinder.Find(text, choice, out var error);

@@ -151,6 +151,11 @@ public sealed partial class DetectorConfiguration
         return isRight ? text : null;
     }
 
+    /// <summary>Names the member that prevents <see cref="Write"/>; null unless it is one of several.</summary>
+    /// <param name="node">Settings with the new timeout.</param>
+    public string? FindUnwritable(GossipNodeOptions node) => _all.Count < 2 ? null
+        : _all.Find(member => NumberOf(member.Node) < NumberOf(node) && FindEdit(member, node) is null)?.Found.Label;
+
     /// <summary>Returns the members with equal settings together, those with the shortest timeout first.</summary>
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     internal static List<DetectorConfiguration> GroupsOf(List<FoundConfiguration> members)

@@ -242,10 +242,14 @@ internal sealed class ConfigurationFinder
         }
 
         var members = new List<FoundConfiguration>();
-        foreach (var found in services.SelectMany(service => SearchAlone(service).GroupBy(one => one.Format)))
+        foreach (var service in services)
         {
-            var chosen = found.First().IsMember ? found.Where(one => one.IsMember) : found.Take(1);
-            members.AddRange(chosen.Select(one => one with { IsMember = true }));
+            var name = service.Text.Split(':', 2)[0].Trim();
+            foreach (var found in SearchAlone(service).GroupBy(one => one.Format))
+            {
+                var chosen = found.First().IsMember ? found.Where(one => one.IsMember) : found.Take(1);
+                members.AddRange(chosen.Select(one => one with { IsMember = true, Service = name }));
+            }
         }
 
         var hasSeveral = HasSeveral(members);
@@ -317,6 +321,12 @@ internal sealed record FoundConfiguration(
 
     /// <summary>Whether it is known to be that of one member among several, and not one of its files.</summary>
     public bool IsMember { get; init; } = Text.IsJsonOnly;
+
+    /// <summary>Name of its service in a compose file; null if it is not one of several services.</summary>
+    public string? Service { get; init; }
+
+    /// <summary>The member in words, for example "the service redis-2".</summary>
+    public string Label => Service is null ? $"the member at line {Line}" : $"the service {Service}";
 
     /// <summary>Position of its start in the whole text.</summary>
     public int Place => Text.SourceOf(Root.Start);

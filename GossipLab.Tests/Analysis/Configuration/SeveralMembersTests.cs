@@ -134,6 +134,22 @@ public sealed class SeveralMembersTests
         Assert.Null(read.Write(read.Timeout.WithNumber!(read.Node, 20_000)));
     }
 
+    [Fact]
+    public void The_service_that_prevents_writing_is_named()
+    {
+        var read = GossipConfiguration.Read("""
+            services:
+              first:
+                command: redis-server --cluster-enabled yes --cluster-node-timeout 5000
+              second:
+                command: redis-server --cluster-enabled yes
+            """).Detector!;
+        var node = read.Timeout.WithNumber!(read.Node, 20_000);
+
+        Assert.Null(read.Write(node));
+        Assert.Equal("the service second", read.FindUnwritable(node));
+    }
+
     private static string? WithTimeout(string text, int value)
     {
         var read = GossipConfiguration.Read(text).Detector!;
