@@ -8,6 +8,7 @@ using GossipLab.Operations.Tuning;
 using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Tune;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 
@@ -124,6 +125,18 @@ public sealed class TuneTests : MudContext
 
         form.WaitForAssertion(() => Assert.Equal(TuneText.NoText, Find(form, TuneTestIds.Error).TextContent));
         Assert.Equal(before, Find(form, TuneTestIds.Text).GetAttribute("value"));
+    }
+
+    [Fact]
+    public void A_text_of_the_visitor_is_not_shown_as_an_example_for_another_program()
+    {
+        var form = RenderForm();
+
+        form.FindComponent<InputFile>().UploadFiles(
+            InputFileContent.CreateFromText("cluster-enabled yes\ncluster-node-timeout 7000\n", "redis.conf"));
+
+        form.WaitForAssertion(() => Assert.Equal(
+            TuneText.OwnText, form.FindComponent<SelectField<string>>().Instance.Value));
     }
 
     [Fact]

@@ -35,7 +35,6 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     private ElementReference _form;
     private GossipConfiguration _configuration = null!; // Read before the first render.
     private TuningSearch? _taken;
-    private TunePreset? _preset;
     private DetectorConfiguration? _detector;
     private PauseTuner? _pauses;
     private string? _error;
@@ -74,7 +73,13 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     [SupplyParameterFromQuery(Name = PauseKey)]
     private string? PauseSeconds { get; set; }
 
-    private string PresetName => (_preset ?? TunePreset.All[0]).Name;
+    // A text that was pasted or edited is no longer the example, and may be for another program.
+    private TunePreset? Example => TunePreset.All.FirstOrDefault(preset => preset.Text == _draft.Text);
+
+    private string PresetName => Example?.Name ?? TuneText.OwnText;
+
+    private IEnumerable<SelectOption<string>> Presets => TunePreset.All.Select(preset => preset.Name)
+        .Concat(Example is null ? [TuneText.OwnText] : []).Select(name => new SelectOption<string>(name, name));
 
     private IEnumerable<SelectOption<int>> Groups =>
         _configuration.Groups.Select((group, index) => new SelectOption<int>(index, group.Place));
@@ -115,7 +120,6 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
             && TuneDraft.Read(fields) is { } saved && _draft.Text == before)
         {
             _draft = saved;
-            _preset = TunePreset.All.FirstOrDefault(preset => preset.Text == saved.Text && preset.Pool == saved.Pool);
             ParseConfiguration();
             StateHasChanged();
         }
@@ -133,7 +137,6 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     {
         if (TunePreset.All.FirstOrDefault(preset => preset.Name == name) is { } chosen)
         {
-            _preset = chosen;
             _draft.Text = chosen.Text;
             _draft.Pool = chosen.Pool;
             _draft.Program = TuneDraft.AnyProgram;

@@ -20,6 +20,7 @@ internal static class TuneText
 
     public const string Configuration = "Configuration";
     public const string Preset = "Start from";
+    public const string OwnText = "Your own text";
     public const string Text = "Configuration, file or command line";
     public const string Upload = "Or open files";
     public const string UploadHint =
