@@ -98,7 +98,8 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
-        causes = Consistency.WithoutContradictions(causes.ConvertAll(cause => OwnLines.Amend(facts, cause)));
+        causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
+        causes = Consistency.WithoutContradictions(causes);
         var state = EndState.Of(facts, causes);
         var gap = Consistency.FindGap(facts, state, causes);
         var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);

@@ -109,7 +109,8 @@ internal sealed class ClusterLogBuilder
             UntimedEvents = _untimed,
         };
         log = WithRaftApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
-        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(OwnLines.WithoutFailedStarts(log))));
+        log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
+        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
 
     private static ClusterLog WithRaftApart(ClusterLog log)

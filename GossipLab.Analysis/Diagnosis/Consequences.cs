@@ -55,7 +55,7 @@ internal static class Consequences
             .Where(found => found.Kind == LogEventKind.LoadedNothing && IsFromPrimary(facts, found))
             .Where(load => facts.Restarts.All(other =>
                 members.Contains(other.Author) || other.At > load.At || other.At < load.At - Reload))
-            .Cast<LogEvent?>().FirstOrDefault();
+            .FirstOrNull();
     }
 
     /// <summary>Returns the sentence for the result of <see cref="FindEmptied"/>.</summary>

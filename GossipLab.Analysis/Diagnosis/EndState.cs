@@ -35,6 +35,9 @@ public enum Absence
 
     /// <summary>Nobody reports it as failed, but its log lacks lines that a running member writes.</summary>
     Silent,
+
+    /// <summary>It has left and was started again, and no line shows it together with another member since.</summary>
+    NotRejoined,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -51,8 +54,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 {
     private const int MaxRemarks = 3;
     private const int ProbesOfSuspicion = 15;
-    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxJoin = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
+
+    /// <summary>Whether the text says that further members may be down, which no line can show.</summary>
+    public bool MayLackMembers { get; private init; }
 
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
@@ -99,8 +106,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             remarks.Add(Limit);
         }
 
+        if (facts.AllOutages.Any(outage => LoneRefusals.MayBeRemovals(facts, outage)))
+        {
+            remarks.Add("If those that refuse commands were removed (del-node, CLUSTER RESET), all others may run.");
+        }
+
         text = $"{text} {facts.NamesOf(refusing)} {refusal}. {string.Join(' ', remarks)}";
-        return new EndState(facts.End, absent, text);
+        return new EndState(facts.End, absent, text) { MayLackMembers = true };
     }
 
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
@@ -119,25 +131,27 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             _ when !outage.IsOpen && !isUnanswered => null,
             { Kind: FaultKind.SecondPool } => null,
+            _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
 
             // The smaller side of a partition lists the larger one as failed. That counts only if its own side agrees.
             { Kind: FaultKind.Partition, Period.Until: null } when !cause.Members.Contains(outage.Member)
                 && outage is { IsOpen: true, First.IsSecondPool: false } && !(member.Last > outage.To)
                 && outage.Listers.Except(cause.Members).Any() => Absence.ListedAsFailed,
             not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) => null,
-            _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when back is not null => Absence.Replaced,
             { Period.Until: not null } when HasNewId(facts, outage) => Absence.ListedAsFailed,
             { Period.Until: { } until } when outage is { IsOpen: true, First.IsSecondPool: false }
                 && outage.From > until && !member.IsRenamed => Absence.ListedAsFailed,
-            { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: not null } =>
-                null,
+            { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: { } until }
+                => IsStillListed(facts, outage, until) ? Absence.ListedAsFailed : null,
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
                 or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
             _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
             _ when isUnanswered => facts.End - outage.To <= ProbesOfSuspicion * facts.ProbeInterval
                 && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
+                Absence.ListedAsFailed,
+            { Kind: FaultKind.Partition } when !PartitionEnds.IsKnownToRun(facts, cause, outage) =>
                 Absence.ListedAsFailed,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
@@ -161,6 +175,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static bool IsOnlyInferred(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.From, outage.To).All(one => !one.IsFailure || one.Kind == LogEventKind.Unheard);
 
+    // A restart does not end a fault of the network.
+    private static bool IsStillListed(LogFacts facts, LogOutage outage, TimeSpan restart) =>
+        outage is { IsOpen: true, IsListed: true, First.IsSecondPool: false }
+        && !facts.Log.Members[outage.Member].IsRenamed && facts.End - restart > MaxSilence;
+
     private static bool HasRestarted(LogFacts facts, LogOutage outage) =>
         facts.Next(outage.Member, LogEventKind.Started, outage.From) is not null;
 
@@ -177,13 +196,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         return back?.At > outage.To ? back : null;
     }
 
-    // A member that is cut off can end without a line.
+    // A member that is cut off can end without a line. Without probes, all logs then end long before they are read.
     private static IEnumerable<string> DescribeSilence(LogFacts facts, List<AbsentMember> absent)
     {
+        var maxSilence = facts.Log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue;
         int[] silent =
         [
             .. absent.Where(one => one.Kind == Absence.Unreached).Select(one => one.Member)
-                .Where(member => facts.End - facts.Log.Members[member].Last > MaxSilence),
+                .Where(member => facts.End - facts.Log.Members[member].Last > maxSilence),
         ];
         if (silent.Length > 0)
         {
@@ -211,7 +231,22 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         // Others can list it as alive again while it shuts down.
         return OwnLines.FindFinalShutdown(facts, member) is { } stop
-            ? new AbsentMember(member, Absence.Left, stop.At) : null;
+            ? new AbsentMember(member, Absence.Left, stop.At) : FindNotRejoined(facts, member);
+    }
+
+    // Nobody misses a member that has left, or tries to reach it.
+    private static AbsentMember? FindNotRejoined(LogFacts facts, int member)
+    {
+        if (!facts.HasLeft(member) || !facts.About(member).Any(found => found.Kind == LogEventKind.Left))
+        {
+            return null;
+        }
+
+        var start = facts.Restarts.Where(one => one.Author == member && facts.End - one.At > MaxJoin)
+            .Select(one => (TimeSpan?)one.At).LastOrDefault();
+        return start is { } at && !facts.Within(at - MaxJoin / 2, facts.End)
+            .Any(found => found.Concerns(member) && found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found))
+            ? new AbsentMember(member, Absence.NotRejoined, at) : null;
     }
 
     // A member that is cut off tries all others, so its attempts alone do not count.
@@ -272,6 +307,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}", $"are {word}"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
+            Absence.NotRejoined =>
+                ("was started again, but has not rejoined", "were started again, but have not rejoined"),
             Absence.Suspected => ("is suspected", "are suspected"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
             Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),

@@ -24,7 +24,8 @@ internal static class FrozenProcesses
         var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.
         var left = facts.Accused();
         var freezes = all
-            .Where(outage => outage.Accusers.Count >= minAccusers && left.Contains(outage.Member))
+            .Where(outage => left.Contains(outage.Member))
+            .Where(outage => outage.Accusers.Count >= minAccusers || (outage.IsWithinSide && IsStated(facts, outage)))
             .GroupBy(outage => outage.Member).Where(outages => IsRare([.. outages]))
             .Select(outages => (Count: outages.Count(), Frozen: outages.Where(one => IsFrozen(facts, one)).ToList()))
             .Where(one => 2 * one.Frozen.Count > one.Count).Select(one => one.Frozen)
@@ -102,7 +103,14 @@ internal static class FrozenProcesses
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = member.Silences[middle].From <= outage.From ? (middle + 1, high) : (low, middle);
+            if (member.Silences[middle].From <= outage.From)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
         return low > 0 && member.Silences[low - 1] is var silence && silence.To >= outage.End - Moment

@@ -76,6 +76,9 @@ internal sealed class LogFacts
     /// <summary>The attempts to join that never succeeded.</summary>
     public FailedJoins Joins { get; }
 
+    /// <summary>The changes of address after which no line shows that the node is reached there.</summary>
+    public List<LogEvent> UnconfirmedAddresses => field ??= ReplicaCauses.FindUnconfirmedAddresses(this);
+
     /// <summary>Number of members. Addresses without a member have the indexes from here on.</summary>
     public int MemberCount { get; }
 
@@ -124,7 +127,7 @@ internal sealed class LogFacts
 
     /// <summary>Returns the first event of a kind that a member wrote from a time on; null if there is none.</summary>
     public LogEvent? Next(int member, LogEventKind kind, TimeSpan from) => By(member, from, TimeSpan.MaxValue)
-        .Where(found => found.Kind == kind).Cast<LogEvent?>().FirstOrDefault();
+        .FirstOf(found => found.Kind == kind);
 
     public string NameOf(int member) => Log.Members[member].Name;
 
@@ -181,7 +184,9 @@ internal sealed class LogFacts
             list.Add(found);
         }
 
-        var outages = Outages.ToLookup(outage => explanation.Explains(outage.FirstFailure ?? outage.First));
+        // Outages that different sides report have different causes. Of two, a cause explains only the later one.
+        var outages = Outages.ToLookup(outage => IsExplained(outage) && !(outage.Next is { } next && IsExplained(next)
+            && !PartitionEnds.CanExplainBoth(explanation.Cause, outage, next)));
         Problems = rest;
         Outages = [.. outages[false]];
         if (explained.Count == 0)
@@ -198,6 +203,8 @@ internal sealed class LogFacts
             Outages = [.. outages[true]],
         };
         return cause.Period == default ? cause with { Period = PeriodOf(cause, explanation.IsRepeating) } : cause;
+
+        bool IsExplained(LogOutage outage) => explanation.Explains(outage.FirstFailure ?? outage.First);
     }
 
     /// <summary>Divides events in the order of time wherever a pause is longer than a limit.</summary>
@@ -251,18 +258,10 @@ internal sealed class LogFacts
     private IncidentPeriod PeriodOf(LikelyCause cause, bool isRepeating)
     {
         var members = cause.Members.ToHashSet();
-        var outages = cause.Outages
+        var telling = cause.Kind == FaultKind.Partition ? PartitionEnds.FindTelling(this, cause) : null;
+        var outages = telling ?? cause.Outages
             .Where(outage => members.Count == 0 || members.Contains(outage.Member) || outage.First.IsSecondPool)
             .ToList();
-
-        // A member that has shut down stays failed, so only the others can show that the network works again.
-        var ended = cause.Kind == FaultKind.Partition
-            ? members.Where(member => OwnLines.FindFinalShutdown(this, member) is not null).ToList() : [];
-        if (ended.Count > 0 && ended.Count < members.Count)
-        {
-            outages = [.. cause.Outages.Where(outage => !ended.Contains(outage.Member))];
-        }
-
         var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
         var minPause = cause.Problems[^1].IsSync ? MinSyncPause : MinPause;
         var isRecent = End - cause.To <= minPause || End - cause.To <= 3 * usualPause;

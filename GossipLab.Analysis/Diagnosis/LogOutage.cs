@@ -10,12 +10,15 @@ public sealed class LogOutage
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     private const int MaxFew = 3;
+    private const int MaxComplete = 12; // Of more members that report a failure, not all are kept.
+    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan NewFault = TimeSpan.FromSeconds(10);
 
     private readonly HashSet<int> _accusers = [];
     private readonly HashSet<int> _listers = [];
     private TimeSpan? _failedAt;
-    private LogOutage? _earlier; // An outage that only a few reported, and that had not ended at the start of this one.
+    private bool _hasRunOn;
+    private LogOutage? _earlier; // An outage that one side reported, and that had not ended at the start of this one.
 
     private LogOutage(LogEvent first)
     {
@@ -67,6 +70,15 @@ public sealed class LogOutage
     /// <summary>The first line that lists it as failed; null if there is none.</summary>
     internal LogEvent? FirstFailure { get; private set; }
 
+    /// <summary>The outage that began on another side while this one lasted; null if there is none.</summary>
+    internal LogOutage? Next { get; private set; }
+
+    /// <summary>Whether it began while another side missed the member, and the member ran.</summary>
+    internal bool IsWithinSide { get; private set; }
+
+    /// <summary>Whether a program that also reports returns has listed it as failed.</summary>
+    internal bool IsListed { get; private set; }
+
     /// <summary>Finds the outages of all members, in the order of their start.</summary>
     /// <param name="log">The events.</param>
     public static IReadOnlyList<LogOutage> Find(ClusterLog log)
@@ -84,15 +96,19 @@ public sealed class LogOutage
             {
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
-                    if (current is null || current.IsOver(found.At) || current.IsOfFewOthers(found, authors))
+                    if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors))
                     {
-                        current = new LogOutage(found) { _earlier = current is { IsOpen: true } ? current : null };
+                        var earlier = current is { IsOpen: true } ? current : null;
+                        current = new LogOutage(found) { _earlier = earlier };
+                        current.IsWithinSide = earlier is { _hasRunOn: true };
+                        earlier?.Next = current;
                         latest[place] = current;
                         outages.Add(current);
                         current.AddConnection(connections[place]);
                     }
 
                     current.Add(found);
+                    latest[pool + found.Author]?.AddOwnLine(found);
                     break;
                 case LogEventKind.ConnectionSilent or LogEventKind.ConnectionRefused or LogEventKind.ConnectionTimeout:
                     connections[place] = found;
@@ -109,6 +125,7 @@ public sealed class LogOutage
             }
         }
 
+        WaitForListers(log, outages);
         return outages;
     }
 
@@ -116,21 +133,53 @@ public sealed class LogOutage
     /// <param name="time">The time.</param>
     public bool Contains(TimeSpan time) => time >= From - Moment && (time <= End || ReturnedAt is null);
 
+    // A member can restart or wake up within its side of a partition. That is no return to the other side.
+    private static void WaitForListers(ClusterLog log, List<LogOutage> outages)
+    {
+        var returned = outages.FindAll(one => one is { IsListed: true, IsOpen: false, _listers.Count: <= MaxComplete });
+        if (returned.Count == 0)
+        {
+            return;
+        }
+
+        var joins = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Joined);
+        foreach (var outage in returned)
+        {
+            var latest = outage.End + NewFault;
+            var join = joins.Of(outage.Member, outage.From, TimeSpan.MaxValue)
+                .Where(found => found.IsSecondPool == outage.First.IsSecondPool)
+                .Where(found => outage._listers.Contains(found.Author))
+                .Select(found => (TimeSpan?)found.At).FirstOrDefault();
+            if (!(join <= latest) && outage._listers.Any(lister => log.Members[lister].Last > latest))
+            {
+                outage.ReturnedAt = join;
+            }
+        }
+    }
+
     private bool IsOver(TimeSpan now) => ReturnedAt is { } back && back > To
         ? now - back > Moment : !IsFailed && now - To > MaxPause;
 
-    // A member that is cut off lists all others as failed. If one of these then really fails, that is another outage.
-    private bool IsOfFewOthers(LogEvent found, int authors)
+    // A verdict reaches all members of one side at once. One that probes the member later is on another side, and
+    // reports another fault. That needs a sign of a partition: the member ran on, or only a few missed it.
+    private bool IsOfOtherSide(LogEvent found, int authors)
     {
-        if (found.Kind != LogEventKind.Suspicion || found.At - From <= NewFault || _accusers.Count > MaxFew
-            || _listers.Count > MaxFew)
+        if (found.Kind != LogEventKind.Suspicion || !IsFailed || _listers.Count > MaxComplete
+            || _accusers.Contains(found.Author) || _listers.Contains(found.Author))
         {
             return false;
         }
 
-        var known = _accusers.Union(_listers).ToList();
-        return IsFailed && !known.Contains(found.Author) && known.Count <= MaxFew && 2 * known.Count < authors;
+        if (_hasRunOn && found.At - To > Spreading)
+        {
+            return true;
+        }
+
+        return found.At - From > NewFault && _accusers.Count <= MaxFew
+            && _accusers.Union(_listers).Count() is <= MaxFew and var known && 2 * known < authors;
     }
+
+    private void AddOwnLine(LogEvent found) => _hasRunOn |= found.At > From + Moment;
 
     private void Add(LogEvent found)
     {
@@ -139,6 +188,7 @@ public sealed class LogOutage
         {
             _failedAt = found.At;
             FirstFailure ??= found;
+            IsListed |= found.Kind == LogEventKind.Failed;
             _listers.Add(found.Author);
         }
         else
@@ -149,7 +199,8 @@ public sealed class LogOutage
 
     private void AddConnection(LogEvent? found)
     {
-        if (found is { } connection && Contains(connection.At))
+        if (found is { } connection && Contains(connection.At)
+            && !(_hasRunOn && IsFailed && !_accusers.Contains(connection.Author)))
         {
             IsListening |= connection.Kind == LogEventKind.ConnectionSilent;
             IsRefusing |= connection.Kind == LogEventKind.ConnectionRefused;
@@ -165,10 +216,11 @@ public sealed class LogOutage
             ReturnedAt = at;
         }
 
-        if (_earlier is not null)
+        for (var earlier = _earlier; earlier is not null; earlier = earlier._earlier)
         {
-            _earlier.ReturnedAt = at;
-            _earlier = null;
+            earlier.ReturnedAt = at;
         }
+
+        _earlier = null;
     }
 }

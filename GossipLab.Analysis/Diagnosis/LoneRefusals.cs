@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal sealed class LoneRefusals(ClusterLog log)
 {
+    public const string Reservation = "That does not hold if the nodes that refuse commands were removed (del-node, "
+        + "CLUSTER RESET), which causes the same lines.";
+
     private const int MaxLosses = 200;
     private const int MinCluster = 3;
     private const int MinRestarts = 2;
@@ -38,6 +41,16 @@ internal sealed class LoneRefusals(ClusterLog log)
         return $"No other log confirms what {name} lost at {at}: it may have been removed or reset (del-node, CLUSTER "
             + "RESET), or cut off." + (haveWritten ? "" : " If it was not, check whether the others still run.");
     }
+
+    /// <summary>
+    /// Returns whether a member is missed only through the refusals of nodes that may have been removed: no line shows
+    /// that any of them had a replica or a primary.
+    /// </summary>
+    public static bool MayBeRemovals(LogFacts facts, LogOutage outage) =>
+        outage is { IsOpen: true, First.Kind: LogEventKind.Unheard } && outage.To == outage.From
+        && facts.Within(outage.From, outage.From + Together).Where(found => found.Kind == LogEventKind.LostMajority)
+            .SelectMany(loss => facts.By(loss.Author)).All(found => found.Kind is not (LogEventKind.Following
+                or LogEventKind.Synchronized or LogEventKind.ReplicaConnected or LogEventKind.ReplicaLost));
 
     /// <summary>Returns the log in which such losses are marked.</summary>
     public ClusterLog Mark()

@@ -22,13 +22,20 @@ internal static class MajorityLosses
         }
 
         var classified = new LoneRefusals(log with { Events = Classify(log) }).Mark();
-        return classified with { Events = LogClocks.InOrder([.. classified.Events, .. FindUnheard(classified)]) };
+        LogEvent[] inferred = [.. FindUnheard(classified), .. FindUnreportedReturns(classified)];
+        return classified with { Events = LogClocks.InOrder([.. classified.Events, .. inferred]) };
     }
 
     /// <summary>Returns whether a node refused requests at a time. It then reports no further loss.</summary>
     public static bool WasUnavailable(IEnumerable<LogEvent> written, TimeSpan at) => written
         .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
         .Select(IsRefusal).LastOrDefault();
+
+    /// <summary>Returns whether the last of some lines of a node leave it with a verdict on another one.</summary>
+    public static bool ListsAsFailed(IEnumerable<LogEvent> written, int subject) => written
+        .Where(found => found.Kind == LogEventKind.Started || (found.Subject == subject
+            && found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed or LogEventKind.Joined))
+        .Select(found => found.IsFailure).LastOrDefault();
 
     /// <summary>Returns whether a node has started under a new id, and has not been added to the cluster.</summary>
     public static bool IsOutside(LogMember member, IEnumerable<LogEvent> written) => member.IsRenamed && written
@@ -59,6 +66,22 @@ internal static class MajorityLosses
         return events;
     }
 
+    // A node that serves again is reached by a majority, also if those that declared it failed write nothing more.
+    private static IEnumerable<LogEvent> FindUnreportedReturns(ClusterLog log)
+    {
+        var written = new EventIndex(log, found => found.Author);
+        foreach (var outage in LogOutage.Find(log).Where(one => one.IsOpen && !log.Members[one.Member].IsRenamed))
+        {
+            var states = written.Of(outage.Member, outage.From - Together, TimeSpan.MaxValue)
+                .Where(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority).ToList();
+            if (states is [.., { Kind: LogEventKind.LostMajority }, { Kind: LogEventKind.Available } back]
+                && back.At > outage.To + Moment && outage.Listers.All(lister => log.Members[lister].Last < back.At))
+            {
+                yield return back with { Kind = LogEventKind.Joined, Author = outage.First.Author };
+            }
+        }
+    }
+
     private static IEnumerable<LogEvent> FindUnheard(ClusterLog log)
     {
         var written = new EventIndex(log, found => found.Author);
@@ -69,14 +92,19 @@ internal static class MajorityLosses
         var until = TimeSpan.MinValue;
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
-            if (loss.IsUnconfirmed || loss.At <= until || HasMajorityElsewhere(loss)
+            if (loss.IsUnconfirmed || loss.At <= until || HasMajorityElsewhere(loss) || IsStillListed(loss)
                 || outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;
             }
 
-            var end = written.Of(loss.Author, loss.At, TimeSpan.MaxValue).Cast<LogEvent?>()
-                .FirstOrDefault(found => found?.Kind == LogEventKind.Available);
+            var end = written.Of(loss.Author, loss.At, TimeSpan.MaxValue)
+                .FirstOf(found => found.Kind == LogEventKind.Available);
+            if (end?.At - loss.At < Moment)
+            {
+                continue; // The others have had no time to report the same.
+            }
+
             until = end?.At ?? TimeSpan.MaxValue;
             int[] silent = [.. Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At))];
 
@@ -96,6 +124,11 @@ internal static class MajorityLosses
             }
         }
 
+        // Nodes that still list this one as failed have not heard from it, and so have no reason to write.
+        bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>
+            ListsAsFailed(written.Of(member, TimeSpan.MinValue, loss.At), loss.Author)
+            && !outages[member].Any(outage => outage.Contains(loss.At)));
+
         // A verdict that this node does not learn of was reached on another side.
         bool HasMajorityElsewhere(LogEvent loss)
         {
@@ -108,7 +141,7 @@ internal static class MajorityLosses
         // The majority can be back without this node. Then it is declared failed, or it starts again.
         LogEvent? FindReturn(int member, TimeSpan lostAt, LogEvent back)
         {
-            var next = written.Of(member, lostAt, back.At + Together).Cast<LogEvent?>().FirstOrDefault();
+            var next = written.Of(member, lostAt, back.At + Together).FirstOrNull();
             var isDeclared = outages[member].Any(outage => outage.From > lostAt && (outage.Contains(back.At)
                 || (outage.From > back.At && outage.From - back.At < Together && !(next?.At < outage.From))));
             if (isDeclared)
@@ -129,6 +162,7 @@ internal static class MajorityLosses
             && !IsOutside(log.Members[member], written.Of(member, TimeSpan.MinValue, at))
             && !WasUnavailable(Written(member, TimeSpan.MinValue, at), at - Moment)
             && !Written(member, at - Moment, at + Together).Any(IsRefusal)
+            && !written.Of(member, at - Moment, at + Moment).Any(found => found.IsFailure)
             && !written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);
     }
 }

@@ -1,3 +1,5 @@
+using static GossipLab.Analysis.Diagnosis.OwnLines;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
@@ -9,6 +11,9 @@ internal static class MissedMembers
     private const int MaxOutages = 200;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
+
+    // With the usual timeout of 15 s, a node can notice a cut some seconds after the others.
+    private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan MinCutOff = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
     private static readonly TimeSpan Together = MajorityLosses.Together;
@@ -31,12 +36,13 @@ internal static class MissedMembers
         var isLate = noticedAt - first.From > MaxDelay;
         var names = facts.NamesOf(members);
         var late = $"{names} ran cut off from the majority at {LogTime.Write(noticedAt)}, but had been missed "
-            + $"{LogFacts.Seconds(noticedAt - first.From)} before. Either a freeze came first, or the clocks or the "
-            + "timeouts differ.";
+            + $"{LogFacts.Seconds(noticedAt - first.From)} before. Either it noticed that late, or a freeze came "
+            + "first, or the clocks differ.";
+        var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
         var when = isLate ? "Later" : "At the same time";
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
-            Title = isLate ? late : $"{names} kept running, cut off from the majority.",
+            Title = isLate ? late : $"{names} kept running, cut off from the {majority}.",
             Advice = Partitions.Advice,
             IsStated = true,
             For =
@@ -92,6 +98,11 @@ internal static class MissedMembers
         var isSilent = !(facts.Log.Members[member].Last >= outages[^1].From);
         var rest = ", and continued" + (isSilent ? ", if its log is complete: it has no line since then." : ".");
         var isShutDown = WakesToShutDown(facts, outages[^1]);
+        if (outages.TrueForAll(outage => outage.End - outage.From < MaxUnnoticed))
+        {
+            rest += " A cut of the network that was too short for it to notice causes the same lines.";
+        }
+
         return new Explanation(new LikelyCause(FaultKind.FrozenProcess, [member])
         {
             Title = $"{facts.NameOf(member)} stood still{times}{(isShutDown ? "." : rest)}",
@@ -104,8 +115,8 @@ internal static class MissedMembers
             ],
             Against =
             [
-                new LogEvidence("This rests on lines that are missing. If its log was copied before that time, or if a "
-                    + "restart began a new file, the cause can be another.", []),
+                new LogEvidence("This rests on lines that are missing. If its log was copied before that time, if a "
+                    + "restart began a new file, or if the clocks differ by seconds, the cause can be another.", []),
             ],
         }, found => outages.Exists(outage => IsOf(found, outage)));
     }
@@ -124,8 +135,7 @@ internal static class MissedMembers
             || (found.Kind != LogEventKind.Started && outage.Contains(found.At)))
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
         .Where(loss => !IsAtReturn(loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
-        .Where(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage))
-        .Cast<LogEvent?>().FirstOrDefault();
+        .FirstOf(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage));
 
     // A node that is cut off refuses commands until it is reached again. During a failover all do so for a moment.
     private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage) => facts
@@ -153,6 +163,7 @@ internal static class MissedMembers
         var member = facts.Log.Members[outage.Member];
         var hasContinued = !outage.IsOpen
             && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop)
+            && !facts.By(outage.Member, outage.From - Moment / 2, outage.From).Any()
             && (outage.First.Kind != LogEventKind.Unheard || WritesOn(facts, outage));
         return (hasContinued || WakesToShutDown(facts, outage)) && member.HasFile
             && !(member.First > outage.End + Moment)
@@ -178,7 +189,7 @@ internal static class MissedMembers
 
     // A member that is cut off would have noticed that by then.
     private static bool WakesToShutDown(LogFacts facts, LogOutage outage) =>
-        OwnLines.FindLateShutdown(facts, outage) is { } stop && stop.At - outage.From >= Moment
+        FindLateShutdown(facts, outage) is { } stop && stop.At - outage.From >= Moment
         && !facts.By(outage.Member, outage.From - Moment, stop.At - Moment / 2).Any();
 
     // A log that begins with the end of a refusal lacks its start. So does an empty one beside logs that have theirs.
@@ -196,8 +207,6 @@ internal static class MissedMembers
             or LogEventKind.Unavailable or LogEventKind.LostMajority or LogEventKind.Started);
         return first.Kind == LogEventKind.Available && first.At >= outage.From && first.At <= outage.End + Together;
     }
-
-    private static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;
 
     // Silence is evidence only if the log has the same clock as the others.
     private static bool MayBeShifted(LogFacts facts, LogOutage outage) => facts.By(outage.Member).Any(found =>

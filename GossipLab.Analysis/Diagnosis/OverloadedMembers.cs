@@ -13,8 +13,9 @@ internal static class OverloadedMembers
         var (made, received, silent) = Count(facts);
 
         // A slow member comes and goes. One that failed only once was frozen, or a proxy accepts in its place.
-        var gone = facts.Outages.GroupBy(outage => outage.Member)
-            .Where(own => HasFailedOnce(facts, [.. own])).Select(own => own.Key).ToHashSet();
+        var unsteady = facts.Outages.Where(outage => outage is { Next: null, IsListening: true })
+            .GroupBy(outage => outage.Member).Where(own => !HasFailedOnce(facts, [.. own]))
+            .Select(own => own.Key).ToHashSet();
 
         // The machine accepts a connection, but the process does not answer. If packets were lost, connections would
         // fail, too.
@@ -22,7 +23,7 @@ internal static class OverloadedMembers
         [
             .. Enumerable.Range(0, facts.MemberCount).Where(member => member != facts.OnlyAuthor
                     && silent[member] >= MinSilent && silent[member] >= Most * received[member]
-                    && !gone.Contains(member))
+                    && unsteady.Contains(member))
                 .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
         ];
         var added = CountAddedProblems(facts, slow);
@@ -44,13 +45,16 @@ internal static class OverloadedMembers
     // A frozen member that wakes up only to shut down fails twice. Without its log, nothing shows that shutdown.
     private static bool HasFailedOnce(LogFacts facts, List<LogOutage> outages) => outages switch
     {
-        [var only] => only.IsFailed || HasNotWrittenSince(facts, only),
+        [var only] => only.IsFailed || ShowsNoLife(facts, only),
         [{ IsFailed: true } first, { ReturnedAt: null }] => !facts.Log.Members[first.Member].HasLog,
+        [.., { IsOpen: true }] => outages.TrueForAll(outage => outage.ReturnedAt is null),
         _ => false,
     };
 
-    private static bool HasNotWrittenSince(LogFacts facts, LogOutage outage) =>
-        facts.Log.Members[outage.Member].Last < outage.From;
+    // A slow member writes while it is suspected. If its log is missing, several members suspect it.
+    private static bool ShowsNoLife(LogFacts facts, LogOutage outage) => facts.Log.Members[outage.Member].HasFile
+        ? !facts.By(outage.Member, outage.From, outage.To).Any()
+        : facts.OnlyAuthor < 0 && outage.Accusers.Count == 1;
 
     // In a single log, accusations in both directions could also come from a bad connection. A late write cannot.
     private static bool IsOnlyAuthorLate(LogFacts facts) => facts.OnlyAuthor >= 0

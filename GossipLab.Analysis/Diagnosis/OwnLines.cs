@@ -28,6 +28,28 @@ internal static class OwnLines
             && failures.Of(found.Author, found.At, found.At + Moment).Any();
     }
 
+    /// <summary>
+    /// Returns the log without the joins of members that stay silent. A member that wakes up spreads its old list, and
+    /// the others then list those as alive for some seconds that have ended meanwhile.
+    /// </summary>
+    public static ClusterLog WithoutStaleJoins(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.Joined && IsLongSilent(found)))
+        {
+            return log;
+        }
+
+        var refutations = new EventIndex(log, _ => 0, found => found.Kind == LogEventKind.Refutation);
+        var accusations = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Suspicion);
+        return log with { Events = log.Events.Where(found => !IsStale(found)).ToArray() };
+
+        bool IsLongSilent(LogEvent join) => join.At - log.Members[join.Subject].Last > MaxSkew;
+
+        bool IsStale(LogEvent found) => found.Kind == LogEventKind.Joined && IsLongSilent(found)
+            && refutations.Of(0, found.At - 2 * Moment, found.At + 2 * Moment).Any()
+            && accusations.Of(found.Subject, found.At, found.At + MaxSkew).Any();
+    }
+
     /// <summary>Returns the shutdown with which the log of a member ends; null if there is none.</summary>
     public static LogEvent? FindFinalShutdown(LogFacts facts, int member)
     {
@@ -42,6 +64,11 @@ internal static class OwnLines
         return stop?.Kind == LogEventKind.Stopped ? stop : null;
     }
 
+    /// <summary>Returns the line with which a shutdown begins. A member leaves some seconds before it ends.</summary>
+    public static LogEvent BeginOf(LogFacts facts, LogEvent stop) => facts
+        .By(stop.Author, stop.At - MaxShutdown, stop.At).Reverse().TakeWhile(one => one.Kind != LogEventKind.Started)
+        .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
+
     /// <summary>Returns a shutdown that came when the member was already missed, so that it is not the cause.</summary>
     public static LogEvent? FindLateShutdown(LogFacts facts, LogOutage outage)
     {
@@ -52,9 +79,8 @@ internal static class OwnLines
 
         var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
         var first = facts.By(outage.Member, outage.From - MaxShutdown, until)
-            .Where(found => found.Kind == LogEventKind.Stopped || (IsStartOrStop(found) && found.At > outage.From))
-            .Cast<LogEvent?>().FirstOrDefault();
-        if (first is not { Kind: LogEventKind.Stopped } stop || stop.At <= outage.From)
+            .FirstOf(found => found.Kind == LogEventKind.Stopped || (IsStartOrStop(found) && found.At > outage.From));
+        if (first is not { Kind: LogEventKind.Stopped } stop || BeginOf(facts, stop).At <= outage.From)
         {
             return null;
         }
@@ -118,10 +144,8 @@ internal static class OwnLines
         };
     }
 
-    private static LogEvent? LastOf(this IEnumerable<LogEvent> events, Func<LogEvent, bool> which) =>
-        events.Where(which).Cast<LogEvent?>().LastOrDefault();
-
-    private static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;
+    /// <summary>Returns whether a line reports that its author starts, or ends on purpose.</summary>
+    public static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;
 
     // The last of each kind, in the order of time.
     private static List<LogEvent> TurnsOf(LogFacts facts, int member, IncidentPeriod period) =>

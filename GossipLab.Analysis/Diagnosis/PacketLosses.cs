@@ -39,7 +39,7 @@ internal static class PacketLosses
         var rate = Math.Pow(Math.Max(0.5, unanswered) / pings, 1.0 / helpers);
         var rescued = new LogEvidence(
             $"In {Math.Max(0, pings - unanswered)} of these cases an indirect ping was answered.", []);
-        return share > Most && facts.MemberCount > 2
+        return share > Most
             ? OfMember(facts, member, LossFrom(rate, 2), rescued) : Everywhere(facts, LossFrom(rate, 4), rescued);
     }
 

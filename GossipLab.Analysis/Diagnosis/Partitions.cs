@@ -65,34 +65,49 @@ internal static class Partitions
         }
 
         // A member that returns brings false reports about the others, which these refute within seconds.
-        var joins = events.Where(found => found.Kind == LogEventKind.Joined)
+        var joins = facts.Within(from, to + TimeSpan.FromSeconds(SecondsToRefute))
+            .Where(found => found.Kind == LogEventKind.Joined)
             .Select(found => (found.Subject, (long)found.At.TotalSeconds)).ToHashSet();
         var lasting = losses.FindAll(found => !Enumerable.Range(0, SecondsToRefute)
             .Any(later => joins.Contains((found.Subject, (long)found.At.TotalSeconds + later))));
-        var side = only is { } member ? [member] : PartitionSides.Find(facts.MemberCount, suspicions, lasting);
+        var side = FindSide();
         if (only is null && FindIsolated(facts, side, suspicions) is { } alone
             && losses.FindAll(found => found.Concerns(alone)) is [_, ..] own && FindIn(facts, own, alone) is { } first)
         {
             return first;
         }
 
-        var across = losses.FindAll(found => side.Contains(found.Author) != side.Contains(found.Subject));
+        var gone = new FailuresWithinSides(side, suspicions, lasting);
+        if (!gone.IsEmpty)
+        {
+            events.RemoveAll(gone.Covers);
+            suspicions.RemoveAll(gone.Covers);
+            lasting.RemoveAll(gone.Covers);
+            side = FindSide();
+        }
 
         // Members that meet again and again in between, or that never reached each other, have another problem.
         var connections = events.Where(found => found.Kind != LogEventKind.Suspicion && suspicions.Count > 0
             && found.At >= suspicions[0].At && found.At <= suspicions[^1].At);
-        return !IsDivided([.. connections, .. suspicions], side)
-            || across.DistinctBy(found => side.Contains(found.Author)).Count() < 2
+        if (!IsDivided([.. connections, .. suspicions], side) || !AreLostOnce(losses, side)
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
-            || across.Where(found => found.IsFailure).CountBy(found => (found.Kind, found.Author, found.Subject))
-                .Any(one => one.Value > MaxFailuresOfPair)
-            || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
-                ? null : new Explanation(Describe(facts, side, from, to),
-                    found => found.At >= from && !found.IsJoin && found.Concerns(only ?? found.Author)
-                        && (!found.IsSecondPool || side.Contains(found.Author) != side.Contains(found.Subject))
-                        && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started)
-                        && !IsOfOwnSide(found)
-                        && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found))));
+            || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting))
+        {
+            return null;
+        }
+
+        return new Explanation(Describe(facts, side, gone, from, to), found => IsOfItsTime(found) && IsOfItsKind(found)
+            && !IsOfOwnSide(found) && !gone.Unplaced.Contains(found.Subject));
+
+        bool IsOfItsTime(LogEvent found) => found.At >= from
+            && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found)));
+
+        bool IsOfItsKind(LogEvent found) => !found.IsJoin && found.Concerns(only ?? found.Author)
+            && (!found.IsSecondPool || side.Contains(found.Author) != side.Contains(found.Subject))
+            && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started);
+
+        HashSet<int> FindSide() =>
+            only is { } member ? [member] : PartitionSides.Find(facts.MemberCount, suspicions, lasting);
 
         bool IsWithin(LogEvent found) => found.At >= from && found.At <= to && found.Concerns(only ?? found.Author);
 
@@ -107,6 +122,15 @@ internal static class Partitions
         bool IsOfEnd(LogEvent found) => !facts.AllOutages.Any(outage => outage.Member == found.Subject
             && outage.Contains(found.At) && (outage.IsOpen || outage.End - outage.From > Detection / 2)
             && (outage.From > to || side.Contains(found.Author) == side.Contains(found.Subject)));
+    }
+
+    // Each side loses the other, and not again and again.
+    private static bool AreLostOnce(List<LogEvent> losses, HashSet<int> side)
+    {
+        var across = losses.FindAll(found => side.Contains(found.Author) != side.Contains(found.Subject));
+        return across.DistinctBy(found => side.Contains(found.Author)).Count() == 2
+            && across.Where(found => found.IsFailure).CountBy(found => (found.Kind, found.Author, found.Subject))
+                .All(one => one.Value <= MaxFailuresOfPair);
     }
 
     // The suspicions that lead to a failure, but not those of a partition that had healed before.
@@ -210,7 +234,8 @@ internal static class Partitions
             && !facts.By(outage.Member, from, to).Any(found => found.Kind == LogEventKind.Suspicion))
         .Select(outage => outage.Member);
 
-    private static LikelyCause Describe(LogFacts facts, HashSet<int> lost, TimeSpan from, TimeSpan to)
+    private static LikelyCause Describe(
+        LogFacts facts, HashSet<int> lost, FailuresWithinSides gone, TimeSpan from, TimeSpan to)
     {
         int[] side = [.. lost.Order()];
 
@@ -219,7 +244,7 @@ internal static class Partitions
             .SelectMany(found => new[] { found.Author, found.Subject }).ToHashSet();
         var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
-            .Except(placed).Concat(FindLostBefore(facts, from, to));
+            .Except(placed).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
         var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
         var (smaller, larger) = isSmaller ? (side, others) : (others, side);

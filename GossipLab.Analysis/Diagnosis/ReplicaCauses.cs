@@ -13,7 +13,7 @@ internal static class ReplicaCauses
     {
         var lost = facts.Problems.Where(found => found.Kind == LogEventKind.LostMajority
                 && facts.Next(found.Author, LogEventKind.Available, found.At) is null
-                && facts.By(found.Author, found.At - MaxDetection, found.At).Any(IsResumed))
+                && HasMetNobodySinceRestart(facts, found))
             .ToList();
         int[] members = [.. lost.Select(found => found.Author).Distinct().Order()];
         if (members.Length < 2 || 2 * members.Length <= facts.Authors.Count)
@@ -57,9 +57,8 @@ internal static class ReplicaCauses
             var failed = attempts.Where(one => one.At > change.At && one.At < change.At + Together)
                 .Count(one => PrimaryOf(facts, one) == address);
             var isMissed = accused.Contains(member) && facts.Outages.Any(outage => outage.Member == member
-                && outage.IsOpen && outage.From > change.At && facts.By(member, outage.From + Together / 4, facts.End)
-                    .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned));
-            if (failed >= MinAttempts || isMissed)
+                && outage.IsOpen && outage.From > change.At && ReachesOthers(facts, outage));
+            if (failed >= MinAttempts || (isMissed && facts.UnconfirmedAddresses.Contains(change)))
             {
                 return Describe(facts, change);
             }
@@ -176,16 +175,36 @@ internal static class ReplicaCauses
                 + "Add the log of that replica.";
         }
 
-        var connected = events.Where(found => found.Kind is LogEventKind.ReplicaConnected && found.Address >= 0)
-            .Concat(events.Where(found => found.Kind == LogEventKind.Following
-                && facts.Next(found.Author, LogEventKind.Synchronized, found.At)?.At - found.At < Together))
-            .Select(facts.AddressOf).ToHashSet();
-        return events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
-            .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change)))
+        return facts.UnconfirmedAddresses
             .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
                 + "no line shows that it is reached there. Check that the other nodes can connect to it.")
             .FirstOrDefault();
     }
+
+    /// <summary>Returns the last change of address of each node, unless a replication has used that address.</summary>
+    public static List<LogEvent> FindUnconfirmedAddresses(LogFacts facts)
+    {
+        var events = facts.Log.Events;
+        var connected = events.Where(found => found.Kind is LogEventKind.ReplicaConnected && found.Address >= 0)
+            .Concat(events.Where(found => found.Kind == LogEventKind.Following
+                && facts.Next(found.Author, LogEventKind.Synchronized, found.At)?.At - found.At < Together))
+            .Select(facts.AddressOf).ToHashSet();
+        return
+        [
+            .. events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
+                .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
+        ];
+    }
+
+    private static bool HasMetNobodySinceRestart(LogFacts facts, LogEvent loss) => facts
+        .By(loss.Author, loss.At - MaxDetection, loss.At)
+        .LastOf(found => found.Kind is LogEventKind.Resumed or LogEventKind.Synchronized or LogEventKind.Joined
+            or LogEventKind.ReplicaConnected)?.Kind == LogEventKind.Resumed;
+
+    // A node that is cut off hears from nobody.
+    private static bool ReachesOthers(LogFacts facts, LogOutage outage) => facts
+        .By(outage.Member, outage.From, facts.End).TakeWhile(found => found.Kind != LogEventKind.LostMajority)
+        .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned or LogEventKind.Joined);
 
     // The last second does not count: then all nodes may have ended together.
     private static bool IsLeftWithoutPrimary(LogFacts facts, int member) => facts.By(member).Reverse()

@@ -22,10 +22,12 @@ internal static class SecondPool
         var first = log with { Events = [.. log.Events.Where(found => !found.IsSecondPool)] };
         var outages = LogOutage.Find(first).ToLookup(outage => outage.Member);
         var signs = new EventIndex(first, found => found.Subject, found =>
-            found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing or LogEventKind.Left);
+            found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing || IsLeave(found));
         var returns = FindReturns(first, outages);
         var attempts = new EventIndex(first, found => found.Subject, found => found.IsReconnect);
         return log with { Events = [.. log.Events.Where(found => !found.IsSecondPool || !IsEcho(found))] };
+
+        static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
 
         bool IsEcho(LogEvent found) => found.Kind != LogEventKind.Joined
             && (HasFault(found.Subject, found) || HasFault(found.Author, found));
@@ -34,7 +36,7 @@ internal static class SecondPool
             || (!outages[member].Any() && attempts.Of(member, found.At - After, found.At + After).Any())
             || outages[member].Any(outage => found.At >= outage.From - Before
                 && (outage.IsOpen || found.At <= outage.End + After))
-            || signs.Of(member, found.At - After, found.At + Before).Any(sign => sign.Kind == LogEventKind.Left
+            || signs.Of(member, found.At - After, found.At + Before).Any(sign => IsLeave(sign)
                 || (sign.Concerns(found.Author) && sign.Concerns(found.Subject)
                     && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing));
     }

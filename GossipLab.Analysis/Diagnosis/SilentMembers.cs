@@ -8,6 +8,7 @@ internal static class SilentMembers
     private const int MaxCompared = 500;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CatchingUp = TimeSpan.FromSeconds(60);
 
     /// <summary>Returns these members, each with the time of its last line.</summary>
     /// <param name="facts">The log.</param>
@@ -47,15 +48,24 @@ internal static class SilentMembers
             return false;
         }
 
+        // A single one that this member had already missed may be cut off.
         var restarted = restarts.Select(one => one.Author).ToHashSet();
+        if (restarted.Count == 1 && MajorityLosses.ListsAsFailed(facts.By(member), first.Author))
+        {
+            return false;
+        }
+
         return facts.Authors.All(other => restarted.Contains(other) || !(facts.Log.Members[other].Last > first.At));
     }
 
+    // A member that was away reports an election that the others have reported long before.
     private static bool HasMissedElection(LogFacts facts, int member, TimeSpan last)
     {
         var elections = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderElected).ToList();
         return elections is [.., var latest] && latest.At > last + 2 * Settling
             && elections.Exists(found => found.Author == member) && !WasSeenSince(facts, member, latest.At)
+            && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed
+                && outage.From < latest.At && latest.At - outage.End < CatchingUp)
             && facts.Log.Members[member].IsVerbose == facts.Log.Members[latest.Author].IsVerbose;
     }
 
@@ -74,10 +84,13 @@ internal static class SilentMembers
     {
         LogEventKind.Failed or LogEventKind.DeclaredFailed when found.Subject != member =>
             facts.Log.Events.Any(one => one.Kind == LogEventKind.Available)
-            && !ListsAsFailed(facts, member, found.Subject) && !IsMissed(facts, found.Author, found.At),
+            && !MajorityLosses.ListsAsFailed(facts.By(member), found.Subject)
+            && !IsMissed(facts, found.Author, found.At),
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
-            facts.End - found.At > Moment && ListsAsFailed(facts, member, found.Subject),
+            facts.End - found.At > Moment && !IsMissed(facts, found.Author, found.At)
+            && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject),
         LogEventKind.LostMajority => !found.IsUnconfirmed
+            && !MajorityLosses.ListsAsFailed(facts.By(member), found.Author)
             && !MajorityLosses.WasUnavailable(facts.By(member), found.At)
             && facts.Next(found.Author, LogEventKind.Available, found.At) is null
             && !facts.About(found.Author, found.At - MajorityLosses.Together, facts.End).Any(one => one.IsFailure),
@@ -91,11 +104,6 @@ internal static class SilentMembers
 
     private static bool IsMissed(LogFacts facts, int member, TimeSpan at) =>
         facts.AllOutages.Any(outage => outage.Member == member && outage.Contains(at));
-
-    private static bool ListsAsFailed(LogFacts facts, int member, int subject) => facts.By(member)
-        .Where(found => found.Kind == LogEventKind.Started || (found.Subject == subject
-            && found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed or LogEventKind.Joined))
-        .Select(found => found.IsFailure).LastOrDefault();
 
     private static bool WasSeenSince(LogFacts facts, int member, TimeSpan from) =>
         facts.About(member, from, facts.End).Any(found => found.Kind == LogEventKind.Joined);

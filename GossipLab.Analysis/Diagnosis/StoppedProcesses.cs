@@ -38,6 +38,11 @@ internal static class StoppedProcesses
             Rivals = isStated ? [] : [FaultKind.Partition],
             Against = isStated ? [.. FindEarlierHang(facts, ends)] : [DescribeDoubt(facts, ends)],
         };
+        if (ends.TrueForAll(end => end is { MayHang: true, Outage: { } one } && LoneRefusals.MayBeRemovals(facts, one)))
+        {
+            cause = cause with { Title = $"{cause.Title} {LoneRefusals.Reservation}" };
+        }
+
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
@@ -145,6 +150,7 @@ internal static class StoppedProcesses
             _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
                 && SawLeave(facts, outage, stop) =>
                 $". Others saw it leave; {facts.NamesOf([.. outage.Listers.Order()])} took that for a failure.",
+            _ when !ends.Exists(end => end.Outage is { IsFailed: true }) => ", and missed some pings.",
             _ => ", and the others took that for a failure.",
         };
         return new LikelyCause(kind, members)
@@ -161,7 +167,7 @@ internal static class StoppedProcesses
     }
 
     private static bool SawLeave(LogFacts facts, LogOutage outage, LogEvent stop) => outage.IsFailed
-        && facts.About(outage.Member, stop.At - Ending, outage.From).Any(found => found.Author != outage.Member
+        && facts.About(outage.Member, stop.At - Ending, stop.At + Ending).Any(found => found.Author != outage.Member
             && found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false });
 
     private static long? Period(LogEvent? restart) => restart?.At.Ticks / TimeSpan.TicksPerSecond / 2;
@@ -216,7 +222,7 @@ internal static class StoppedProcesses
             }
 
             var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late)
-                .Cast<LogEvent?>().FirstOrDefault();
+                .FirstOrNull();
             var end = new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
 
             // A member that was cut off writes on until somebody restarts it.
@@ -235,7 +241,8 @@ internal static class StoppedProcesses
                 var endedAt = lost.FindEndOf(outage);
                 var isRefusing = outage.IsRefusing || endedAt is not null;
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
-                var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
+                var mayHang = !isRefusing
+                    && (!showsHangs || HasDoubtfulAccuser(facts, outage) || IsSomebodyListening(facts, outage));
                 if (isRefusing || !MayRunInSilence(facts, outage))
                 {
                     yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
@@ -256,9 +263,11 @@ internal static class StoppedProcesses
         }
     }
 
-    // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added.
+    // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added,
+    // or one that the others do not reach at its new address.
     private static bool MayRunInSilence(LogFacts facts, LogOutage outage) =>
         MajorityLosses.IsOutside(facts.Log.Members[outage.Member], facts.By(outage.Member))
+        || facts.UnconfirmedAddresses.Exists(change => change.Subject == outage.Member)
         || facts.By(outage.Member).LastOrDefault(found =>
             found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found)).Kind == LogEventKind.LostMajority;
 
@@ -271,6 +280,11 @@ internal static class StoppedProcesses
             && IsExact(facts, start.Author))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
+    // A single accuser with which the other logs do not agree may itself be unable to connect.
+    private static bool HasDoubtfulAccuser(LogFacts facts, LogOutage outage) =>
+        outage is { Accusers.Count: 1, Listers.Count: 1, IsWithinSide: false }
+        && facts.Authors.Except(outage.Listers).Any(other => facts.Log.Members[other].Last > outage.To);
+
     // If members share a machine, no line tells whose port accepted a connection and then stayed silent.
     private static bool IsSomebodyListening(LogFacts facts, LogOutage outage) => outage.Accusers
         .SelectMany(accuser => facts.By(accuser, outage.From - facts.ProbeInterval, outage.To))
@@ -280,9 +294,14 @@ internal static class StoppedProcesses
     {
         var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
         var last = facts.By(outage.Member, outage.From - MaxDetection, until)
-            .Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.Started).Cast<LogEvent?>()
-            .LastOrDefault();
-        return outage.IsFailed && last?.Kind == LogEventKind.Stopped && last?.At <= outage.From + Ending ? last : null;
+            .LastOf(OwnLines.IsStartOrStop);
+        if (!outage.IsFailed || last is not { Kind: LogEventKind.Stopped } stop)
+        {
+            return null;
+        }
+
+        var begin = OwnLines.BeginOf(facts, stop);
+        return begin.At <= outage.From + Ending ? begin : null;
     }
 
     // A member whose log goes on has not stopped, and one that returns again and again may refuse at a wrong port. A
@@ -303,9 +322,13 @@ internal static class StoppedProcesses
     {
         var member = facts.Log.Members[outage.Member];
         var last = member.Last ?? outage.From;
-        return outage is { IsOpen: true, IsListening: false } && member.HasFile && last < outage.From + Ending
+
+        // Without probes, a verdict takes a whole timeout. So a member that writes after it has run on.
+        var ending = facts.Log.Program.ReportsProbes ? Ending : TimeSpan.Zero;
+        return outage is { IsOpen: true, IsListening: false } && member.HasFile && last <= outage.From + ending
             && !(last > outage.From && facts.End - last < Ending)
-            && !outage.First.IsSecondPool && IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)
+            && !outage.First.IsSecondPool
+            && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
             && !SuspectsItsAccusers(facts, outage)
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)

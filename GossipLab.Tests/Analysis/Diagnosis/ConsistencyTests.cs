@@ -38,8 +38,9 @@ public sealed class ConsistencyTests
     {
         var diagnosis = Of("consul-crash-within-a-side");
 
-        Assert.Contains("n5 is listed as failed (since 10:09:05)", diagnosis.State?.Text);
-        Assert.StartsWith("n5 was listed as failed.", diagnosis.Incidents[^1].Title);
+        Assert.Contains("n4 and n5 are down", diagnosis.State?.Text);
+        Assert.StartsWith("n5 stopped", diagnosis.Incidents[^1].Title);
+        Assert.Equal("since 10:09:05, still going on", $"{diagnosis.Incidents[^1].Period}");
     }
 
     [Fact]
@@ -114,7 +115,7 @@ public sealed class ConsistencyTests
         Of("redis-frozen-then-cut-off").Incidents.Select(one => one.Kind));
 
     [Theory]
-    [InlineData("redis-wakes-up-cut-off", "had been missed 5.7 s before. Either a freeze came first")]
+    [InlineData("redis-wakes-up-cut-off", "had been missed 5.7 s before. Either it noticed that late, or a freeze")]
     [InlineData("consul-frozen-then-killed", "n2 was frozen or hung, and had ended by 10:18:4")]
     [InlineData("consul-leave-missed-by-one", "Others saw it leave; n4 took that for a failure.")]
     public void A_title_claims_only_what_the_lines_show(string log, string title) =>

@@ -1,0 +1,67 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Tells when a partition has healed. A member that ends while it is cut off stays failed, as if the partition lasted.
+/// </summary>
+internal static class PartitionEnds
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns the outages that can show the end; null if all those of its members can.</summary>
+    public static List<LogOutage>? FindTelling(LogFacts facts, LikelyCause cause)
+    {
+        var ended = cause.Outages.Select(outage => outage.Member).Union(cause.Members)
+            .Where(member => OwnLines.FindFinalShutdown(facts, member) is not null)
+            .Union(cause.Outages.Where(outage => outage.Next is { IsOpen: true } next && !cause.Outages.Contains(next))
+                .Select(outage => outage.Member))
+            .ToHashSet();
+        var count = cause.Members.Count(ended.Contains);
+        return count == 0 || count == cause.Members.Count
+            ? null : [.. cause.Outages.Where(outage => !ended.Contains(outage.Member))];
+    }
+
+    /// <summary>
+    /// Returns whether a cause can be that of two outages of a member. A partition is not that of one that lasts after
+    /// the other side has reached the member again.
+    /// </summary>
+    public static bool CanExplainBoth(LikelyCause cause, LogOutage earlier, LogOutage later) =>
+        cause.Kind == FaultKind.Partition && (later.IsOpen || !earlier.IsOpen || !later.IsFailed
+            || cause.Members.Contains(later.First.Author) == cause.Members.Contains(later.Member));
+
+    /// <summary>Returns whether a member that was cut off wrote after the last reason to doubt that it runs.</summary>
+    public static bool IsKnownToRun(LogFacts facts, LikelyCause cause, LogOutage outage)
+    {
+        var last = facts.Log.Members[outage.Member].Last;
+        if (outage.Next is { IsOpen: true } next && !(last > next.From + Moment))
+        {
+            return false;
+        }
+
+        return ReturnsOf(cause).TrueForAll(other => last > other.End + Moment);
+    }
+
+    /// <summary>Adds to a partition that seems to last that some of its members have returned.</summary>
+    public static LikelyCause WithReturns(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.Partition, Period.Until: null } || ReturnsOf(cause) is not [_, ..] returns)
+        {
+            return cause;
+        }
+
+        int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
+        var were = back.Length == 1 ? "was" : "were";
+        var at = LogTime.Write(returns.Max(outage => outage.End));
+        return cause with
+        {
+            Title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {at}, so the network may be "
+                + "repaired, and what is still missing may have another cause.",
+        };
+    }
+
+    private static List<LogOutage> ReturnsOf(LikelyCause cause)
+    {
+        var missing = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
+        var back = cause.Members.Except(missing).ToHashSet();
+        return [.. cause.Outages.Where(outage => outage.IsFailed && back.Contains(outage.Member))];
+    }
+}

@@ -1,0 +1,117 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// A partition beside another fault, in shortened recordings of Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+public sealed class FaultBesidePartitionTests
+{
+    [Theory]
+    [InlineData("consul-killed-and-frozen-within-sides", "Partition n1 n4 n5, StoppedProcess n1, FrozenProcess n6")]
+    [InlineData("consul-frozen-before-the-healing", "Partition n1 n3, FrozenProcess n3")]
+    [InlineData("consul-restart-within-a-side", "Partition n1 n3 n5, StoppedProcess n5, FrozenProcess n3")]
+    public void A_fault_within_one_side_is_an_incident_of_its_own(string log, string causes) =>
+        Assert.Equal(causes, CausesOf(log));
+
+    [Fact]
+    public void A_partition_is_over_although_a_member_that_froze_meanwhile_stays_failed()
+    {
+        var diagnosis = Of("consul-frozen-before-the-healing");
+
+        Assert.Equal("11:40:49 to 11:41:43, now over", $"{diagnosis.Incidents[0].Period}");
+        Assert.EndsWith("n3 is down (since 11:41:16).", diagnosis.State?.Text);
+    }
+
+    [Fact]
+    public void A_member_that_both_sides_miss_is_on_neither() =>
+        Assert.Equal("Partition n2", CausesOf("consul-killed-then-other-cut-off"));
+
+    [Theory]
+    [InlineData("consul-starts-cut-off", "n6 is listed as failed (since 11:45:03).")]
+    [InlineData("consul-left-and-starts-alone", "n1 was started again, but has not rejoined (since 11:41:49).")]
+    public void A_start_is_no_return_until_the_others_report_one(string log, string state) =>
+        Assert.EndsWith(state, Of(log).State?.Text);
+
+    [Fact]
+    public void The_old_list_of_a_member_that_wakes_up_does_not_revive_those_that_ended_meanwhile() => Assert.Equal(
+        [
+            "11:48:08 to 11:50:28, now over", "11:48:48 to 11:49:34, now over", "since 11:49:33, still going on",
+            "since 11:49:41, still going on",
+        ],
+        Of("consul-wakes-with-old-list").Incidents.Select(one => $"{one.Period}"));
+
+    [Theory]
+    [InlineData("consul-frozen-within-a-side-late-start", FaultKind.OverloadedMember)]
+    [InlineData("consul-wan-echo-of-a-shutdown", FaultKind.SecondPool)]
+    [InlineData("consul-frozen-beside-a-one-way-cut", FaultKind.OverloadedMember)]
+    [InlineData("consul-frozen-before-the-logs", FaultKind.StoppedProcess)]
+    [InlineData("valkey-short-partition", FaultKind.FrozenProcess)]
+    [InlineData("valkey-refuses-for-a-moment", FaultKind.FrozenProcess)]
+    [InlineData("valkey-restarted-then-cut-off", FaultKind.OldAddresses)]
+    public void The_traces_of_a_partition_are_not_taken_for_another_fault(string log, FaultKind other) =>
+        Assert.DoesNotContain(Of(log).Causes, cause => cause.Kind == other);
+
+    [Fact]
+    public void An_election_that_a_returning_member_reports_late_is_not_owed_by_the_others() =>
+        Assert.Empty(Of("consul-learns-of-the-leader-late").State!.Absent);
+
+    [Fact]
+    public void A_false_report_that_is_refuted_at_once_does_not_put_a_member_on_a_side()
+    {
+        var diagnosis = Diagnose(PartsOf("sequences/consul-learns-of-the-leader-late").Where((_, place) => place != 3));
+
+        Assert.DoesNotContain("n1 and n2 on one side", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void A_shutdown_begins_with_the_leave() => Assert.Equal(
+        "n6 was shut down. Others saw it leave; n1 took that for a failure.",
+        Of("consul-leave-taken-for-failure").Summary);
+
+    [Fact]
+    public void A_node_that_restarts_in_the_minority_does_not_make_the_majority_down() => Assert.Equal(
+        [Absence.Unreached, Absence.Unreached],
+        Of("redis-restart-in-the-minority").State?.Absent.Select(one => one.Kind));
+
+    [Fact]
+    public void A_node_that_does_not_return_with_its_side_is_not_said_to_run()
+    {
+        var diagnosis = Of("redis-healed-while-one-is-frozen");
+
+        Assert.EndsWith("n2 and n4 are flagged as failed.", diagnosis.State?.Text);
+        Assert.Contains("n1 and n5 were reached again by 11:42:33", diagnosis.Incidents[0].Title);
+    }
+
+    [Fact]
+    public void A_node_that_serves_again_is_no_longer_cut_off_although_no_log_clears_it() =>
+        Assert.EndsWith("11:41:49, n3 is flagged as failed (since 11:41:45).",
+            Of("redis-return-without-witness").State?.Text);
+
+    [Fact]
+    public void A_node_of_Redis_that_is_cut_off_may_have_ended_after_the_last_line() => Assert.EndsWith(
+        "n3 wrote nothing after 11:49:26, and may have ended since.", Of("valkey-short-partition").State?.Text);
+
+    [Fact]
+    public void A_node_at_a_wrong_address_that_is_flagged_after_a_partition_has_not_stopped() =>
+        Assert.Equal("WrongAddress n5, StoppedOrHung n3, Partition n2", CausesOf("redis-wrong-address-flagged-late"));
+
+    [Fact]
+    public void Nodes_that_only_others_without_replicas_miss_may_run_if_those_were_removed()
+    {
+        var diagnosis = Diagnose(Read("redis/redis8-primaries-half-crash"));
+
+        Assert.Contains("were removed (del-node", diagnosis.Summary);
+        Assert.EndsWith("all others may run.", diagnosis.State?.Text);
+    }
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+
+    private static string CausesOf(string log)
+    {
+        var diagnosis = Of(log);
+        return string.Join(", ", diagnosis.Causes.OrderBy(cause => cause.Period.From).Select(cause =>
+            $"{cause.Kind} {string.Join(' ', cause.Members.Select(member => diagnosis.Log.Members[member].Name))}"));
+    }
+}
