@@ -33,6 +33,7 @@ internal static class BenchmarkCommands
             Challenges.ChallengeBenchmark.CreateCommand(), Challenges.SeedBenchmark.CreateCommand(),
             PictureBenchmark.CreateCommand(), OperatorBenchmark.CreateCommand(),
             StillnessBenchmark.CreateCommand(), Visitors.VisitorBenchmark.CreateCommand(),
+            Sequences.SequenceCommands.Create(),
         };
         return root.Parse(words).InvokeAsync();
     }

@@ -87,16 +87,12 @@ internal sealed class ProgramNetwork
         IsIsolated ? ["nsenter", $"--net=/run/netns/{NameOf(node)}", .. line] : line;
 
     /// <summary>Silently loses all packets between two groups of nodes.</summary>
-    public Task CutAsync(IReadOnlyList<int> side, IEnumerable<int> others)
-    {
-        var links = others.Except(side)
-            .SelectMany(other => side.SelectMany(one => new[] { (one, other), (other, one) }))
-            .Select(link => (Ip: $"ip -n {NameOf(link.Item1)} neigh", To: $"{AddressOf(link.Item2)} dev eth0"))
-            .ToList();
-        _repairs.AddRange(links.Select(link => $"{link.Ip} del {link.To}"));
-        return ShellAsync(string.Join("; ", links.Select(
-            link => $"{link.Ip} replace {link.To} lladdr 02:00:00:00:00:01 nud permanent")));
-    }
+    public Task CutAsync(IReadOnlyList<int> side, IEnumerable<int> others) => DropAsync(
+        others.Except(side).SelectMany(other => side.SelectMany(one => new[] { (one, other), (other, one) })));
+
+    /// <summary>Silently loses all packets from some nodes to others, but not the other way round.</summary>
+    public Task DropAsync(IReadOnlyList<int> senders, IReadOnlyList<int> receivers) =>
+        DropAsync(senders.SelectMany(sender => receivers.Select(receiver => (sender, receiver))));
 
     /// <summary>Loses a share of the packets that arrive at the first nodes, of UDP and TCP alike.</summary>
     public Task LoseAsync(int nodes, Ratio share) => ShellAsync(string.Join("; ", Enumerable.Range(0, nodes).Select(
@@ -110,6 +106,15 @@ internal sealed class ProgramNetwork
     }
 
     private static Task<string> ShellAsync(string script) => ChildProgram.RunAsync("sh", "-ec", script);
+
+    private Task<string> DropAsync(IEnumerable<(int From, int To)> ways)
+    {
+        var links = ways.Select(way => (Ip: $"ip -n {NameOf(way.From)} neigh", To: $"{AddressOf(way.To)} dev eth0"))
+            .ToList();
+        _repairs.AddRange(links.Select(link => $"{link.Ip} del {link.To}"));
+        return ShellAsync(string.Join("; ", links.Select(
+            link => $"{link.Ip} replace {link.To} lladdr 02:00:00:00:00:01 nud permanent")));
+    }
 
     private string NameOf(int node) => $"n{_number}-{node}";
 

@@ -1,0 +1,94 @@
+using System.Globalization;
+using System.Text.Json;
+using GossipLab.Analysis.Diagnosis;
+
+namespace GossipLab.Benchmarks.Sequences;
+
+/// <summary>The logs of a real cluster, and the steps that were played on it.</summary>
+/// <param name="Program">The program.</param>
+/// <param name="Seed">The seed from which the steps were drawn.</param>
+/// <param name="Steps">The steps; the last is the end of the recording.</param>
+/// <param name="Logs">The lines of each member.</param>
+internal sealed record RecordedSequence(
+    RecordedProgram Program, int Seed, IReadOnlyList<SequenceStep> Steps, IReadOnlyList<string[]> Logs)
+{
+    private const string StepsFile = "steps.json";
+
+    public string Name => $"{Program.Name}-{Seed}";
+
+    /// <summary>Reads the recordings in a folder, by name.</summary>
+    public static IEnumerable<RecordedSequence> In(string folder) => Directory.GetDirectories(folder)
+        .Where(one => File.Exists(Path.Combine(one, StepsFile))).Order(StringComparer.Ordinal).Select(Read);
+
+    /// <summary>Writes the recording to a folder of its own, below another one.</summary>
+    public void Save(string parent)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(parent, Name)).FullName;
+        foreach (var (member, lines) in Logs.Index())
+        {
+            File.WriteAllLines(LogPath(folder, member), lines);
+        }
+
+        File.WriteAllText(Path.Combine(folder, StepsFile), JsonSerializer.Serialize(Steps));
+    }
+
+    /// <summary>
+    /// Returns what an operator may have: all logs up to each step, the logs from each step on, and those of only some
+    /// members.
+    /// </summary>
+    public IEnumerable<LogExcerpt> Excerpts()
+    {
+        int[] all = [.. Enumerable.Range(0, Logs.Count)];
+        var end = Steps.Count - 1;
+        var early = Enumerable.Range(1, end).Select(until => new LogExcerpt(null, until, all));
+        var late = Enumerable.Range(0, end).Select(from => new LogExcerpt(from, end, all));
+        int[][] groups = [.. all.Select(one => all.Except([one]).ToArray()), all[..3], all[3..], [0, 4], [1]];
+        return early.Concat(late).Concat(groups.Select(group => new LogExcerpt(null, end, group)));
+    }
+
+    /// <summary>Returns an excerpt as one text, with a heading for each log.</summary>
+    public string TextOf(LogExcerpt excerpt) => string.Join('\n', excerpt.Members.SelectMany(member =>
+    {
+        var first = excerpt.From is { } from ? Steps[from].Lines[member] : 0;
+        var end = Steps[excerpt.Until].Lines[member];
+        return Logs[member][first..end].Prepend($"==> {SequenceStep.NameOf(member)} <==");
+    }).Append(""));
+
+    /// <summary>Diagnoses an excerpt without the simulation, which can only withdraw a cause.</summary>
+    public ClusterDiagnosis Diagnose(LogExcerpt excerpt)
+    {
+        var reader = new ClusterLogReader();
+        reader.Append(TextOf(excerpt));
+        return ClusterDiagnosis.Of(reader.Finish());
+    }
+
+    private static RecordedSequence Read(string folder)
+    {
+        var name = Path.GetFileName(folder).Split('-');
+        var steps = JsonSerializer.Deserialize<SequenceStep[]>(File.ReadAllText(Path.Combine(folder, StepsFile))) ?? [];
+        var logs = Enumerable.Range(0, SequencePlan.Members)
+            .Select(member => File.ReadAllLines(LogPath(folder, member)));
+        var program = RecordedProgram.All.Single(one => one.Name == name[0]);
+        return new RecordedSequence(program, int.Parse(name[1], CultureInfo.InvariantCulture), steps, [.. logs]);
+    }
+
+    private static string LogPath(string folder, int member) =>
+        Path.Combine(folder, $"{SequenceStep.NameOf(member)}.log");
+}
+
+/// <summary>A part of the logs of a sequence.</summary>
+/// <param name="From">The step at which the logs begin; null if they have their start.</param>
+/// <param name="Until">The step before which they end.</param>
+/// <param name="Members">The members whose logs it has.</param>
+internal sealed record LogExcerpt(int? From, int Until, IReadOnlyList<int> Members)
+{
+    /// <summary>Whether it has the logs of all members from before the first fault.</summary>
+    public bool IsComplete => From is null or 0 && Members.Count == SequencePlan.Members;
+
+    public override string ToString() => this switch
+    {
+        { From: { } from } => $"from-{from}",
+        { IsComplete: true } => $"until-{Until}",
+        _ => $"only-{string.Concat(Members.Select(SequenceStep.NameOf))}",
+    };
+}

@@ -1,0 +1,158 @@
+using GossipLab.Analysis.Diagnosis;
+
+namespace GossipLab.Benchmarks.Sequences;
+
+/// <summary>
+/// Compares the diagnosis of an excerpt with the steps that were played. A cautious answer is not wrong, and neither is
+/// one that lags behind by the time in which the program notices a change.
+/// </summary>
+internal sealed class SequenceJudge
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // Serf tries a failed member every 30 s, and draws which.
+    private static readonly TimeSpan Reconnection = TimeSpan.FromMinutes(2);
+
+    private readonly RecordedSequence _sequence;
+    private readonly LogExcerpt _excerpt;
+    private readonly List<PlayedFault> _faults;
+    private readonly TimeSpan _end;
+    private readonly TimeSpan _notice;
+
+    public SequenceJudge(RecordedSequence sequence, LogExcerpt excerpt)
+    {
+        _sequence = sequence;
+        _excerpt = excerpt;
+        _faults = PlayedFault.Of([.. sequence.Steps.Take(excerpt.Until)]);
+        _end = sequence.Steps[excerpt.Until].At;
+        _notice = 2 * sequence.Program.Detection;
+        Diagnosis = sequence.Diagnose(excerpt);
+    }
+
+    public ClusterDiagnosis Diagnosis { get; }
+
+    /// <summary>The faults that lasted long enough to be noticed.</summary>
+    public IEnumerable<PlayedFault> Noticeable => _faults
+        .Where(fault => (fault.Until ?? _end) - fault.Step.At > _notice)
+        .Where(fault => !fault.Step.IsCut || !fault.Step.Members.All(member => IsStoppedDuring(member, fault)));
+
+    private IReadOnlyList<AbsentMember> Absent => Diagnosis.State?.Absent ?? [];
+
+    /// <summary>Returns whether an incident names the cause of a fault, or the state at the end a leave.</summary>
+    public bool IsNamed(PlayedFault fault) => Diagnosis.Causes.Any(cause => FaultsOf(cause).Contains(fault))
+        || (fault.Step.Kind is FaultAction.ShutDown or FaultAction.Remove
+            && Absent.Any(one => one.Kind is Absence.Left or Absence.Down && fault.Stops(MemberOf(one.Member))));
+
+    /// <summary>Returns what is false in the diagnosis, and the members that it should have named as missing.</summary>
+    public List<string> FindWrong()
+    {
+        var wrong = Diagnosis.Causes.Select(JudgeCause).Concat(Absent.Select(JudgeAbsence)).OfType<string>().ToList();
+        if (!_excerpt.IsComplete)
+        {
+            return wrong;
+        }
+
+        var lasting = Noticeable.Where(fault => fault is { Until: null, Step.IsCut: false }).ToList();
+        if (Diagnosis.State?.MayLackMembers != true)
+        {
+            wrong.AddRange(lasting.Where(fault => !Absent.Any(one => fault.Stops(MemberOf(one.Member))))
+                .Select(fault => $"not named at the end: {fault.Step}"));
+        }
+
+        if (Diagnosis.Verdict == DiagnosisVerdict.Healthy
+            && Noticeable.Any(fault => fault.Step.Kind is not (FaultAction.Remove or FaultAction.ShutDown)))
+        {
+            wrong.Add("healthy");
+        }
+
+        return wrong;
+    }
+
+    private static bool CanCause(FaultAction step, FaultKind kind) => kind switch
+    {
+        FaultKind.FrozenProcess => step is FaultAction.Freeze,
+        FaultKind.CrashLoop => step is FaultAction.Kill,
+        FaultKind.Shutdown => step is FaultAction.ShutDown or FaultAction.Remove,
+        FaultKind.StoppedProcess => step is FaultAction.Kill or FaultAction.ShutDown or FaultAction.Remove,
+        FaultKind.StoppedOrHung or FaultKind.MassRestart =>
+            step is FaultAction.Kill or FaultAction.ShutDown or FaultAction.Remove or FaultAction.Freeze,
+        FaultKind.Partition => step is FaultAction.Divide or FaultAction.DropIncoming or FaultAction.DropOutgoing,
+        _ => false,
+    };
+
+    private string? JudgeCause(LikelyCause cause)
+    {
+        if (cause.Kind == FaultKind.FailoverBlocked)
+        {
+            return null; // The replica says so itself.
+        }
+
+        var faults = FaultsOf(cause);
+        var isCovered = cause.Kind == FaultKind.Partition
+            || cause.Members.All(member => faults.Exists(fault => fault.Stops(MemberOf(member))));
+        if (faults.Count == 0 || !isCovered)
+        {
+            return $"no such fault: {cause.Title}";
+        }
+
+        if (cause.Kind == FaultKind.CrashLoop || !_excerpt.IsComplete)
+        {
+            return null;
+        }
+
+        var lag = cause.Kind == FaultKind.Partition && Diagnosis.Log.Program.ReportsProbes ? Reconnection : _notice;
+        var isOver = cause.Members.All(member => !_faults.Exists(fault =>
+            (faults.Contains(fault) || fault.Stops(MemberOf(member))) && fault.Overlaps(_end - lag, _end)));
+        var lasts = faults.TrueForAll(fault => fault.Until is null) && !_faults.Except(faults)
+            .Any(fault => fault.Step.IsExit && cause.Members.Select(MemberOf).Any(fault.Stops));
+        return cause.Period.Until switch
+        {
+            null when isOver => $"is over: {cause.Title}",
+            not null when lasts => $"is not over: {cause.Title}",
+            _ => null,
+        };
+    }
+
+    private List<PlayedFault> FaultsOf(LikelyCause cause)
+    {
+        int[] members = [.. cause.Members.Select(MemberOf)];
+        var from = cause.Period.From - _notice;
+        var to = (cause.Period.Until ?? _end) + Moment;
+        return _faults.FindAll(fault => CanCause(fault.Step.Kind, cause.Kind) && fault.Overlaps(from, to)
+            && (fault.Step.IsCut ? AreOneSide(fault, members) : members.Any(fault.Stops)));
+    }
+
+    // The members must be on one side. An answer from probes claims both sides, so it may leave out only members that
+    // did not run or have no log.
+    private bool AreOneSide(PlayedFault cut, int[] members) => Enumerable.Range(0, SequencePlan.Members).All(member =>
+        members.Contains(member) ? !cut.Separates(member, members[0])
+            : cut.Separates(member, members[0]) || !_excerpt.Members.Contains(member)
+                || !Diagnosis.Log.Program.ReportsProbes
+                || _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(cut.Step.At, cut.Until ?? _end)));
+
+    private bool IsStoppedDuring(int member, PlayedFault cut) => _faults.Exists(fault => fault.Stops(member)
+        && fault.Step.At < cut.Step.At + _notice && (fault.Until ?? _end) >= (cut.Until ?? _end));
+
+    private string? JudgeAbsence(AbsentMember absent)
+    {
+        var member = MemberOf(absent.Member);
+        var at = Diagnosis.State?.At ?? _end;
+        var isTrue = absent.Kind switch
+        {
+            Absence.Down => _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at - Moment, _end)),
+            Absence.Left => !_excerpt.IsComplete || _faults.Exists(fault =>
+                fault.Stops(member) && fault.Step.IsExit && fault.Overlaps(at - Moment, _end)),
+            Absence.Unreached => _faults.Exists(fault => fault.Step.IsCut && fault.Overlaps(at - Reconnection, _end)),
+            _ => true,
+        };
+        return isTrue ? null : $"not {absent.Kind}: {Diagnosis.Log.Members[absent.Member].Name}";
+    }
+
+    // Without its log, a node of Redis is known only by the start of its id.
+    private int MemberOf(int index)
+    {
+        var name = Diagnosis.Log.Members[index].Name.Split(' ')[0];
+        return Enumerable.Range(0, SequencePlan.Members).FirstOrDefault(member => SequenceStep.NameOf(member) == name
+            || _sequence.Logs[member].Any(line => line.Contains($"I'm {name}", StringComparison.Ordinal)), -1);
+    }
+}
