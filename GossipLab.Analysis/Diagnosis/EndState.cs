@@ -66,10 +66,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var explained = causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
             .ToDictionary(one => one.outage, one => one.cause);
         var outages = facts.AllOutages.ToLookup(outage => outage.Member);
+        var doubted = causes.SelectMany(cause => PartitionEnds.FindDoubted(facts, cause)).ToHashSet();
         List<AbsentMember> absent =
         [
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
-                    .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage)))
+                    .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted))
                     .Append(FindLeave(facts, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
                 .OfType<AbsentMember>(),
         ];
@@ -121,7 +122,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
             found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
 
-    private static AbsentMember? AbsenceOf(LogFacts facts, LogOutage outage, LikelyCause? cause)
+    private static AbsentMember? AbsenceOf(
+        LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)
     {
         var member = facts.Log.Members[outage.Member];
         var isUnanswered = !outage.IsFailed && outage.ReturnedAt is null;
@@ -151,8 +153,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
                 Absence.ListedAsFailed,
-            { Kind: FaultKind.Partition } when !PartitionEnds.IsKnownToRun(facts, cause, outage) =>
-                Absence.ListedAsFailed,
+            { Kind: FaultKind.Partition } when doubted.Contains(outage) => Absence.ListedAsFailed,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
@@ -244,9 +245,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         var start = facts.Restarts.Where(one => one.Author == member && facts.End - one.At > MaxJoin)
             .Select(one => (TimeSpan?)one.At).LastOrDefault();
-        return start is { } at && !facts.Within(at - MaxJoin / 2, facts.End)
-            .Any(found => found.Concerns(member) && found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found))
-            ? new AbsentMember(member, Absence.NotRejoined, at) : null;
+        if (start is not { } at)
+        {
+            return null;
+        }
+
+        var from = at - MaxJoin / 2;
+        var hasCompany = facts.By(member, from, facts.End).Concat(facts.About(member, from, facts.End))
+            .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
+        return hasCompany ? null : new AbsentMember(member, Absence.NotRejoined, at);
     }
 
     // A member that is cut off tries all others, so its attempts alone do not count.

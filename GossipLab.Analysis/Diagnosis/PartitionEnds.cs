@@ -28,16 +28,18 @@ internal static class PartitionEnds
         cause.Kind == FaultKind.Partition && (later.IsOpen || !earlier.IsOpen || !later.IsFailed
             || cause.Members.Contains(later.First.Author) == cause.Members.Contains(later.Member));
 
-    /// <summary>Returns whether a member that was cut off wrote after the last reason to doubt that it runs.</summary>
-    public static bool IsKnownToRun(LogFacts facts, LikelyCause cause, LogOutage outage)
+    /// <summary>
+    /// Returns the outages of members that need not run any more: they have written nothing since their own side missed
+    /// them, or since it returned without them.
+    /// </summary>
+    public static IEnumerable<LogOutage> FindDoubted(LogFacts facts, LikelyCause cause)
     {
-        var last = facts.Log.Members[outage.Member].Last;
-        if (outage.Next is { IsOpen: true } next && !(last > next.From + Moment))
-        {
-            return false;
-        }
+        var returned = ReturnsOf(cause).Max(outage => (TimeSpan?)outage.End);
+        return cause.Outages.Where(outage => IsSilentSince(outage, returned)
+            || (outage.Next is { IsOpen: true } next && IsSilentSince(outage, next.From)));
 
-        return ReturnsOf(cause).TrueForAll(other => last > other.End + Moment);
+        bool IsSilentSince(LogOutage outage, TimeSpan? time) =>
+            time is not null && !(facts.Log.Members[outage.Member].Last > time + Moment);
     }
 
     /// <summary>Adds to a partition that seems to last that some of its members have returned.</summary>

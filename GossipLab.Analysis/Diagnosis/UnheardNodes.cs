@@ -1,0 +1,97 @@
+using static GossipLab.Analysis.Diagnosis.MajorityLosses;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds the nodes that are absent when others lose the majority: they do not report the loss.</summary>
+internal sealed class UnheardNodes(ClusterLog log)
+{
+    private const int MaxLosses = 200;
+    private const int MinMajority = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    private readonly EventIndex _written = new(log, found => found.Author);
+    private readonly EventIndex _failures = new(log, _ => 0, found => found.IsFailure);
+    private readonly ILookup<int, LogOutage> _outages = LogOutage.Find(log).ToLookup(outage => outage.Member);
+    private TimeSpan _until = TimeSpan.MinValue; // End of the last loss that was looked at.
+
+    /// <summary>Returns an event for each such node, and one for its return.</summary>
+    public IEnumerable<LogEvent> Find()
+    {
+        var files = log.Members.Count(member => member.HasFile);
+        var lastLine = log.Members.Max(member => member.Last);
+        foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
+        {
+            if (loss.IsUnconfirmed || loss.At <= _until || HasMajorityElsewhere(loss) || IsStillListed(loss)
+                || _outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
+            {
+                continue;
+            }
+
+            var end = _written.Of(loss.Author, loss.At, TimeSpan.MaxValue)
+                .FirstOf(found => found.Kind == LogEventKind.Available);
+            if (end?.At - loss.At < Moment)
+            {
+                continue; // The others have had no time to report the same.
+            }
+
+            _until = end?.At ?? TimeSpan.MaxValue;
+            int[] silent = [.. Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At))];
+
+            // If the logs end here, a majority that still runs has had no time to name this node.
+            if (silent.Length >= MinMajority && 2 * silent.Length > files && lastLine - loss.At < Together / 2)
+            {
+                continue;
+            }
+
+            foreach (var member in silent)
+            {
+                yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
+                if (end is { } back && FindReturn(member, loss.At, back) is { } join)
+                {
+                    yield return join with { Kind = LogEventKind.Joined, Subject = member };
+                }
+            }
+        }
+    }
+
+    // Nodes that still list this one as failed have not heard from it, and so have no reason to write.
+    private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>
+        ListsAsFailed(_written.Of(member, TimeSpan.MinValue, loss.At), loss.Author)
+        && !_outages[member].Any(outage => outage.Contains(loss.At)));
+
+    // A verdict that this node does not learn of was reached on another side.
+    private bool HasMajorityElsewhere(LogEvent loss)
+    {
+        var from = loss.At - Together / 2;
+        var known = _written.Of(loss.Author, from - Moment, loss.At + Together / 2 + Moment)
+            .Where(found => found.IsFailure).Select(found => found.Subject).ToHashSet();
+        return _failures.Of(0, from, loss.At + Together / 2).Any(found => !known.Contains(found.Subject));
+    }
+
+    // The majority can be back without this node. Then it is declared failed, or it starts again.
+    private LogEvent? FindReturn(int member, TimeSpan lostAt, LogEvent back)
+    {
+        var next = _written.Of(member, lostAt, back.At + Together).FirstOrNull();
+        var isDeclared = _outages[member].Any(outage => outage.From > lostAt && (outage.Contains(back.At)
+            || (outage.From > back.At && outage.From - back.At < Together && !(next?.At < outage.From))));
+        if (isDeclared)
+        {
+            return null;
+        }
+
+        return next is { Kind: LogEventKind.Started } start && start.At > back.At ? start : back;
+    }
+
+    // A failure that a node learns of after the majority is back is no sign that it ran before.
+    private IEnumerable<LogEvent> Written(int member, TimeSpan from, TimeSpan to) => _written.Of(member, from, to)
+        .Where(found => found.Kind != LogEventKind.Unavailable || found.At < _until);
+
+    private bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
+        && !_outages[member].Any(outage => outage.Contains(at))
+        && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)
+        && !IsOutside(log.Members[member], _written.Of(member, TimeSpan.MinValue, at))
+        && !WasUnavailable(Written(member, TimeSpan.MinValue, at), at - Moment)
+        && !Written(member, at - Moment, at + Together).Any(IsRefusal)
+        && !_written.Of(member, at - Moment, at + Moment).Any(found => found.IsFailure)
+        && !_written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);
+}
