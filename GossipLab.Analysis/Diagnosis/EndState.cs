@@ -153,7 +153,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
                 Absence.ListedAsFailed,
-            { Kind: FaultKind.Partition } when doubted.Contains(outage) => Absence.ListedAsFailed,
+            { Kind: FaultKind.Partition } when doubted.Contains(outage)
+                || (!member.HasFile && FindLeave(facts, outage.Member)?.Kind == Absence.Left) => Absence.ListedAsFailed,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };

@@ -12,17 +12,23 @@ internal sealed class FailuresWithinSides
     private readonly HashSet<int> _members = [];
 
     /// <summary>Finds such members among those that are accused.</summary>
-    /// <param name="side">A first guess at one side.</param>
+    /// <param name="log">The log.</param>
+    /// <param name="side">A first guess at the smaller side.</param>
     /// <param name="suspicions">The suspicions in the time of the partition, in the order of time.</param>
     /// <param name="failures">The failures in that time that were not refuted at once.</param>
-    public FailuresWithinSides(HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> failures)
+    public FailuresWithinSides(ClusterLog log, HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> failures)
     {
         suspicions.ForEach(found => _lastAccusations[found.Author] = found.At);
         foreach (var about in suspicions.Concat(failures).GroupBy(found => found.Subject))
         {
             var isMissedByBoth = about.DistinctBy(found => side.Contains(found.Author)).Count() == 2;
             var within = about.Where(found => side.Contains(found.Author) == side.Contains(about.Key));
-            if (isMissedByBoth && within.All(IsAfterLastAccusation) && about.Any(found => found.IsFailure))
+
+            // A running member of the smaller side misses one of the many others within seconds.
+            var missesNobody = side.Contains(about.Key) && log.Members[about.Key].HasFile
+                && !_lastAccusations.ContainsKey(about.Key);
+            var isGone = missesNobody || (isMissedByBoth && within.All(IsAfterLastAccusation));
+            if (isGone && about.Any(found => found.IsFailure))
             {
                 _members.Add(about.Key);
             }

@@ -36,6 +36,12 @@ internal static class FrozenProcesses
             return null;
         }
 
+        // A freeze that lasts is an incident of its own, since the earlier ones are over.
+        if (freezes.Exists(outage => !outage.IsOpen))
+        {
+            freezes.RemoveAll(outage => outage.IsOpen);
+        }
+
         LogOutage[] longest = [.. freezes.OrderByDescending(outage => outage.End - outage.From).Take(MaxFreezes)];
         return new Explanation(
             Describe(facts, longest), found => Array.Exists(longest, one => IsOf(facts, found, one)));

@@ -184,7 +184,6 @@ internal sealed class LogFacts
             list.Add(found);
         }
 
-        // Outages that different sides report have different causes. Of two, a cause explains only the later one.
         var outages = Outages.ToLookup(outage => IsExplained(outage) && !(outage.Next is { } next && IsExplained(next)
             && !PartitionEnds.CanExplainBoth(explanation.Cause, outage, next)));
         Problems = rest;

@@ -79,7 +79,7 @@ internal static class OpenQuestions
         if (losses.Count > 0)
         {
             return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "
-                + "primaries. If these are the logs of all primaries, the network was divided. ";
+                + "primaries. If these are the logs of all primaries and they all ran, the network was divided. ";
         }
 
         int[] replicas =

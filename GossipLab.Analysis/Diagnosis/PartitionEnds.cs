@@ -21,12 +21,17 @@ internal static class PartitionEnds
     }
 
     /// <summary>
-    /// Returns whether a cause can be that of two outages of a member. A partition is not that of one that lasts after
-    /// the other side has reached the member again.
+    /// Returns whether a cause can be that of two outages of a member, which different sides report. The fault of a
+    /// process is that of the later one. A partition is not that of one that lasts after the member was reached again.
     /// </summary>
-    public static bool CanExplainBoth(LikelyCause cause, LogOutage earlier, LogOutage later) =>
-        cause.Kind == FaultKind.Partition && (later.IsOpen || !earlier.IsOpen || !later.IsFailed
-            || cause.Members.Contains(later.First.Author) == cause.Members.Contains(later.Member));
+    public static bool CanExplainBoth(LikelyCause cause, LogOutage earlier, LogOutage later) => cause.Kind switch
+    {
+        FaultKind.FrozenProcess or FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
+            or FaultKind.MassRestart or FaultKind.CrashLoop => false,
+        FaultKind.Partition => later.IsOpen || !earlier.IsOpen || !later.IsFailed
+            || cause.Members.Contains(later.First.Author) == cause.Members.Contains(later.Member),
+        _ => true,
+    };
 
     /// <summary>
     /// Returns the outages of members that need not run any more: they have written nothing since their own side missed

@@ -12,6 +12,7 @@ internal static class Partitions
     private const int ProbesToMeet = 4;
     private const double Most = 0.8;
     private const int SecondsToRefute = 5;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(60);
@@ -26,10 +27,16 @@ internal static class Partitions
     {
         var losses = facts.Problems.Where(found => found.IsFailure
             || (found.Kind == LogEventKind.Suspicion && facts.Log.Program.SendsOverTcp));
-        return LogFacts.Split(losses, Pause).OrderByDescending(group => group.Count).Take(MaxIncidents)
+        return LogFacts.Split(losses.Where(found => !IsMissedLeave(facts, found)), Pause)
+            .OrderByDescending(group => group.Count).Take(MaxIncidents)
             .SelectMany(group => SplitWhereHealed(facts, group) is { Count: > 1 and <= MaxInTurn } parts
                 ? parts.Append(group) : [group]);
     }
+
+    // Some members take a leave for a failure.
+    private static bool IsMissedLeave(LogFacts facts, LogEvent loss) => facts.HasLeft(loss.Subject)
+        && facts.About(loss.Subject, loss.At - Moment, loss.At + Moment)
+            .Any(found => found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false });
 
     // One partition can follow another within seconds, with other sides.
     private static List<List<LogEvent>> SplitWhereHealed(LogFacts facts, List<LogEvent> losses)
@@ -53,7 +60,7 @@ internal static class Partitions
     private static Explanation? FindIn(LogFacts facts, List<LogEvent> losses, int? only)
     {
         var to = losses[^1].At;
-        var from = Since(facts, losses[0].At);
+        var from = FindIsolation(facts, only, to) ?? Since(facts, losses[0].At);
         var events = facts.Within(from, to).Where(IsWithin).ToList();
         var suspicions = facts.Problems.FindAll(one => one.Kind == LogEventKind.Suspicion && IsWithin(one));
 
@@ -77,7 +84,7 @@ internal static class Partitions
             return first;
         }
 
-        var gone = new FailuresWithinSides(side, suspicions, lasting);
+        var gone = new FailuresWithinSides(facts.Log, side, suspicions, lasting);
         if (!gone.IsEmpty)
         {
             events.RemoveAll(gone.Covers);
@@ -123,6 +130,11 @@ internal static class Partitions
             && outage.Contains(found.At) && (outage.IsOpen || outage.End - outage.From > Detection / 2)
             && (outage.From > to || side.Contains(found.Author) == side.Contains(found.Subject)));
     }
+
+    // A member that one side had missed before is cut off from all only since its own side misses it too.
+    private static TimeSpan? FindIsolation(LogFacts facts, int? member, TimeSpan to) => facts.Outages
+        .Where(outage => outage.Member == member && !outage.First.IsSecondPool).Select(outage => outage.Next)
+        .LastOrDefault(next => next is { IsWithinSide: true } && next.From <= to)?.From - Moment;
 
     // Each side loses the other, and not again and again.
     private static bool AreLostOnce(List<LogEvent> losses, HashSet<int> side)

@@ -32,10 +32,14 @@ internal static class SecondPool
         bool IsEcho(LogEvent found) => found.Kind != LogEventKind.Joined
             && (HasFault(found.Subject, found) || HasFault(found.Author, found));
 
+        // A third member that is cut off lists all as failed.
+        static bool Lasts(LogOutage outage, LogEvent found) =>
+            outage.IsOpen && (outage.Listers.Count > 1 || outage.Listers.Any(found.Concerns));
+
         bool HasFault(int member, LogEvent found) => found.At <= returns[member] + After / 2
             || (!outages[member].Any() && attempts.Of(member, found.At - After, found.At + After).Any())
             || outages[member].Any(outage => found.At >= outage.From - Before
-                && (outage.IsOpen || found.At <= outage.End + After))
+                && (Lasts(outage, found) || found.At <= outage.End + After))
             || signs.Of(member, found.At - After, found.At + Before).Any(sign => IsLeave(sign)
                 || (sign.Concerns(found.Author) && sign.Concerns(found.Subject)
                     && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing));
@@ -74,6 +78,13 @@ internal static class SecondPool
 
         // Of a server in another data center, only its own accusations show that it runs.
         problems.RemoveAll(found => !inFirst.Contains(found.Subject) && !accusers.Contains(found.Subject));
+
+        // A server that tries to reconnect in the first pool, with no failure in the logs, has an older fault.
+        var failed = facts.AllOutages.Where(outage => !outage.First.IsSecondPool).Select(outage => outage.Member);
+        var lost = facts.Log.Events.Where(found => found is { IsReconnect: true, IsSecondPool: false })
+            .ToLookup(found => found.Author, found => found.Subject);
+        var divided = accusers.Where(server => lost[server].Except(failed).Any()).ToHashSet();
+        problems.RemoveAll(found => divided.Contains(found.Author) && divided.Contains(found.Subject));
         if (problems.Count < MinProblems)
         {
             return null;
@@ -83,10 +94,13 @@ internal static class SecondPool
         int[] central = [.. counts.Where(one => one.Value >= Most * problems.Count).Select(one => one.Key)];
         int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
         var between = central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members);
+        var hasStart = facts.By(problems[0].Author, TimeSpan.MinValue, problems[0].At)
+            .Any(found => found.Kind == LogEventKind.Started);
+        var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin.";
         var explained = problems.ToHashSet();
         return new Explanation(new LikelyCause(FaultKind.SecondPool, members)
         {
-            Title = $"Only the WAN pool fails, between {between}. The LAN pool reports no such problem.",
+            Title = $"Only the WAN pool fails, between {between}. The LAN pool reports no such problem.{doubt}",
             Advice = "Open the port of the WAN pool between the servers, for TCP and UDP.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(problems.Count, "problem")} in the WAN pool.", explained.Contains)],

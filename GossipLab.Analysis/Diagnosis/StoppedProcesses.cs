@@ -241,8 +241,7 @@ internal static class StoppedProcesses
                 var endedAt = lost.FindEndOf(outage);
                 var isRefusing = outage.IsRefusing || endedAt is not null;
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
-                var mayHang = !isRefusing
-                    && (!showsHangs || HasDoubtfulAccuser(facts, outage) || IsSomebodyListening(facts, outage));
+                var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
                 if (isRefusing || !MayRunInSilence(facts, outage))
                 {
                     yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
@@ -280,10 +279,12 @@ internal static class StoppedProcesses
             && IsExact(facts, start.Author))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
-    // A single accuser with which the other logs do not agree may itself be unable to connect.
+    // A single accuser with which the other logs do not agree may itself be cut off.
     private static bool HasDoubtfulAccuser(LogFacts facts, LogOutage outage) =>
         outage is { Accusers.Count: 1, Listers.Count: 1, IsWithinSide: false }
-        && facts.Authors.Except(outage.Listers).Any(other => facts.Log.Members[other].Last > outage.To);
+        && Enumerable.Range(0, facts.MemberCount).Where(other => facts.Log.Members[other].HasFile)
+            .Except(outage.Listers).Any(other => facts.Log.Members[other].Last > outage.To
+                || !facts.About(other).Any(one => one.Kind is LogEventKind.Suspicion or LogEventKind.Stopped));
 
     // If members share a machine, no line tells whose port accepted a connection and then stayed silent.
     private static bool IsSomebodyListening(LogFacts facts, LogOutage outage) => outage.Accusers
@@ -330,7 +331,7 @@ internal static class StoppedProcesses
             && !outage.First.IsSecondPool
             && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
-            && !SuspectsItsAccusers(facts, outage)
+            && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
     }

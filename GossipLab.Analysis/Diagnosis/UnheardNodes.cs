@@ -35,7 +35,11 @@ internal sealed class UnheardNodes(ClusterLog log)
             }
 
             _until = end?.At ?? TimeSpan.MaxValue;
-            int[] silent = [.. Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At))];
+            int[] silent =
+            [
+                .. Enumerable.Range(0, log.MemberCount)
+                    .Where(member => IsSilent(member, loss.At) && !MayRefuseAlready(member, loss)),
+            ];
 
             // If the logs end here, a majority that still runs has had no time to name this node.
             if (silent.Length >= MinMajority && 2 * silent.Length > files && lastLine - loss.At < Together / 2)
@@ -58,6 +62,11 @@ internal sealed class UnheardNodes(ClusterLog log)
     private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>
         ListsAsFailed(_written.Of(member, TimeSpan.MinValue, loss.At), loss.Author)
         && !_outages[member].Any(outage => outage.Contains(loss.At)));
+
+    // A node that starts finds the cluster as it is. The others may have refused commands since before their logs.
+    private bool MayRefuseAlready(int member, LogEvent loss) =>
+        _written.Of(loss.Author, loss.At - Together, loss.At).Any(found => found.Kind == LogEventKind.Started)
+        && !_written.Of(member, TimeSpan.MinValue, loss.At).Any(found => found.Kind == LogEventKind.Available);
 
     // A verdict that this node does not learn of was reached on another side.
     private bool HasMajorityElsewhere(LogEvent loss)

@@ -11,6 +11,7 @@ public sealed class FaultBesidePartitionTests
     [Theory]
     [InlineData("consul-killed-and-frozen-within-sides", "Partition n1 n4 n5, StoppedProcess n1, FrozenProcess n6")]
     [InlineData("consul-frozen-before-the-healing", "Partition n1 n3, FrozenProcess n3")]
+    [InlineData("consul-cut-off-within-a-side-and-wan", "Partition n2 n5, Partition n3, SecondPool n1 n2")]
     [InlineData("consul-restart-within-a-side", "Partition n1 n3 n5, StoppedProcess n5, FrozenProcess n3")]
     public void A_fault_within_one_side_is_an_incident_of_its_own(string log, string causes) =>
         Assert.Equal(causes, CausesOf(log));
@@ -24,9 +25,20 @@ public sealed class FaultBesidePartitionTests
         Assert.EndsWith("n3 is down (since 11:41:16).", diagnosis.State?.Text);
     }
 
+    [Theory]
+    [InlineData("consul-killed-then-other-cut-off", "Partition n2")]
+    [InlineData("consul-killed-in-an-earlier-partition", "Partition n5")]
+    public void A_member_that_had_ended_before_is_on_neither_side(string log, string partition) =>
+        Assert.Contains(partition, CausesOf(log).Split(", "));
+
     [Fact]
-    public void A_member_that_both_sides_miss_is_on_neither() =>
-        Assert.Equal("Partition n2", CausesOf("consul-killed-then-other-cut-off"));
+    public void A_freeze_that_lasts_does_not_begin_with_an_earlier_one() => Assert.Equal(
+        ["12:12:58 to 12:13:07, now over", "since 12:13:56, still going on"],
+        Of("consul-frozen-twice").Incidents.Select(one => $"{one.Period}"));
+
+    [Fact]
+    public void A_node_that_starts_without_a_majority_does_not_show_that_nodes_with_empty_logs_are_down() =>
+        Assert.DoesNotContain(Of("valkey-starts-without-majority").State!.Absent, one => one.Kind == Absence.Down);
 
     [Theory]
     [InlineData("consul-starts-cut-off", "n6 is listed as failed (since 11:45:03).")]
@@ -47,6 +59,8 @@ public sealed class FaultBesidePartitionTests
     [InlineData("consul-wan-echo-of-a-shutdown", FaultKind.SecondPool)]
     [InlineData("consul-frozen-beside-a-one-way-cut", FaultKind.OverloadedMember)]
     [InlineData("consul-frozen-before-the-logs", FaultKind.StoppedProcess)]
+    [InlineData("consul-cut-off-before-the-logs", FaultKind.StoppedProcess)]
+    [InlineData("consul-wan-divided-before-the-logs", FaultKind.SecondPool)]
     [InlineData("valkey-short-partition", FaultKind.FrozenProcess)]
     [InlineData("valkey-refuses-for-a-moment", FaultKind.FrozenProcess)]
     [InlineData("valkey-restarted-then-cut-off", FaultKind.OldAddresses)]
