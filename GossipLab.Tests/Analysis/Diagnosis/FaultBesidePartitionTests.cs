@@ -32,6 +32,10 @@ public sealed class FaultBesidePartitionTests
         Assert.Contains(partition, CausesOf(log).Split(", "));
 
     [Fact]
+    public void Members_that_only_one_accuses_have_not_stopped_while_other_logs_do_not_agree() =>
+        Assert.Equal("StoppedProcess n1", CausesOf("consul-cut-off-before-the-logs"));
+
+    [Fact]
     public void A_freeze_that_lasts_does_not_begin_with_an_earlier_one() => Assert.Equal(
         ["12:12:58 to 12:13:07, now over", "since 12:13:56, still going on"],
         Of("consul-frozen-twice").Incidents.Select(one => $"{one.Period}"));
@@ -59,7 +63,6 @@ public sealed class FaultBesidePartitionTests
     [InlineData("consul-wan-echo-of-a-shutdown", FaultKind.SecondPool)]
     [InlineData("consul-frozen-beside-a-one-way-cut", FaultKind.OverloadedMember)]
     [InlineData("consul-frozen-before-the-logs", FaultKind.StoppedProcess)]
-    [InlineData("consul-cut-off-before-the-logs", FaultKind.StoppedProcess)]
     [InlineData("consul-wan-divided-before-the-logs", FaultKind.SecondPool)]
     [InlineData("valkey-short-partition", FaultKind.FrozenProcess)]
     [InlineData("valkey-refuses-for-a-moment", FaultKind.FrozenProcess)]
