@@ -20,7 +20,7 @@ internal static partial class WorkerPort
     /// <summary>Carries out a <see cref="SiteRequest"/>. It completes when its effect has been sent.</summary>
     [JSExport]
     public static Task ActAsync(string json) => Session.ActAsync(
-        JsonSerializer.Deserialize(json, SiteJson.Default.SiteRequest) ?? throw new JsonException("null is no request"));
+        JsonSerializer.Deserialize(json, SiteJson.Default.SiteRequest) ?? throw new JsonException("no request"));
 
     /// <summary>Sends the page again, and begins each stage with a snapshot. A hidden tab gets nothing.</summary>
     [JSExport]

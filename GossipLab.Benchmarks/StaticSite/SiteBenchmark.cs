@@ -101,7 +101,8 @@ internal static class SiteBenchmark
 
         List<string> problems = [.. comparison.Disagreements, .. errors];
         problems.ForEach(Console.WriteLine);
-        Console.WriteLine($"{comparison.Hashes} equal hashes, {comparison.Pictures} pictures, {problems.Count} problems");
+        Console.WriteLine(
+            $"{comparison.Hashes} equal hashes, {comparison.Pictures} pictures, {problems.Count} problems");
         return problems.Count == 0;
     }
 
@@ -157,7 +158,8 @@ internal static class SiteBenchmark
         using var network = new DelayedNetwork(home, RoundTrip) { BitsPerSecond = BitsPerSecond };
         await using var context = await browser.NewContextAsync();
         await context.AddInitScriptAsync(FirstFrameBenchmark.Watch);
-        return await VisitAsync(await context.NewPageAsync(), new Uri(network.Address, home.AbsolutePath), "firstFrameMs");
+        var page = await context.NewPageAsync();
+        return await VisitAsync(page, new Uri(network.Address, home.AbsolutePath), "firstFrameMs");
     }
 
     // Returns the time of a first visit, its bytes, and the time of a second visit.

@@ -82,22 +82,6 @@ public sealed class Expression
     }
 }
 
-/// <summary>
-/// Limits for the size of one expression. The language has no loops and no function definitions, so they also limit the
-/// cost of an evaluation.
-/// </summary>
-public static class ExpressionLimits
-{
-    /// <summary>Maximum number of characters.</summary>
-    public const int MaxCharacters = 500;
-
-    /// <summary>Maximum number of names, numbers, operators and calls.</summary>
-    public const int MaxParts = 120;
-
-    /// <summary>Maximum nesting depth of the parts.</summary>
-    public const int MaxDepth = 24;
-}
-
 /// <summary>Parses text to a syntax tree, or returns the position of the syntax error.</summary>
 internal static class ExpressionSyntax
 {

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
-using GossipLab.Screens.Parts;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Views.Stage;

@@ -63,7 +63,9 @@ internal sealed class SiteEmbed : SiteScreen
 
         var slide = _player?.Slide;
         var view = _lab.View;
-        var full = slide is null ? LabLinkWriter.Share(_link!) : LessonPath.AddressOf(slide, slide.Index); // One is set.
+        var full = slide is null
+            ? LabLinkWriter.Share(_link!) // A frame without a slide has a link.
+            : LessonPath.AddressOf(slide, slide.Index);
         var title = slide?.Lesson.Chapters[slide.Chapter] ?? LibraryText.TitleOf(view.Scenario);
         var label = view.IsPlaying ? UiText.Playback.Pause : UiText.Playback.Play;
         return new SitePage(PageLayout.Embed, title)

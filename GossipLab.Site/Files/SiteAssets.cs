@@ -35,7 +35,7 @@ internal static partial class SiteAssets
         assets.Add("reader.js", Bundle("reader"));
         assets.Add("worker.js", Read("/js/site/worker.mjs"));
         assets.Add("minisearch.js", Read("/js/vendor/minisearch.mjs"));
-        assets.Add("site.css", Spacing.Replace(StylesOf(options, Read), ""));
+        assets.Add("site.css", Spacing.Replace(StylesOf(Read), ""));
         assets.Add("inter.woff2", File.ReadAllBytes(PathOf("/fonts/inter.woff2")));
         assets.Add("logo.svg", Read("/img/logo.svg"));
         assets.Add("licenses.txt", string.Join("\n\n",
@@ -49,18 +49,17 @@ internal static partial class SiteAssets
 
     private static bool IsPacked(FileInfo file) => file is { Extension: ".dll" or ".wasm" or ".js", Name: not Loader };
 
-    private static string StylesOf(SiteOptions options, Func<string, string> read)
+    private static string StylesOf(Func<string, string> read)
     {
         string Sheet(string name) => read($"/css/{name}.css");
-        string Component(string path) =>
-            File.ReadAllText(Path.Combine(options.Source, "GossipLab.Web", $"{path}.razor.css")).ReplaceLineEndings("\n");
+        string Component(string path) => read($"../GossipLab.Web/{path}.razor.css");
 
         return string.Concat(
         [
             "@font-face { font-family: Inter; font-weight: 400 700; font-display: swap; src: url(inter.woff2); }\n",
             Sheet("tokens"), $"@media (prefers-color-scheme: dark) {{\n{Sheet("tokens-dark")}}}\n",
             .. Sheets.Select(Sheet), .. ComponentSheets.Select(one => $".{one.Class} {{\n{Component(one.Path)}}}\n"),
-            Sheet("site/frame"), Sheet("site/blocks"), Sheet("site/reader"),
+            Sheet("site/frame"), Sheet("site/blocks"), Sheet("site/charts"), Sheet("site/reader"),
         ]);
     }
 

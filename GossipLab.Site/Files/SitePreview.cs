@@ -32,7 +32,7 @@ internal sealed record SitePreview(JsonElement Page, IReadOnlyList<PreviewStage>
 /// <summary>The frames for the lab with an id.</summary>
 internal sealed record PreviewStage(string Source, IReadOnlyList<PreviewFrame> Frames);
 
-/// <summary>A frame with its virtual time, that time in words and on the slider, and what has changed with it.</summary>
+/// <summary>A frame with its virtual time, also in words and on the slider, and what has changed with it.</summary>
 internal sealed record PreviewFrame(double Ms, string Clock, double Share, ReadOnlyMemory<byte> Bytes)
 {
     public string? Scene { get; init; }
@@ -109,5 +109,6 @@ internal static class SitePreviews
         return new PreviewStage(lab.Id, [.. frames]);
     }
 
-    private static JsonElement ToJson(SitePage page) => JsonSerializer.SerializeToElement(page, SiteJson.Default.SitePage);
+    private static JsonElement ToJson(SitePage page) =>
+        JsonSerializer.SerializeToElement(page, SiteJson.Default.SitePage);
 }

@@ -16,11 +16,11 @@ internal sealed record SiteOptions(string Source, string Engine)
     /// <summary>The lessons and stories of a teacher.</summary>
     public IReadOnlyList<LessonFile> OwnLessons { get; init; } = [];
 
-    /// <summary>The slugs of the lessons and stories to include; empty for all. The first story is always included.</summary>
+    /// <summary>The slugs of the lessons and stories to include besides the first story; empty for all.</summary>
     public IReadOnlyList<string> Only { get; init; } = [];
 }
 
-/// <summary>Writes the static site: pages at the paths of the dashboard, and one folder of assets for each version.</summary>
+/// <summary>Writes the static site: pages at the paths of the dashboard, and a folder with their assets.</summary>
 internal static class SiteWriter
 {
     // Without this file, GitHub Pages would run the site through a generator of its own.

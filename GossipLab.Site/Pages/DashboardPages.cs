@@ -12,7 +12,7 @@ internal static class DashboardPages
     private static readonly Feature[] Features =
     [
         new(PageRoutes.Class, "Teach a class", "/docs/guide/teach",
-            "Students answer the questions of a lesson from their phones, and the projector shows what the class thinks."),
+            "Students answer the questions of a lesson from their phones, and the projector shows all answers."),
         new(PageRoutes.Present, "Present a lesson", $"{Tour}#teach",
             "A lesson or a lab fills the projector, with speaker notes on a second screen."),
         new(PageRoutes.Build, "Write your own node", "/docs/guide/write-a-node",
@@ -66,8 +66,9 @@ internal static class DashboardPages
     private static string HowToGet(string from, string route) => $"""
         <h2>How to get it</h2>
         <ol>
-        <li>Unpack {Link(from, "/docs/guide/download", "the download")} for your system and start <code>gossiplab</code>.
-        Or, with the .NET 10 SDK and the source code, run <code>dotnet run --project GossipLab.Web</code>.</li>
+        <li>Unpack {Link(from, "/docs/guide/download", "the download")} for your system and start
+        <code>gossiplab</code>. Or, with the .NET 10 SDK and the source code, run
+        <code>dotnet run --project GossipLab.Web</code>.</li>
         <li>Open <a id="local" href="http://localhost:5080{route}">localhost:5080{route.TrimEnd('/')}</a>.</li>
         </ol>
         """;

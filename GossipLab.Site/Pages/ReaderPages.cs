@@ -42,7 +42,8 @@ internal static class ReaderPages
         var kind = lesson.Story is null ? "" : $"{LessonText.Stories.Kind} · ";
         return $"""
             <a class="card lesson" href="{Relative(PageRoutes.Learn, LessonPath.AddressOf(lesson, 0))}"
-             data-slug="{lesson.Slug}" data-steps="{lesson.StepCount}" data-testid="{LessonTestIds.CardPrefix}{lesson.Slug}">
+             data-slug="{lesson.Slug}" data-steps="{lesson.StepCount}"
+             data-testid="{LessonTestIds.CardPrefix}{lesson.Slug}">
             <span class="badge" aria-hidden="true">{sign}</span>
             <span class="stack"><b>{Encode(lesson.Title)}</b> <span class="muted">{Encode(lesson.Goal)}</span>
             <span class="note">{kind}{lesson.Minutes} min · {Quantity.Of(lesson.StepCount, "step")}<span
@@ -60,6 +61,7 @@ internal static class ReaderPages
     {
         var related = term.Related.Select(word => $"<a href=\"#{Glossary.Find(word)?.Anchor}\">{Encode(word)}</a>");
         var seeAlso = term.Related.Count > 0 ? $"<p class=\"note\">See also {string.Join(", ", related)}</p>" : "";
-        return $"<div id=\"{term.Anchor}\"><dt>{Encode(term.Word)}</dt><dd>{Encode(term.Sentence)}{seeAlso}</dd></div>\n";
+        var meaning = Encode(term.Sentence);
+        return $"<div id=\"{term.Anchor}\"><dt>{Encode(term.Word)}</dt><dd>{meaning}{seeAlso}</dd></div>\n";
     }
 }

@@ -46,7 +46,8 @@ public sealed class SiteJourneys(BrowserFixture browser)
     public async Task Runs_in_the_browser_have_the_hashes_the_texts_and_the_pictures_of_the_dashboard()
     {
         await using var server = await StartAsync();
-        await using var visit = await browser.VisitAsync(server.Address, new() { HasReducedMotion = true, IsDark = true });
+        var options = new VisitOptions { HasReducedMotion = true, IsDark = true };
+        await using var visit = await browser.VisitAsync(server.Address, options);
         var comparison = new SiteComparison(visit.Page, server, Patience.Max);
 
         await comparison.CompareLabAsync("/lab?s=partition-heal&t=20000");
@@ -91,7 +92,7 @@ public sealed class SiteJourneys(BrowserFixture browser)
         await Expect(visit.Find("notice")).ToBeVisibleAsync();
         await visit.Page.GotoAsync(server.AddressOf("/docs"));
 
-        await visit.Page.GetByRole(AriaRole.Searchbox).FillAsync("memberlist: Refuting a suspect message (from: web-3)");
+        await visit.Page.GetByRole(AriaRole.Searchbox).FillAsync("memberlist: Refuting a suspect message (from: a3)");
         await Expect(visit.Find("results").GetByRole(AriaRole.Link).First).ToContainTextAsync("Refuting a suspect");
         await AssertSoundAsync(visit);
         await visit.Find("results").GetByRole(AriaRole.Link).First.ClickAsync();

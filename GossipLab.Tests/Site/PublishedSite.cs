@@ -31,6 +31,7 @@ internal static class PublishedSite
           - title: Rounds
             text: n0 learns a value.
             until: informed == running
+            at_most: 60
             ask: { kind: number, text: How many nodes know it in the end?, answer: informed, unit: nodes }
             explain: All {informed} do.
         """;
@@ -51,8 +52,9 @@ internal static class PublishedSite
 
         var engine = Path.Combine(work, "engine");
         var configuration = typeof(PublishedSite).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!;
-        var publish = new ProcessStartInfo("dotnet",
-            ["publish", Repository.PathOf("GossipLab.WebWorker"), "--no-build", "-c", configuration.Configuration, "-o", engine]);
+        var project = Repository.PathOf("GossipLab.WebWorker");
+        var publish = new ProcessStartInfo(
+            "dotnet", ["publish", project, "--no-build", "-c", configuration.Configuration, "-o", engine]);
         var (code, output) = await ExternalProcess.RunAsync(publish, MaxPublishTime, CancellationToken.None);
         Assert.True(code == 0, output);
 

@@ -32,7 +32,8 @@ internal sealed class SiteRig(SiteScreen screen, List<string> navigated) : IAsyn
     public static async Task<SiteScreen> OpenScreenAsync(string path) => (await OpenAsync(path)).Screen;
 
     /// <summary>Returns all paragraphs and headings of a page, one in each line.</summary>
-    public static string TextOf(SitePage page) => string.Join('\n', page.ListBlocks().OfType<TextBlock>().Select(TextOf));
+    public static string TextOf(SitePage page) =>
+        string.Join('\n', page.ListBlocks().OfType<TextBlock>().Select(TextOf));
 
     public Task<SitePage> PageAsync() => screen.DescribeAsync();
 

@@ -23,7 +23,8 @@ public sealed partial class SiteWriterTests : IDisposable
     public async Task Every_link_leads_to_a_file_and_an_anchor_of_the_site()
     {
         var folder = await PublishedSite.FindAsync();
-        var texts = Directory.GetFiles(folder, "*.html", SearchOption.AllDirectories).ToDictionary(path => path, File.ReadAllText);
+        var texts = Directory.GetFiles(folder, "*.html", SearchOption.AllDirectories)
+            .ToDictionary(path => path, File.ReadAllText);
         var broken = from page in texts
                      from match in Target.Matches(page.Value)
                      let link = WebUtility.HtmlDecode(match.Groups[1].Value)
@@ -32,7 +33,7 @@ public sealed partial class SiteWriterTests : IDisposable
                      let path = Path.GetFullPath(parts[0].Split('?')[0], Path.GetDirectoryName(page.Key)!)
                      let file = Directory.Exists(path) ? Path.Combine(path, "index.html") : path
                      where !file.StartsWith(folder, StringComparison.Ordinal) || !File.Exists(file)
-                         || (parts is [_, var anchor] && !texts[file].Contains($" id=\"{anchor}\"", StringComparison.Ordinal))
+                         || (parts is [_, var anchor] && !texts[file].Contains($" id=\"{anchor}\""))
                      select $"{Path.GetRelativePath(folder, page.Key)}: {link}";
 
         Faults.AssertNone(broken);
@@ -65,8 +66,9 @@ public sealed partial class SiteWriterTests : IDisposable
     }
 
     [Theory]
-    [InlineData("answer: informed", "answer: informd", "own.yaml, line 15: ")]
-    [InlineData("nodes: 16\n  membership: { kind: static }", "nodes: 1100\n  membership: { kind: swim }", "my-own, line 12: a run is too large")]
+    [InlineData("answer: informed", "answer: informd", "own.yaml, line 16: ")]
+    [InlineData("nodes: 16\n  membership: { kind: static }", "nodes: 1100\n  membership: { kind: swim }",
+        "my-own, line 12: a run is too large")]
     public async Task A_lesson_that_cannot_be_played_is_named_and_nothing_is_written(
         string right, string wrong, string error)
     {

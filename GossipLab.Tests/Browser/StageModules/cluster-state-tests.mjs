@@ -126,7 +126,7 @@ export function Invalid_parts_of_a_scene_are_removed() {
 
   state.setScene({
     n: 4, epoch: 1, mode: 'sphere', names: ['a'], zones: 'x', cue: 17, lens: -1,
-    walls: [{ name: 'w', side: [0, 99] }, { name: 'all', side: [0, 1, 2, 3] }, null], cuts: [[0, 1], [0, 9], 3],
+    partitions: [{ name: 'w', side: [0, 99] }, { name: 'all', side: [0, 1, 2, 3] }, null], cuts: [[0, 1], [0, 9], 3],
   });
 
   const { mode, names, zones, cue, lens, partitions, cuts } = state.scene;

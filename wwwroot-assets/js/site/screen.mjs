@@ -1,5 +1,5 @@
 // Shows the pages that the engine describes. SitePage.cs is their format. Nothing is decided here.
-import { el, setAttributes, update } from "../standalone/dom.mjs";
+import { button, el, setAttributes, update } from "../standalone/dom.mjs";
 import { BlockList } from "./block-list.mjs";
 import { Blocks } from "./blocks.mjs";
 import { finish } from "./progress.mjs";
@@ -100,7 +100,7 @@ export class Screen {
     document.body.dataset.engine = "failed";
     const advice = hasStarted ? "The simulator has stopped, or a file could not be loaded."
       : "The simulator could not be loaded. It needs a network at the first visit, and a browser with WebAssembly.";
-    this.#alert.replaceChildren(`${advice} `, el("button", { type: "button", click: () => location.reload() }, "Reload"));
+    this.#alert.replaceChildren(`${advice} `, button("Reload", () => location.reload()));
   }
 
   // The button that led here may be gone, so the focus goes to the text.
