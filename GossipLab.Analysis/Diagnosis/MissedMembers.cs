@@ -27,7 +27,8 @@ internal static class MissedMembers
             return null;
         }
 
-        var outages = all.FindAll(outage => outage.From - first.From < Together / 2);
+        var outages = all.FindAll(outage => outage.From - first.From < Together / 2
+            && (first.IsOpen || outage.From <= first.End + Moment));
         int[] members = [.. outages.Select(outage => outage.Member).Distinct().Order()];
         var losses = outages.Select(outage => LossOf(facts, outage)).ToHashSet();
         var isAlone = !facts.AllOutages.Any(

@@ -36,6 +36,10 @@ public sealed class FaultBesidePartitionTests
         Assert.Equal("StoppedProcess n1", CausesOf("consul-cut-off-before-the-logs"));
 
     [Fact]
+    public void Nodes_that_are_cut_off_one_after_the_other_do_not_share_an_incident() =>
+        Assert.EndsWith("Partition n4, Partition n5", CausesOf("redis-two-cuts-in-turn"));
+
+    [Fact]
     public void A_freeze_that_lasts_does_not_begin_with_an_earlier_one() => Assert.Equal(
         ["12:12:58 to 12:13:07, now over", "since 12:13:56, still going on"],
         Of("consul-frozen-twice").Incidents.Select(one => $"{one.Period}"));
