@@ -35,7 +35,7 @@ internal static class BenchmarkCommands
             StaticSite.SiteBenchmark.CreateCommand(),
             StillnessBenchmark.CreateCommand(), Visitors.VisitorBenchmark.CreateCommand(),
             StoredResults.CreateCommand(), Download.DownloadBenchmark.CreateCommand(),
-            Download.FirstMinuteBenchmark.CreateCommand(),
+            Download.FirstMinuteBenchmark.CreateCommand(), Sequences.SequenceCommands.Create(),
         };
         return root.Parse(words).InvokeAsync();
     }

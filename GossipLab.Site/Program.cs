@@ -28,12 +28,14 @@ internal static class Program
         };
         command.SetAction(async (given, cancel) =>
         {
-            var options = new SiteOptions(given.GetRequiredValue(source).FullName, given.GetRequiredValue(engine).FullName)
+            var options = new SiteOptions(
+                given.GetRequiredValue(source).FullName, given.GetRequiredValue(engine).FullName)
             {
                 OwnLessons = [.. LessonFolder.Read(given.GetValue(lessons))],
                 Only = given.GetValue(only) ?? [],
             };
-            var errors = await SiteWriter.WriteAsync(options, given.GetRequiredValue(output).FullName, Console.Out, cancel);
+            var folder = given.GetRequiredValue(output).FullName;
+            var errors = await SiteWriter.WriteAsync(options, folder, Console.Out, cancel);
             foreach (var error in errors)
             {
                 await Console.Error.WriteLineAsync($"GossipLab.Site : error : {error}"); // The form that MSBuild shows.

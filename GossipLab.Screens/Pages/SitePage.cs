@@ -1,6 +1,6 @@
 namespace GossipLab.Screens.Pages;
 
-/// <summary>The arrangements of a page, which pages.css of the site defines.</summary>
+/// <summary>The arrangements of a page, which css/site/frame.css defines.</summary>
 public enum PageLayout
 {
     /// <summary>A text in one column.</summary>

@@ -162,6 +162,7 @@ internal static class SlideBlocks
     {
         var verdict = attempt.Verdict;
         var isSame = attempt.Question.Options.Count > 0 && attempt.Prediction == attempt.Answer;
+        var given = isSame ? LessonText.Same : attempt.PredictionText;
         var others = LessonText.OtherSeeds(attempt.Band.Answers.Count, attempt.Band.Planned);
         return Blocks.Of(
             Blocks.Text(slide.Question, "semibold"),
@@ -173,8 +174,7 @@ internal static class SlideBlocks
             },
             Blocks.Group("facts-list",
                 Blocks.Fact(LessonText.ThisRun, slide.Answer) with { Id = LessonTestIds.Answer },
-                attempt.Prediction is null
-                    ? null : Blocks.Fact(LessonText.You, isSame ? LessonText.Same : attempt.PredictionText),
+                attempt.Prediction is null ? null : Blocks.Fact(LessonText.You, given),
                 attempt.Band.IsSignificant && slide.Plot is null
                     ? Blocks.Fact(others, slide.OtherAnswers) with { Id = LessonTestIds.Band } : null),
             Blocks.Words(slide.Result, hasLinks: true) with { Id = LessonTestIds.Reason },

@@ -42,7 +42,8 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
     {
         switch (request.Action)
         {
-            case SiteAction.AskOther when _run is { } run && Others.ElementAtOrDefault((int)request.Number) is { } other:
+            case SiteAction.AskOther
+                when _run is { } run && Others.ElementAtOrDefault((int)request.Number) is { } other:
                 await AnswerAsync(run.Moment, other);
                 break;
             case SiteAction.SearchMore when _run is { } run:
@@ -88,11 +89,7 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
     private static List<PageBlock> Describe(WhyNotAnswer answer) => Blocks.Of(
     [
         new TextBlock(answer.Text) { Id = WhyTestIds.Not },
-        answer.ProbabilityOfNone is not { } none ? null : new TextBlock(
-        [
-            new TextPiece(WhyText.Model, "tag"), new TextPiece($" {WhyText.NoneSoFar(WhyText.Percent(none))} "),
-            new TextPiece(answer.Model.Length > 0 ? UiSentence.Of(answer.Model) : ""),
-        ]),
+        answer.ProbabilityOfNone is { } none ? DescribeModel(none, answer.Model) : null,
         answer.OpportunityCount == 0
             ? null : new TextBlock(WhyText.Opportunities(Numbers.Of(answer.OpportunityCount))) { Level = 2 },
         .. answer.Opportunities.Select(one => Blocks.Text(
@@ -103,15 +100,23 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
     [
         Blocks.Text(UiSentence.Of(graph.Root.Text), "semibold"),
         Blocks.Text(graph.Path.Count > 1 ? WhyText.Path(string.Join(" → ", graph.Path)) : null),
-        graph.ActualState.Length == 0 ? null : new TextBlock(WhyText.TruthOf(graph))
-        {
-            Id = WhyTestIds.Truth,
-            Style = graph.IsFalse is true ? "callout error" : "callout holds",
-        },
+        graph.ActualState.Length > 0 ? DescribeTruth(graph) : null,
         .. graph.LaterRefutations.Select(line => Blocks.Text(WhyText.Since(line), "note")),
         Blocks.Group("causes", CauseOutline.Of(graph).Select(Describe)) with { Id = WhyTestIds.Lines },
         Blocks.Text(graph.IsTruncated ? WhyText.Truncated : null, "note"),
     ]);
+
+    private static TextBlock DescribeModel(double chanceOfNone, string model) => new(
+    [
+        new(WhyText.Model, "tag"), new($" {WhyText.NoneSoFar(WhyText.Percent(chanceOfNone))} "),
+        new(model.Length > 0 ? UiSentence.Of(model) : ""),
+    ]);
+
+    private static TextBlock DescribeTruth(CauseGraph graph) => new(WhyText.TruthOf(graph))
+    {
+        Id = WhyTestIds.Truth,
+        Style = graph.IsFalse is true ? "callout error" : "callout holds",
+    };
 
     private static GroupBlock Describe(OutlineLine line) => Blocks.Group($"cause depth-{line.Depth}",
     [

@@ -146,7 +146,8 @@ internal sealed class SiteCourse : SiteScreen
     private CoursePosition PositionIn(Uri address)
     {
         var lesson = _lesson.Lesson;
-        return LessonLink.PositionIn(address, lesson, Math.Clamp(FindStep(address)?.Index ?? 0, 0, lesson.StepCount - 1));
+        var index = Math.Clamp(FindStep(address)?.Index ?? 0, 0, lesson.StepCount - 1);
+        return LessonLink.PositionIn(address, lesson, index);
     }
 
     // The text names the question that the reader saw.
@@ -206,12 +207,13 @@ internal sealed class SiteCourse : SiteScreen
     private List<PageBlock> ExtrasOf(Slide slide)
     {
         var embed = new CopyBlock(SiteText.Embed, LessonPath.On(PageRoutes.Embed, slide)) { FrameTitle = slide.Title };
-        var inLab = Blocks.Button(LessonTestIds.InLab, LessonText.InLab, SiteAction.OpenLab);
+        var inLab = Player.Session is null
+            ? null : Blocks.Button(LessonTestIds.InLab, LessonText.InLab, SiteAction.OpenLab);
         return Blocks.Of(
             slide is { Phase: SlidePhase.Done, Attempt: { } attempt } ? SlideBlocks.Variations(slide, attempt) : null,
             slide.Phase == SlidePhase.Waiting ? null : RunBlocks.Rule(Main.View),
             slide is { Phase: SlidePhase.Waiting, Story: null }
-                ? null : Blocks.Fold(LessonTestIds.More, LessonText.More, Player.Session is null ? null : inLab, embed));
+                ? null : Blocks.Fold(LessonTestIds.More, LessonText.More, inLab, embed));
     }
 
     private List<PageBlock> FooterOf(Slide slide)
@@ -232,7 +234,8 @@ internal sealed class SiteCourse : SiteScreen
             Id = isStory ? LessonTestIds.StoryNext : LessonTestIds.Next,
             Style = slide.Phase == SlidePhase.Done ? "main" : "button",
         };
-        var skip = Blocks.Button(isStory ? LessonTestIds.StorySkip : LessonTestIds.Skip, LessonText.Skip, SiteAction.Skip);
+        var skip = Blocks.Button(
+            isStory ? LessonTestIds.StorySkip : LessonTestIds.Skip, LessonText.Skip, SiteAction.Skip);
         var again = Blocks.Button(LessonTestIds.TryAgain, LessonText.TryAgain, SiteAction.Again);
         return Blocks.Of(
             slide.Index > 0 ? back : null,

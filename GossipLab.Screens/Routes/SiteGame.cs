@@ -108,10 +108,11 @@ internal sealed class SiteGame : SiteScreen
     {
         var member = contact.Member;
         var isOpen = contact is { IsSilent: true, IsDeclaredDead: false };
+        var silence = new TextPiece(GameText.Silence(contact), contact.IsSilent ? null : "muted");
         var ask = Blocks.Button(GameTestIds.AskPrefix + member, GameText.Ask, SiteAction.AskFriend, member);
         var declare = Blocks.Button(GameTestIds.DeclarePrefix + member, GameText.Declare, SiteAction.Declare, member);
         return Blocks.Group(isOpen ? "contact outlined open" : "contact outlined",
-            new TextBlock([new($"{member} ", "semibold"), new(GameText.Silence(contact), contact.IsSilent ? null : "muted")]),
+            new TextBlock([new($"{member} ", "semibold"), silence]),
             new TextBlock(GameText.Note(contact))
             {
                 Style = contact.IsDeclaredDead ? "remark word-dead" : "remark",

@@ -59,9 +59,9 @@ internal sealed class SiteHome : SiteScreen
         var selected = _session.IsTouring ? null : view.Selected;
         var target = selected?.Id ?? _session.Target;
         var setter = selected is { Process: ProcessState.Running } ? selected.Id : view.FirstAwake;
-        var isPlaying = _session.IsTouring || view.IsPlaying;
+        var play = _session.IsTouring || view.IsPlaying ? UiText.Playback.Pause : UiText.Playback.Play;
         var controls = Blocks.Group("actions",
-            Blocks.Button(SiteTestIds.Play, isPlaying ? UiText.Playback.Pause : UiText.Playback.Play, SiteAction.Toggle),
+            Blocks.Button(SiteTestIds.Play, play, SiteAction.Toggle),
             Blocks.Button(HomeTestIds.Kill, HomeText.KillOrRestart(view, target),
                 view.IsUp(target) ? SiteAction.Kill : SiteAction.Restart, target),
             Blocks.Button(HomeTestIds.Set, LabelOfSet(view, setter, selected), SiteAction.Set, setter) with
@@ -136,5 +136,6 @@ internal sealed class SiteHome : SiteScreen
         }
     }
 
-    private Task PostAsync(ClusterCommand command) => _session.ActAsync(async () => Warn(await _lab.PostAsync(command)));
+    private Task PostAsync(ClusterCommand command) =>
+        _session.ActAsync(async () => Warn(await _lab.PostAsync(command)));
 }

@@ -138,9 +138,9 @@ internal sealed class SiteLab : SiteScreen
     {
         if (view.Selected is { IsUp: true } node)
         {
-            var isPaused = node.Process == ProcessState.Paused;
-            yield return Blocks.Button(SiteTestIds.Pause, $"{(isPaused ? FaultText.Resume : FaultText.Pause)} {node.Id}",
-                isPaused ? SiteAction.Resume : SiteAction.Pause, node.Id);
+            yield return node.Process == ProcessState.Paused
+                ? Blocks.Button(SiteTestIds.Pause, $"{FaultText.Resume} {node.Id}", SiteAction.Resume, node.Id)
+                : Blocks.Button(SiteTestIds.Pause, $"{FaultText.Pause} {node.Id}", SiteAction.Pause, node.Id);
             yield return Blocks.Button(SiteTestIds.CutOff, SiteText.CutOff(node.Id), SiteAction.Partition, node.Id) with
             {
                 IsDisabled = view.Nodes < 2 || view.Partitions.Any(one => one.Side is [var only] && only == node.Id),
@@ -150,7 +150,8 @@ internal sealed class SiteLab : SiteScreen
         if ((view.Lens ?? view.Selected?.Id) is { } observer)
         {
             var label = StageText.AsSeenByNode(view.Names.Of(observer));
-            yield return Blocks.Button(SiteTestIds.Lens, label, SiteAction.Lens, view.Lens is null ? observer : null) with
+            NodeId? next = view.Lens is null ? observer : null;
+            yield return Blocks.Button(SiteTestIds.Lens, label, SiteAction.Lens, next) with
             {
                 IsPressed = view.Lens is not null,
             };
@@ -208,9 +209,10 @@ internal sealed class SiteLab : SiteScreen
     {
         var version = ScenarioJson.FindVersionWarning(view.InitialScenario);
         var speed = view is { IsCpuLimited: true, IsPlaying: true } ? PlaybackText.Times(view.CurrentSpeed) : null;
+        var errors = $"{ScenarioText.LinkTitle}: {string.Join(' ', _link.Errors)}";
         var later = _later?.IsAheadIn(view) is true ? _later : null;
         return Blocks.Of(
-            _link.Errors.Count == 0 ? null : new TextBlock($"{ScenarioText.LinkTitle}: {string.Join(' ', _link.Errors)}")
+            _link.Errors.Count == 0 ? null : new TextBlock(errors)
             {
                 Id = ScenarioTestIds.LinkErrors,
                 Style = "callout warning",

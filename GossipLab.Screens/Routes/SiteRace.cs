@@ -48,6 +48,7 @@ internal sealed class SiteRace(ScreenHost host, IReadOnlyList<SitePauses> pauses
         _heat.HasEnded |= group.Now >= group.Until;
         var elapsed = group.Now - race.FaultAt;
         var clock = DetectorText.Stopwatch(elapsed);
+        var since = DetectorText.SinceFault(elapsed, race.Pause);
         var verdict = TakesBets ? DetectorText.AskForBet : DetectorText.Verdict(race.WinnerAt(group.Now), _heat.Bet);
         var share = (group.Now - group.From) / (group.Until - group.From);
         return Task.FromResult(new SitePage(PageLayout.Race, DetectorText.Title)
@@ -57,11 +58,8 @@ internal sealed class SiteRace(ScreenHost host, IReadOnlyList<SitePauses> pauses
             Run = Blocks.Of(
             [
                 new TextBlock(DetectorText.Title) { Level = 1 },
-                _errors.Length == 0 ? null : new TextBlock(_errors) { Id = DetectorTestIds.Error, Style = "callout warning" },
-                new TextBlock([new($"{clock} ", "stopwatch"), new(DetectorText.SinceFault(elapsed, race.Pause), "muted")])
-                {
-                    Id = DetectorTestIds.Stopwatch,
-                },
+                Blocks.Text(_errors, "callout warning"),
+                new TextBlock([new($"{clock} ", "stopwatch"), new(since, "muted")]) { Id = DetectorTestIds.Stopwatch },
                 .. group.Labs.Zip(race.Entries, Describe),
                 new LegendBlock([.. DetectorRace.Legend.Select(LegendSymbol.Of)]) { Id = "symbols" },
                 new TextBlock(_isOpening ? SiteText.Simulating : verdict)

@@ -19,12 +19,18 @@ internal sealed class DocumentSet
     public DocumentSet(string source)
     {
         List<(string Group, string Path)> files =
-            [.. from one in Groups from place in one.Places from path in FilesAt(source, place) select (one.Name, path)];
+        [
+            .. from one in Groups
+               from place in one.Places
+               from path in FilesAt(source, place)
+               select (one.Name, path),
+        ];
         var paths = files.Select(file => file.Path).ToHashSet();
         _documents =
         [
             .. from file in files
-               select (file.Group, new SiteDocument(file.Path, File.ReadAllText(Path.Combine(source, file.Path)), paths)),
+               let markdown = File.ReadAllText(Path.Combine(source, file.Path))
+               select (file.Group, new SiteDocument(file.Path, markdown, paths)),
         ];
     }
 

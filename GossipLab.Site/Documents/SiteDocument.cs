@@ -39,7 +39,8 @@ internal sealed class SiteDocument
 
         foreach (var heading in document.OfType<HeadingBlock>().Where(heading => heading.Level > 1))
         {
-            var anchor = $"<a class=\"anchor\" href=\"#{heading.GetAttributes().Id}\" aria-label=\"Link to here\">#</a>";
+            var id = heading.GetAttributes().Id;
+            var anchor = $"<a class=\"anchor\" href=\"#{id}\" aria-label=\"Link to here\">#</a>";
             heading.Inline?.AppendChild(new HtmlInline($" {anchor}"));
         }
 

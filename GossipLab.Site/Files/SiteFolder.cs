@@ -1,6 +1,6 @@
 namespace GossipLab.Site.Files;
 
-/// <summary>The folder of a site. A list in it names the files that were written, and only these are replaced.</summary>
+/// <summary>The folder of a site. It has a list of the files that were written, which alone are replaced.</summary>
 /// <param name="folder">The full path; it need not exist.</param>
 internal sealed class SiteFolder(string folder)
 {

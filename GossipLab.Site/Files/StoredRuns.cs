@@ -25,7 +25,7 @@ internal static class StoredRuns
         }
 
         var curves = Complete(new PauseSweep().Series, cancel)!; // A complete series has all curves.
-        List<SitePauses> pauses = [.. ComparedDetector.All.Select(detector => PausesOf(detector, curves[detector.Key]))];
+        List<SitePauses> pauses = [.. ComparedDetector.All.Select(one => PausesOf(one, curves[one.Key]))];
         assets.Add(SitePauses.FileName, JsonSerializer.Serialize(pauses, SiteJson.Default.Pauses));
     }
 

@@ -47,7 +47,7 @@ internal sealed record HtmlPage(string Route, string Title, string Description, 
 
     public static string Encode(string text) => WebUtility.HtmlEncode(text);
 
-    /// <summary>Returns the relative address of a path, with its query and anchor, on the page of another one.</summary>
+    /// <summary>Returns the relative address of a path with its query and anchor, from another path.</summary>
     public static string Relative(string from, string to)
     {
         var end = to.AsSpan().IndexOfAny('?', '#');
@@ -67,6 +67,7 @@ internal sealed record HtmlPage(string Route, string Title, string Description, 
         var assets = root + assetFolder;
         var preview = Screen is { Preview: { } name, Arrangement: PageLayout.Home or PageLayout.Course }
             ? $"<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{assets}previews/{name}.json\">" : "";
+        var links = string.Concat(Navigation.Select(one => LinkTo(one.Route, one.Name, one.IsMain)));
         var marks = Screen is null ? "data-layout=\"reader\""
             : $"data-layout=\"{Screen.Layout}\" data-address=\"{Screen.Address}\" data-preview=\"{Screen.Preview}\"";
         return $"""
@@ -88,8 +89,8 @@ internal sealed record HtmlPage(string Route, string Title, string Description, 
             </head>
             <body {marks}>
             <header class="site-bar">
-            <a class="brand" href="{root}"><img src="{assets}logo.svg" alt="" width="24" height="24">{UiText.Product}</a>
-            <nav aria-label="Main">{string.Concat(Navigation.Select(one => LinkTo(one.Route, one.Name, one.IsMain)))}</nav>
+            <a class="brand" href="{root}"><img src="{assets}logo.svg" alt="" width="24">{UiText.Product}</a>
+            <nav aria-label="Main">{links}</nav>
             </header>
             <main>
             {Content}

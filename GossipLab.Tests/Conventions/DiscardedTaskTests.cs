@@ -23,7 +23,7 @@ public sealed class DiscardedTaskTests
     {
         var product = Directory.GetFiles(AppContext.BaseDirectory, "*.dll")
             .Where(path => Path.GetFileName(path).StartsWith("GossipLab.", StringComparison.OrdinalIgnoreCase))
-            .Select(path => Assembly.Load(AssemblyName.GetAssemblyName(path)))
+            .Select(Assembly.LoadFrom)
             .Where(assembly => assembly != typeof(DiscardedTaskTests).Assembly).ToList();
 
         Assert.Equal(Repository.Projects.Count - 1, product.Count);

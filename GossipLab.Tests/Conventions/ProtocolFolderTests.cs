@@ -36,6 +36,7 @@ public sealed class ProtocolFolderTests
             "GameBoard.razor: Manual",
             "GameScreen.razor.cs: Manual",
             "GameText.cs: Manual",
+            "SiteGame.cs: Manual",
         ];
         var folders = ProtocolCatalog.All.Select(ProtocolFolders.Of).Select(Path.GetFileName).Order().ToList();
 

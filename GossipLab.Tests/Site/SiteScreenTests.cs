@@ -32,7 +32,8 @@ public sealed class SiteScreenTests
         Assert.Equal(
             [typeof(SetValue), typeof(KillNode), typeof(CreatePartition)],
             link.Scenario.Commands.Select(timed => timed.Command.GetType()));
-        Assert.Equal($"http://localhost:5080{address}", (await site.FindAsync<LinkBlock>(SiteTestIds.InDashboard)).Address);
+        var inDashboard = await site.FindAsync<LinkBlock>(SiteTestIds.InDashboard);
+        Assert.Equal($"http://localhost:5080{address}", inDashboard.Address);
     }
 
     [Fact]
@@ -75,7 +76,8 @@ public sealed class SiteScreenTests
     }
 
     [Theory]
-    [InlineData("/lab?s=swim-1000&n=2000", "It has 2,000 nodes. With its failure detector, this site simulates at most 1,024.")]
+    [InlineData("/lab?s=swim-1000&n=2000",
+        "It has 2,000 nodes. With its failure detector, this site simulates at most 1,024.")]
     [InlineData("/embed?s=rumour-10000&n=20000", "It has 20,000 nodes. This site simulates at most 10,000.")]
     [InlineData("/compare?pair=fan-out", SiteText.OtherComparison)]
     [InlineData("/embed?lesson=none", LessonText.NotFoundText)]

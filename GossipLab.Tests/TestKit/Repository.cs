@@ -40,7 +40,7 @@ internal static class Repository
 
     private static IEnumerable<string> Walk(string folder) =>
         Directory.EnumerateDirectories(folder)
-            .Where(child => !MadeByTools.Contains(Path.GetFileName(child)))
+            .Where(child => !MadeByTools.Contains(Path.GetFileName(child)) && child != Path.Combine(Root, "site"))
             .SelectMany(Walk)
             .Prepend(folder);
 

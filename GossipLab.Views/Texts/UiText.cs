@@ -130,9 +130,6 @@ internal static class UiText
         public const string ReadOnly = "Read-only. The cluster does not list GossipLab.";
         public const string Address = "Address";
         public const string Cancel = "Cancel";
-        public const string Watched = "watched";
-        public const string Processes = "Processes";
-        public const string InProcess = "In this process";
 
         public static string SecondsAgo(long seconds) => FormattableString.Invariant($"{seconds} s ago");
     }

@@ -33,8 +33,8 @@ public static class SceneText
         ["links"] = ListOf(LinkLabel.Of(scene.Links), LinkOf),
         ["drawing"] = DrawingOf(scene),
         ["edges"] = ListOf(scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene) : [], ListOf),
-        ["walls"] = ListOf(
-            scene.Partitions, wall => new JsonObject { ["name"] = wall.Name, ["side"] = ListOf(wall.Side) }),
+        ["partitions"] = ListOf(
+            scene.Partitions, one => new JsonObject { ["name"] = one.Name, ["side"] = ListOf(one.Side) }),
         ["cuts"] = ListOf(scene.Cuts, cut => new JsonArray(cut.From, cut.To)),
         ["lens"] = scene.Lens?.Index,
         ["values"] = ListOf(scene.Values, held => new JsonObject

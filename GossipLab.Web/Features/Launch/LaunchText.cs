@@ -1,6 +1,5 @@
 using System.Globalization;
 using GossipLab.Operations.RealClusters;
-using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Launch;
 
@@ -11,6 +10,9 @@ internal static class LaunchText
         "Real nodes are programs with their own sockets and clocks, started on this machine. This page shows what "
         + "the nodes report. Anything not reported is shown as unknown.";
 
+    public const string Watched = "watched";
+    public const string Processes = "Processes";
+    public const string InProcess = "In this process";
     public const string Where = "Where the nodes run";
     public const string ProcessesHint = "Each node is a process that can really be killed and paused";
     public const string InProcessHint = "Many nodes at low cost, each with its own server and port";
@@ -44,9 +46,9 @@ internal static class LaunchText
     /// <summary>Returns the text for a kind, for example <c>processes</c>.</summary>
     public static string KindOf(NodeKind kind) => kind switch
     {
-        NodeKind.Processes => UiText.Real.Processes.ToLowerInvariant(),
-        NodeKind.InProcess => UiText.Real.InProcess.ToLowerInvariant(),
-        _ => UiText.Real.Watched,
+        NodeKind.Processes => Processes.ToLowerInvariant(),
+        NodeKind.InProcess => InProcess.ToLowerInvariant(),
+        _ => Watched,
     };
 
     public static string Running(string count, string kind) => $"{count} {kind}";

@@ -9,7 +9,8 @@ const LastSecond = 30.5;
 const plotOf = (viewBox, ...lines) =>
   el("svg:svg.plot", { viewBox, preserveAspectRatio: "none", "aria-hidden": "true" }, lines);
 
-const axisOf = (name, ticks) => el(`div.${name}.note`, { "aria-hidden": "true" }, ticks.map((tick) => el("span", {}, tick)));
+const axisOf = (name, ticks) =>
+  el(`div.${name}.note`, { "aria-hidden": "true" }, ticks.map((tick) => el("span", {}, tick)));
 
 export function curveBlock() {
   const element = el("figure");
@@ -21,7 +22,7 @@ export function curveBlock() {
     element.replaceChildren(
       el("span.note", {}, unit), axisOf("heights", [max, max / 2, 0].map(formatNumber)),
       plotOf("0 0 100 100", el("svg:path.grid", { d: "M0 0H100M0 50H100M0 100H100" }),
-        band.length > 0 && el("svg:polygon.band-area", { points: [...edge("high"), ...edge("low").reverse()].join(" ") }),
+        el("svg:polygon.band-area", { points: [...edge("high"), ...edge("low").reverse()].join(" ") }),
         el("svg:polyline.line", { points: dots.join(" ") }),
         dots.map((dot) => el("svg:polyline.line.dot", { points: `${dot} ${dot}` })),
         el("svg:polyline.drawn", { points: pointsOf(scale, drawn) })),
@@ -47,7 +48,7 @@ export function beliefsBlock() {
   };
 }
 
-/** @param {import("./screen.mjs").BlockHost} host */
+/** @param {{ label: string }} block @param {import("./screen.mjs").BlockHost} host */
 export function pauseBlock({ label }, host) {
   const choose = latestOnly(host.act);
   const placeOf = ({ seconds, share }) => `${seconds} ${100 - 100 * share}`;
@@ -65,7 +66,8 @@ export function pauseBlock({ label }, host) {
   const grid = el("svg:path.grid", { d: "M0 0H30M0 50H30M0 100H30M10 0V100M20 0V100M30 0V100" });
   return {
     element: el("figure", {}, axisOf("heights", ["100 %", "50 %", "0"]),
-      plotOf(`0 0 ${LastSecond} 100`, grid, cursor, curves), axisOf("seconds", ["0 s", "10 s", "20 s", "kill"]), slider),
+      plotOf(`0 0 ${LastSecond} 100`, grid, cursor, curves),
+      axisOf("seconds", ["0 s", "10 s", "20 s", "kill"]), slider),
     style: "chart pauses",
     show({ lines, place, fault }) {
       update(curves, lines, () => lines.map(lineOf));

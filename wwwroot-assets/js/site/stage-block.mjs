@@ -9,8 +9,9 @@ const AnnounceMs = 5_000;
 const Keys = "Tab reaches the nodes; arrows move between them, and Enter selects one.";
 
 function symbolOf({ name, text, points, isHollow }) {
+  const fill = isHollow ? "hollow" : "";
   const symbol = points
-    ? el(`svg:svg.swatch.own.${isHollow ? "hollow" : ""}`, { viewBox: "-1.1 -1.1 2.2 2.2", "aria-hidden": "true" },
+    ? el(`svg:svg.swatch.own.${fill}`, { viewBox: "-1.1 -1.1 2.2 2.2", "aria-hidden": "true" },
       el("svg:polygon", { points }))
     : el(`span.swatch.${name}`, { "aria-hidden": "true" });
   return el("li", {}, el("span.inline-row", {}, symbol, text));
@@ -52,7 +53,7 @@ export class StageBlock {
   #keys;
   #legendSizes;
 
-  /** @param {import("./screen.mjs").BlockHost} host */
+  /** @param {any} block @param {import("./screen.mjs").BlockHost} host */
   constructor(block, host) {
     this.#host = host;
     this.#block = block;

@@ -26,7 +26,7 @@ export function latestOnly(act) {
 const pointOf = ({ style, share, width }) =>
   el("span", { class: style, style: `left: ${percent(share)}${width ? `; width: ${percent(width)}` : ""}` });
 
-/** @param {import("./screen.mjs").BlockHost} host */
+/** @param {object} _ @param {import("./screen.mjs").BlockHost} host */
 export function timeBlock(_, host) {
   const jump = latestOnly(host.act);
   const icon = el("svg:path");

@@ -1,5 +1,5 @@
 /**
- * Data that rarely changes: names, zones, partitions (`walls` in the JSON), cut links, the selected observer. It is
+ * Data that rarely changes: names, zones, partitions, cut links, the selected observer. It is
  * received as JSON and validated here.
  * @typedef {object} Scene
  * @property {number} n
@@ -64,7 +64,7 @@ export function toScene(raw) {
     edges: list(raw.edges).filter(edge => list(edge).length === 2 && edge.every(isNode)),
     zoneLinks: list(raw.zoneLinks).map(toLabel),
     links: list(raw.links).filter(link => isNode(link?.from) && isNode(link.to)).map(toLabel),
-    partitions: list(raw.walls)
+    partitions: list(raw.partitions)
       .map(partition => ({ name: String(partition?.name ?? ''), side: list(partition?.side).filter(isNode) }))
       .filter(partition => partition.side.length > 0 && partition.side.length < raw.n),
     cuts: list(raw.cuts).filter(cut => list(cut).length === 2 && cut.every(isNode)),

@@ -105,7 +105,7 @@ public sealed class FrameTests
 
         var scene = JsonDocument.Parse(SceneText.Of(StageScene.Of(run, epoch: 3))).RootElement;
 
-        Assert.Equal("[1,2]", scene.GetProperty("walls")[0].GetProperty("side").GetRawText());
+        Assert.Equal("[1,2]", scene.GetProperty("partitions")[0].GetProperty("side").GetRawText());
         Assert.Equal("7", scene.GetProperty("values")[0].GetProperty("text").GetString());
         Assert.Equal(3, scene.GetProperty("epoch").GetInt32());
         Assert.Equal((byte)2, SceneText.Frame("{}")[0]);

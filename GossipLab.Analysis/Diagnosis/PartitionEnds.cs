@@ -1,0 +1,74 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Tells when a partition has healed. A member that ends while it is cut off stays failed, as if the partition lasted.
+/// </summary>
+internal static class PartitionEnds
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns the outages that can show the end; null if all those of its members can.</summary>
+    public static List<LogOutage>? FindTelling(LogFacts facts, LikelyCause cause)
+    {
+        var ended = cause.Outages.Select(outage => outage.Member).Union(cause.Members)
+            .Where(member => OwnLines.FindFinalShutdown(facts, member) is not null)
+            .Union(cause.Outages.Where(outage => outage.Next is { IsOpen: true } next && !cause.Outages.Contains(next))
+                .Select(outage => outage.Member))
+            .ToHashSet();
+        var count = cause.Members.Count(ended.Contains);
+        return count == 0 || count == cause.Members.Count
+            ? null : [.. cause.Outages.Where(outage => !ended.Contains(outage.Member))];
+    }
+
+    /// <summary>
+    /// Returns whether a cause can be that of two outages of a member, which different sides report. The fault of a
+    /// process is that of the later one. A partition is not that of one that lasts after the member was reached again.
+    /// </summary>
+    public static bool CanExplainBoth(LikelyCause cause, LogOutage earlier, LogOutage later) => cause.Kind switch
+    {
+        FaultKind.FrozenProcess or FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
+            or FaultKind.MassRestart or FaultKind.CrashLoop => false,
+        FaultKind.Partition => later.IsOpen || !earlier.IsOpen || !later.IsFailed
+            || cause.Members.Contains(later.First.Author) == cause.Members.Contains(later.Member),
+        _ => true,
+    };
+
+    /// <summary>
+    /// Returns the outages of members that need not run any more: they have written nothing since their own side missed
+    /// them, or since it returned without them.
+    /// </summary>
+    public static IEnumerable<LogOutage> FindDoubted(LogFacts facts, LikelyCause cause)
+    {
+        var returned = ReturnsOf(cause).Max(outage => (TimeSpan?)outage.End);
+        return cause.Outages.Where(outage => IsSilentSince(outage, returned)
+            || (outage.Next is { IsOpen: true } next && IsSilentSince(outage, next.From)));
+
+        bool IsSilentSince(LogOutage outage, TimeSpan? time) =>
+            time is not null && !(facts.Log.Members[outage.Member].Last > time + Moment);
+    }
+
+    /// <summary>Adds to a partition that seems to last that some of its members have returned.</summary>
+    public static LikelyCause WithReturns(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.Partition, Period.Until: null } || ReturnsOf(cause) is not [_, ..] returns)
+        {
+            return cause;
+        }
+
+        int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
+        var were = back.Length == 1 ? "was" : "were";
+        var at = LogTime.Write(returns.Max(outage => outage.End));
+        return cause with
+        {
+            Title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {at}, so the network may be "
+                + "repaired, and what is still missing may have another cause.",
+        };
+    }
+
+    private static List<LogOutage> ReturnsOf(LikelyCause cause)
+    {
+        var missing = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
+        var back = cause.Members.Except(missing).ToHashSet();
+        return [.. cause.Outages.Where(outage => outage.IsFailed && back.Contains(outage.Member))];
+    }
+}
