@@ -51,8 +51,7 @@ internal static class DownloadBenchmark
         while (ratios.Count < rounds)
         {
             var clone = await MeasureCloneAsync(browser);
-            using var computer = new NewComputer(file);
-            var download = await MeasureAsync(browser, () => computer.Start(), NewComputer.Running);
+            var download = await MeasureDownloadAsync(browser, file);
             ratios.Add(clone / download);
             Console.WriteLine(FormattableString.Invariant(
                 $"clone {clone.TotalSeconds:0.0} s, download {download.TotalSeconds:0.00} s, {ratios[^1]:0.0} times"));
@@ -61,6 +60,12 @@ internal static class DownloadBenchmark
         var median = ratios.Order().ElementAt(rounds / 2);
         Console.WriteLine(FormattableString.Invariant($"median: {median:0.0} times faster"));
         return median >= MinRatio ? 0 : 1;
+    }
+
+    private static async Task<TimeSpan> MeasureDownloadAsync(IBrowser browser, FileInfo file)
+    {
+        using var computer = new NewComputer(file);
+        return await MeasureAsync(browser, () => computer.Start(), NewComputer.Running);
     }
 
     // The packages are in the cache of this machine, which a new user would also have to download.

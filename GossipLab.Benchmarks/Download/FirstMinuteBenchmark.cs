@@ -44,27 +44,32 @@ internal static class FirstMinuteBenchmark
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
         foreach (var setting in Enumerable.Repeat(Settings, rounds).SelectMany(pair => pair))
         {
-            Environment.SetEnvironmentVariable("DOTNET_TieredPGO", setting);
-            using var dashboard = await DashboardProcess.StartProgramAsync(program);
-            await using var context = await browser.NewContextAsync();
-            var tab = new Tab(await context.NewPageAsync(), dashboard.Address);
-            foreach (var path in Tour)
-            {
-                await tab.GoAsync(path);
-                await Task.Delay(Stay);
-            }
-
-            var line = FormattableString.Invariant(
-                $"TieredPGO={setting}: tour {dashboard.ProcessorTime.TotalSeconds:0.0} s, searches");
-            for (var search = 0; search < Searches; search++)
-            {
-                var before = dashboard.ProcessorTime;
-                await SearchAsync(tab, nodes: 150 + search);
-                line += FormattableString.Invariant($" {(dashboard.ProcessorTime - before).TotalSeconds:0.0} s");
-            }
-
-            Console.WriteLine(line);
+            Console.WriteLine(await MeasureAsync(browser, program, setting));
         }
+    }
+
+    private static async Task<string> MeasureAsync(IBrowser browser, string program, string setting)
+    {
+        Environment.SetEnvironmentVariable("DOTNET_TieredPGO", setting);
+        using var dashboard = await DashboardProcess.StartProgramAsync(program);
+        await using var context = await browser.NewContextAsync();
+        var tab = new Tab(await context.NewPageAsync(), dashboard.Address);
+        foreach (var path in Tour)
+        {
+            await tab.GoAsync(path);
+            await Task.Delay(Stay);
+        }
+
+        var line = FormattableString.Invariant(
+            $"TieredPGO={setting}: tour {dashboard.ProcessorTime.TotalSeconds:0.0} s, searches");
+        for (var search = 0; search < Searches; search++)
+        {
+            var before = dashboard.ProcessorTime;
+            await SearchAsync(tab, nodes: 150 + search);
+            line += FormattableString.Invariant($" {(dashboard.ProcessorTime - before).TotalSeconds:0.0} s");
+        }
+
+        return line;
     }
 
     private static async Task SearchAsync(Tab tab, int nodes)

@@ -86,7 +86,7 @@ public sealed class SiteComparison(IPage page, SiteServer server, TimeSpan patie
                     await twin.ActAsync(new SiteRequest(SiteAction.Answer) { Text = key });
                     break;
                 case ButtonBlock { Id: LessonTestIds.StoryAction } button:
-                    await page.GetByTestId(button.Id).ClickAsync();
+                    await page.GetByTestId(LessonTestIds.StoryAction).ClickAsync();
                     await twin.ActAsync(button.Request);
                     break;
             }

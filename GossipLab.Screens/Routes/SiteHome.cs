@@ -123,7 +123,7 @@ internal sealed class SiteHome : SiteScreen
         }
 
         var label = _session.IsTouring ? HomeText.StopWhy : HomeText.Why(death.Member);
-        return Blocks.Button(HomeTestIds.Why, label, SiteAction.Why) with { Style = "main" };
+        return new ButtonBlock(label, new SiteRequest(SiteAction.Why)) { Id = HomeTestIds.Why, Style = "main" };
     }
 
     // A second press of the same button must not undo the first.

@@ -148,7 +148,7 @@ public sealed class CoursePlayer
         }
     }
 
-    private string Measure(LessonCounter counter, LabRun run)
+    private static string Measure(LessonCounter counter, LabRun run)
     {
         try
         {

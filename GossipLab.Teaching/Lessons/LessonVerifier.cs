@@ -80,7 +80,7 @@ public static class LessonVerifier
 
     private static string? ErrorOf(LessonClaim claim, LessonStep step, Scenario scenario, SharedRuns runs)
     {
-        var own = claim.IsAboutStart ? runs.PlayToStart(step, scenario) : runs.Play(step, scenario);
+        var own = claim.IsAboutStart ? LessonRun.AtStart(step, scenario) : runs.Play(step, scenario);
         var asked = claim is { Change: null, Until: null } ? own : runs.Play(
             step with { Until = claim.Until ?? step.Until }, claim.Change?.ApplyTo(scenario) ?? scenario);
         if (claim.Until is { } until && !asked.IsReached)
@@ -217,7 +217,6 @@ internal sealed class SeedTally(int line, double share = 1)
 /// <summary>Runs that are shared by several steps, options and claims. Equal runs are played only once.</summary>
 internal sealed class SharedRuns
 {
-    // A busy machine must not make a claim fail.
     private readonly Dictionary<string, LessonRun> _runs = new(StringComparer.Ordinal);
 
     /// <summary>Number of events of all runs that were played to their end.</summary>
@@ -239,8 +238,4 @@ internal sealed class SharedRuns
 
         return run;
     }
-
-    /// <summary>Returns the run of a step at the start of the step.</summary>
-    public LessonRun PlayToStart(LessonStep step, Scenario scenario) =>
-        LessonRun.AtStart(step, scenario);
 }

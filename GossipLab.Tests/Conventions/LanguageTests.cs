@@ -55,7 +55,8 @@ public sealed partial class LanguageTests
     [Fact]
     public void Texts_and_test_ids_of_a_single_feature_are_not_in_Resources()
     {
-        var misplaced = from project in new[] { "GossipLab.Web", "GossipLab.Views" }
+        string[] projects = ["GossipLab.Web", "GossipLab.Views"];
+        var misplaced = from project in projects
                         from path in Repository.FilesBelow(project)
                         where path.EndsWith(".cs") || path.EndsWith(".razor")
                         from match in SharedName().Matches(Repository.Read(path))
