@@ -38,7 +38,8 @@ start() {
     set -- redis-server --protected-mode no --cluster-enabled yes --dir "$folder/$n" --requirepass secret \
       --masterauth secret "$@"
   fi
-  ip netns exec "n$n" "$@" >> "$folder/$n.log" 2>&1 &
+  # Linux wakes the stopped members of a process group that loses its parent. A session of its own prevents that.
+  setsid ip netns exec "n$n" "$@" >> "$folder/$n.log" 2>&1 &
   echo $! > "$folder/$n.pid"
   disown
 }
