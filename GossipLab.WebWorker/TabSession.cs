@@ -36,8 +36,10 @@ internal sealed class TabSession : ILogger
 
     public async Task ActAsync(SiteRequest request)
     {
-        // A request during a change of the address was meant for the page before.
-        if (_opening.IsCompleted && _screen is { } screen)
+        // A screen can show its next step before its run has arrived there. A request for another screen is dropped.
+        var screen = _screen;
+        await _opening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (screen is not null && screen == _screen)
         {
             await screen.ActAsync(request);
             await _publishing;

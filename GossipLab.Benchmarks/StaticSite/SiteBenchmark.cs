@@ -55,9 +55,14 @@ internal static class SiteBenchmark
             Description = "The GossipLab.Web.dll of a published dashboard. Default: this build",
         }.AcceptExistingOnly();
         var rounds = CommandOptions.WholeNumber("--rounds", "Visits of each. Default 5", 1, 100);
+        var onlyLessons = new Option<bool>("--only-lessons") { Description = "Leaves out the scenarios of the lab" };
         var check = new Command("check", "Plays all scenarios, stories and lessons, and compares trace hashes, texts "
-            + "and pixels with the same runs in this process. Exits with code 1 after a disagreement.") { folder };
-        check.SetAction(async (given, _) => await CheckAsync(given.GetRequiredValue(folder).FullName) ? 0 : 1);
+            + "and pixels with the same runs in this process. Exits with code 1 after a disagreement.")
+        {
+            folder, onlyLessons,
+        };
+        check.SetAction(async (given, _) =>
+            await CheckAsync(given.GetRequiredValue(folder).FullName, !given.GetValue(onlyLessons)) ? 0 : 1);
         var speed = new Command("speed", "Measures the first motion and the first kill at 10 Mbit/s and 100 ms, in "
             + "turns with the dashboard, and the frame rate of the story on a slow processor.")
         {
@@ -71,7 +76,7 @@ internal static class SiteBenchmark
         };
     }
 
-    private static async Task<bool> CheckAsync(string folder)
+    private static async Task<bool> CheckAsync(string folder, bool hasScenarios)
     {
         await using var server = await SiteServer.StartAsync(folder);
         using var playwright = await Playwright.CreateAsync();
@@ -80,7 +85,7 @@ internal static class SiteBenchmark
         page.SetDefaultTimeout(PageTimeoutMs);
         var errors = WatchErrors(page, server.Address);
         var comparison = new SiteComparison(page, server, Patience);
-        foreach (var (key, entry) in ScenarioMenu.Entries)
+        foreach (var (key, entry) in hasScenarios ? ScenarioMenu.Entries : [])
         {
             var last = entry.Scenario.Commands.Select(timed => timed.At).DefaultIfEmpty(Instant.Zero).Max();
             var atMs = (last + AfterLastCommand).Milliseconds;
@@ -92,11 +97,21 @@ internal static class SiteBenchmark
         var catalog = new LessonCatalog();
         foreach (var lesson in catalog.Stories.Concat(catalog.All))
         {
-            if (await server.ReadAssetAsync(SiteLesson.PathOf(lesson.Slug)) is not null)
+            if (await server.ReadAssetAsync(SiteLesson.PathOf(lesson.Slug)) is null)
+            {
+                continue;
+            }
+
+            try
             {
                 await comparison.CompareCourseAsync(lesson, lesson.StepCount);
-                Console.WriteLine($"{lesson.Slug}: {comparison.Disagreements.Count} disagreements so far");
             }
+            catch (TimeoutException timeout)
+            {
+                errors.Enqueue($"{page.Url} does not go on: {timeout.Message}");
+            }
+
+            Console.WriteLine($"{lesson.Slug}: {comparison.Disagreements.Count + errors.Count} problems so far");
         }
 
         List<string> problems = [.. comparison.Disagreements, .. errors];

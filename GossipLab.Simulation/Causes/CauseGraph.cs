@@ -40,6 +40,11 @@ public sealed record CauseGraph
     /// <summary>Whether the belief was wrong when it was formed; null if the effect is not a belief.</summary>
     public bool? IsFalse { get; init; }
 
+    /// <summary>
+    /// Time at which the suspicion behind a correct belief began, if the member was still running then; otherwise null.
+    /// </summary>
+    public Instant? SuspectedTooEarlyAt { get; init; }
+
     /// <summary>Later events that contradict the belief, one sentence each.</summary>
     public IReadOnlyList<string> LaterRefutations { get; init; } = [];
 

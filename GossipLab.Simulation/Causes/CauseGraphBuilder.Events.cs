@@ -16,6 +16,11 @@ internal sealed partial class CauseGraphBuilder
 
         var stamp = entry.Stamp;
         var what = entry.What;
+        if (what is { Kind: NodeEventKind.BeliefChanged, State: MemberState.Suspect })
+        {
+            _suspicions.Add(entry);
+        }
+
         return Add(effect, new CauseNode
         {
             Form = entry.Kind == TraceKind.Command ? CauseForm.Command : CauseForm.Effect,

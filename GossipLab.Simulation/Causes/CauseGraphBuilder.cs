@@ -18,6 +18,7 @@ internal sealed partial class CauseGraphBuilder
     private readonly List<CauseNode> _nodes = [];
     private readonly Dictionary<string, CauseNode> _byKey = [];
     private readonly Queue<(CauseNode Node, Action<CauseNode> Explain)> _open = [];
+    private readonly List<TraceEntry> _suspicions = [];
     private bool _isCut;
 
     public CauseGraphBuilder(RunRecord record, Scenario scenario)
@@ -91,7 +92,12 @@ internal sealed partial class CauseGraphBuilder
     {
         var what = entry.What;
         var at = entry.Stamp.At;
-        var isUp = _machines.Find(what.Subject, MachineFaultKind.Down, at) is null;
+        var down = _machines.Find(what.Subject, MachineFaultKind.Down, at);
+        var isUp = down is null;
+        var tooEarly = from suspicion in _suspicions
+                       where suspicion.What.Subject == what.Subject && suspicion.What.Number == what.Number
+                       where suspicion.Stamp.At < down?.From
+                       select (Instant?)suspicion.Stamp.At;
         return Graph() with
         {
             ActualState = _machines.DescribeState(what.Subject, at),
@@ -101,6 +107,7 @@ internal sealed partial class CauseGraphBuilder
                 MemberState.Alive => !isUp,
                 _ => null,
             },
+            SuspectedTooEarlyAt = what.State is MemberState.Dead or MemberState.Suspect ? tooEarly.Min() : null,
             LaterRefutations = Since(entry),
         };
     }

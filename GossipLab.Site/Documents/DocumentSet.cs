@@ -39,9 +39,10 @@ internal sealed class DocumentSet
     /// <summary>The paths of the pictures, which are the same in the repository and in the site.</summary>
     public IEnumerable<string> Images => _documents.SelectMany(one => one.Document.Images).Distinct();
 
-    /// <summary>All sections as JSON, for js/site/reader.mjs.</summary>
-    public string SearchIndex =>
-        JsonSerializer.Serialize(_documents.SelectMany(one => one.Document.Sections), JsonSerializerOptions.Web);
+    /// <summary>The terms of the glossary and all sections as JSON, for js/site/reader.mjs.</summary>
+    public string SearchIndex => JsonSerializer.Serialize(
+        ReaderPages.TermSections.Concat(_documents.SelectMany(one => one.Document.Sections)),
+        JsonSerializerOptions.Web);
 
     private static IEnumerable<string> FilesAt(string source, string place) => Path.HasExtension(place) ? [place]
         : Directory.GetFiles(Path.Combine(source, place), "*.md").Select(file => $"{place}/{Path.GetFileName(file)}")
@@ -51,7 +52,7 @@ internal sealed class DocumentSet
         <div class="documents">
         <aside>
         <label class="stack"><span class="spoken">Search the documents</span>
-        <input type="search" id="search" placeholder="Search, also for a log message" autocomplete="off"></label>
+        <input type="search" id="search" placeholder="Search, also for a log message"></label>
         <p class="note" id="found" role="status"></p>
         <ol id="results" data-testid="results"></ol>
         <details id="contents"><summary>All documents</summary>

@@ -1,4 +1,5 @@
 using GossipLab.Labs.Clusters;
+using GossipLab.Site.Documents;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Views.Home;
 using GossipLab.Views.Links;
@@ -12,6 +13,10 @@ internal static class ReaderPages
 {
     private const string GlossaryName = "Glossary";
     private const string GlossaryIntro = "The terms of gossip and failure detection that GossipLab uses.";
+
+    /// <summary>The terms of the glossary, to be found by the search of the documents.</summary>
+    public static IEnumerable<DocumentSection> TermSections => Glossary.All.Select(term =>
+        new DocumentSection($"{PageRoutes.Glossary[1..]}/#{term.Anchor}", GlossaryName, term.Word, term.Sentence));
 
     public static IEnumerable<HtmlPage> Of(List<Lesson> lessons) => [Learn(lessons), Terms()];
 

@@ -60,8 +60,26 @@ public sealed class SiteScreenTests
 
         await site.PressAsync(SiteTestIds.Set);
 
-        Assert.Contains("repeats your later action: kill n5", await site.TextAsync(), StringComparison.Ordinal);
+        Assert.Contains("repeats a later action: kill n5", await site.TextAsync(), StringComparison.Ordinal);
         Assert.Equal(2, (await site.FindAsync<ChoiceBlock>(SiteTestIds.Branch)).Options.Count);
+    }
+
+    [Fact]
+    public async Task After_a_reload_a_new_branch_still_names_the_later_action_and_can_remove_it()
+    {
+        await using var first = await SiteRig.OpenAsync("/lab?s=hello&t=5000");
+        await first.PressAsync(SiteTestIds.Kill);
+        await first.ActAsync(SiteAction.Hold, 6_000);
+        await using var site = await SiteRig.OpenAsync((await first.PageAsync()).Address ?? "");
+        await site.ActAsync(SiteAction.Jump, 2_000);
+
+        await site.PressAsync(SiteTestIds.Set);
+        var notice = await site.TextAsync();
+        await site.ActAsync(SiteAction.RemoveLater);
+
+        Assert.Contains("repeats a later action: kill n5", notice, StringComparison.Ordinal);
+        var branches = await site.FindAsync<ChoiceBlock>(SiteTestIds.Branch);
+        Assert.Equal("without kill n5 at 5.000 s", branches.Options[^1].Label);
     }
 
     [Fact]

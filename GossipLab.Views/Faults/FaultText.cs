@@ -66,15 +66,12 @@ internal static class FaultText
     public static string NotAnotherNode(NodeId node, int nodes) =>
         $"Enter a node from n0 to n{nodes - 1}, other than {node}.";
 
-    public static string WithoutLater(Instant at) => $"no actions after {TimeText.Of(at)}";
+    public static string Without(IReadOnlyList<TimedCommand> actions) =>
+        actions is [var only] ? $"without {Describe(only)}" : $"without {actions.Count} later actions";
 
-    public static string StillToCome(IReadOnlyList<TimedCommand> actions)
-    {
-        var first = $"{CommandText.Of(actions[0].Command)} at {TimeText.Of(actions[0].At)}";
-        return actions.Count == 1
-            ? $"This new branch repeats your later action: {first}."
-            : $"This new branch repeats your {actions.Count} later actions. The first is: {first}.";
-    }
+    public static string StillToCome(IReadOnlyList<TimedCommand> actions) => actions is [var only]
+        ? $"This new branch repeats a later action: {Describe(only)}."
+        : $"This new branch repeats {actions.Count} later actions. The first is: {Describe(actions[0])}.";
 
     public static string TakesNoValue(NodeId node) =>
         $"{node} is stopped or paused. Set the value at a node that is running.";
@@ -87,6 +84,9 @@ internal static class FaultText
 
     public static string LinksChanged(int count) =>
         count == 1 ? "1 link changed" : $"{count} links changed";
+
+    private static string Describe(TimedCommand timed) =>
+        $"{CommandText.Of(timed.Command)} at {TimeText.Of(timed.At)}";
 }
 
 /// <summary>The texts of the messages in flight.</summary>

@@ -5,7 +5,7 @@ namespace GossipLab.Views.Faults;
 
 /// <summary>
 /// A branch that an action in the past creates keeps the later actions of the visitor. Without a notice, they would
-/// seem to happen by themselves.
+/// seem to happen by themselves. A link does not say who added a command, so all count that are not built in.
 /// </summary>
 /// <param name="Noticed">The view of the new branch.</param>
 /// <param name="Own">The visitor's actions that are still to come; at least one.</param>
@@ -21,7 +21,7 @@ internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand>
     public PlaybackRequest[] Removal =>
     [
         new JumpToBranch(Noticed.Timeline.Branch.Id), new JumpTo(Noticed.Now),
-        new ForkWithCommands(FaultText.WithoutLater(Noticed.Now), Now: [], Planned:
+        new ForkWithCommands(FaultText.Without(Own), Now: [], Planned:
             [.. Noticed.Scenario.Commands.Where(timed => timed.At > Noticed.Now && !Own.Contains(timed))]),
     ];
 
@@ -29,7 +29,8 @@ internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand>
     public static LaterActions? Find(LabView view)
     {
         var later = view.Scenario.Commands.Where(timed => timed.At > view.Now);
-        var own = later.Except(view.InitialScenario.Commands).ToList();
+        var builtIn = ScenarioLibrary.Find(view.InitialScenario.Name)?.Scenario.Commands ?? [];
+        var own = later.Except(builtIn).ToList();
         return own.Count == 0 ? null : new LaterActions(view, own);
     }
 

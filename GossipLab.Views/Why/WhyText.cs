@@ -121,7 +121,14 @@ internal static class WhyText
     /// <summary>Returns the true state at the time of the result, and whether a verdict was right.</summary>
     public static string TruthOf(CauseGraph graph)
     {
-        var verdict = graph.IsFalse switch { true => WasFalse, false => WasTrue, null => "" };
+        var verdict = graph switch
+        {
+            { IsFalse: true } => WasFalse,
+            { SuspectedTooEarlyAt: { } began } =>
+                $"The verdict was right, but the suspicion began at {TimeText.Of(began)}, while it was still running.",
+            { IsFalse: false } => WasTrue,
+            _ => "",
+        };
         return $"{Truth(TimeText.Of(graph.Root.At), graph.ActualState)} {verdict}".TrimEnd();
     }
 

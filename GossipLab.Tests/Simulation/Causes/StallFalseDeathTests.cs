@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Why;
 
 namespace GossipLab.Tests.Simulation.Causes;
 
@@ -81,6 +82,22 @@ public sealed class StallFalseDeathTests
 
         Assert.StartsWith("n3 refuted with incarnation 2 at 12",
             later.Explain()!.LaterRefutations[0]); // The run is the same.
+    }
+
+    [Theory]
+    [InlineData(3_000, false)]
+    [InlineData(8_000, true)]
+    public void A_kill_after_the_suspicion_began_is_not_presented_as_detected(double killedAtMs, bool isTooEarly)
+    {
+        var kill = new TimedCommand(Instant.FromMilliseconds(killedAtMs), new KillNode(WhyDead.Subject));
+        var scenario = Scenario() with { Commands = [.. Scenario().Commands.Append(kill).OrderBy(timed => timed.At)] };
+        var inquiry = new Inquiry(scenario, WhyDead, Instant.FromMilliseconds(15_000));
+        inquiry.Play(() => true);
+
+        var graph = inquiry.Explain()!; // n7 knows n3.
+
+        Assert.False(graph.IsFalse);
+        Assert.Equal(isTooEarly, WhyText.TruthOf(graph).Contains("still running", StringComparison.Ordinal));
     }
 
     private static Scenario Scenario() => ScenarioLibrary.Find("stall-false-death")!.Scenario; // It is in the library.

@@ -47,7 +47,7 @@ public sealed class VisitorActionTests : MudContext
         await notices.InvokeAsync(() => notices.Find(".mud-snackbar-action-button").ClickAsync(new()));
         await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(9_000)) { ExtendsBranch = true });
 
-        Assert.Contains("repeats your later action: kill n15 at 8.000 s", notice, StringComparison.Ordinal);
+        Assert.Contains("repeats a later action: kill n15 at 8.000 s", notice, StringComparison.Ordinal);
         Assert.Equal([new NodeId(14)], lab.View.NodeRows.Where(node => !node.IsUp).Select(node => node.Id));
         Assert.True(lab.View.IsWritten, "The set of the scenario stays.");
     }

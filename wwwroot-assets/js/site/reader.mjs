@@ -47,7 +47,7 @@ function attachSearch(field) {
   const results = document.querySelector("#results");
   const status = document.querySelector("#found");
   let loading = null;
-  field.addEventListener("input", async () => {
+  const search = async () => {
     loading ??= loadSearch();
     try {
       const found = (await loading)(field.value);
@@ -57,7 +57,9 @@ function attachSearch(field) {
       loading = null;
       status.textContent = "The search could not be loaded. Check the network, and type again.";
     }
-  });
+  };
+  field.addEventListener("input", search);
+  addEventListener("pageshow", () => field.value && search()); // After "Back", the browser restores the words.
   results.addEventListener("click", ({ target }) => target instanceof HTMLAnchorElement && results.replaceChildren());
 }
 
@@ -68,8 +70,8 @@ document.querySelector("#forget")?.addEventListener("click", () => {
   forgetAll();
   showProgress();
 });
-const search = /** @type {HTMLInputElement} */ (document.querySelector("#search"));
-if (search) attachSearch(search);
+const searchField = /** @type {HTMLInputElement} */ (document.querySelector("#search"));
+if (searchField) attachSearch(searchField);
 if (matchMedia("(min-width: 900px)").matches) document.querySelector("#contents")?.setAttribute("open", "");
 const local = /** @type {HTMLAnchorElement} */ (document.querySelector("#local"));
 if (local) local.search = location.search;
