@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
@@ -8,27 +9,12 @@ using GossipLab.Views.Stage;
 namespace GossipLab.Screens.Pages;
 
 /// <summary>A part of a page. js/site/blocks.mjs draws each kind.</summary>
-[JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
-[JsonDerivedType(typeof(GroupBlock), "group")]
-[JsonDerivedType(typeof(TextBlock), "text")]
-[JsonDerivedType(typeof(ButtonBlock), "button")]
-[JsonDerivedType(typeof(LinkBlock), "link")]
-[JsonDerivedType(typeof(ChoiceBlock), "choice")]
-[JsonDerivedType(typeof(CopyBlock), "copy")]
-[JsonDerivedType(typeof(PasteBlock), "paste")]
-[JsonDerivedType(typeof(TableBlock), "table")]
-[JsonDerivedType(typeof(MeterBlock), "meter")]
-[JsonDerivedType(typeof(StageBlock), "stage")]
-[JsonDerivedType(typeof(PlacesBlock), "places")]
-[JsonDerivedType(typeof(LegendBlock), "legend")]
-[JsonDerivedType(typeof(TimeBlock), "time")]
-[JsonDerivedType(typeof(RuleBlock), "rule")]
-[JsonDerivedType(typeof(QuestionBlock), "question")]
-[JsonDerivedType(typeof(CurveBlock), "curve")]
-[JsonDerivedType(typeof(BeliefsBlock), "beliefs")]
-[JsonDerivedType(typeof(PauseBlock), "pauses")]
+[JsonConverter(typeof(BlockWriter))]
 public abstract record PageBlock
 {
+    /// <summary>The key of the block's view in js/site/blocks.mjs: "text" for a <see cref="TextBlock"/>.</summary>
+    public string Kind => JsonNamingPolicy.CamelCase.ConvertName(GetType().Name[..^"Block".Length]);
+
     /// <summary>The test id; null for none. A block with an id keeps its element while others come and go.</summary>
     public string? Id { get; init; }
 

@@ -83,6 +83,14 @@ public sealed class SiteScreenTests
     }
 
     [Fact]
+    public void Every_kind_of_block_can_be_sent_to_the_page()
+    {
+        var blocks = typeof(PageBlock).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(PageBlock)));
+
+        Assert.All(blocks, type => Assert.NotNull(SiteJson.Default.GetTypeInfo(type)));
+    }
+
+    [Fact]
     public async Task Why_explains_a_false_death_and_says_that_it_was_false()
     {
         await using var site = await SiteRig.OpenAsync("/lab?s=stall-false-death&t=11000&sel=n7");

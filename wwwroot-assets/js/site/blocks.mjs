@@ -17,7 +17,7 @@ export const Blocks = {
   group, text, button, link, choice, copy: copyBlock, paste, table, meter, rule, question,
   stage: (block, host) => new StageBlock(block, host),
   places: placesBlock, legend: legendBlock, time: timeBlock, curve: curveBlock, beliefs: beliefsBlock,
-  pauses: pauseBlock,
+  pause: pauseBlock,
 };
 
 function group({ summary }, host) {

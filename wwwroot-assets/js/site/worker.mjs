@@ -5,26 +5,25 @@ const send = (message, transfer = []) => self.postMessage(message, { transfer })
 
 const fail = (error) => send({ type: "failure", error: `${error?.message ?? error}` });
 
-/** Downloads the packed engine, and reports the share that has arrived. */
+/** Downloads the packed engine and inflates it meanwhile. It reports the share that has arrived. */
 async function download(address) {
   const response = await fetch(address);
   if (!response.ok) throw new Error(`${address} answered with status ${response.status}`);
   const size = Number(response.headers.get("Content-Length")) || Infinity;
-  const parts = [];
   let count = 0;
-  const reader = response.body.getReader();
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    parts.push(part.value);
-    count += part.value.length;
-    send({ type: "progress", share: Math.min(1, count / size) });
-  }
-  return new Blob(parts);
+  const progress = new TransformStream({
+    transform(part, controller) {
+      count += part.length;
+      send({ type: "progress", share: Math.min(1, count / size) });
+      controller.enqueue(part);
+    },
+  });
+  const inflated = response.body.pipeThrough(progress).pipeThrough(new DecompressionStream("gzip"));
+  return new Uint8Array(await new Response(inflated).arrayBuffer());
 }
 
-/** Returns the files by name. The pack is one line of JSON with their lengths, and then their bytes, all in gzip. */
-async function unpack(packed) {
-  const bytes = new Uint8Array(await new Response(packed.stream().pipeThrough(new DecompressionStream("gzip")))
-    .arrayBuffer());
+/** Returns the files by name. The pack is one line of JSON with their lengths, and then their bytes. */
+function unpack(bytes) {
   const files = new Map();
   let start = bytes.indexOf(10) + 1;
   for (const [name, length] of Object.entries(JSON.parse(new TextDecoder().decode(bytes.subarray(0, start))))) {
@@ -44,7 +43,7 @@ async function read(path) {
 async function start() {
   const loader = new URL("dotnet.js", import.meta.url).href;
   const [{ dotnet }, packed] = await Promise.all([import(loader), download(new URL("engine.bin", loader))]);
-  const files = await unpack(packed);
+  const files = unpack(packed);
   const load = (type, name) => (type === "dotnetjs"
     ? URL.createObjectURL(new Blob([files.get(name)], { type: "text/javascript" }))
     : Promise.resolve(new Response(files.get(name), { headers: { "Content-Type": "application/wasm" } })));
