@@ -55,6 +55,12 @@ internal static class DiagnosisNotes
                 CultureInfo.InvariantCulture, $"Its times were shifted by {zone.Key.TotalHours:+0.##;-0.##} h.");
         }
 
+        if (log.Events.Count > 0 && log.Members.Count(member => member.HasLog) == 1)
+        {
+            yield return "All lines were read as the log of one member. If several wrote them, the answer can be "
+                + "wrong: give one file per member.";
+        }
+
         if (log.Configuration is { } configuration)
         {
             yield return configuration.IsValid ? "The timing of the configuration among the files is used."

@@ -79,7 +79,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             yield return $"{facts.NamesOf(replaced)} started without the saved state of the cluster, under a new id. "
                 + "The old id stays failed until it is removed (CLUSTER FORGET), which no line reports. The new one is "
-                + "a member only after it was added.";
+                + "a member only after it was added. A later failure of it can appear as part of the first.";
         }
 
         int[] inferred = [.. Enumerable.Range(0, facts.MemberCount).Where(one => facts.Log.Members[one].IsInferred)];

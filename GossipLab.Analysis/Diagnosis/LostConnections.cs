@@ -17,6 +17,13 @@ internal sealed class LostConnections(LogFacts facts)
     /// <summary>Returns when the process ended; null unless each outage of that time has such a loss.</summary>
     public TimeSpan? FindEndOf(LogOutage outage)
     {
+        // One node alone does not take the majority. The loss may be that of a second one, whose log is missing.
+        if (outage.First.Kind == LogEventKind.Unheard
+            && !facts.AllOutages.Any(other => other.Member != outage.Member && other.Contains(outage.From)))
+        {
+            return null;
+        }
+
         var last = facts.Log.Members[outage.Member].Last;
         var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At)
             && loss.Author != outage.Member);

@@ -6,6 +6,11 @@ internal static class Partitions
     public const string Advice =
         "Look at this time for changes of routes, firewall rules and switches between the two sides.";
 
+    /// <summary>What no log tells about a partition.</summary>
+    public static readonly LogEvidence Limits = new("A cut in only one direction can cause the same lines. Members "
+        + "can meet again a minute after a repair, so a cut can be shorter than it seems, or be several, also with "
+        + "other sides.", []);
+
     private const int MaxIncidents = 20;
     private const int MaxInTurn = 3;
     private const int MaxFailuresOfPair = 2;
@@ -98,7 +103,8 @@ internal static class Partitions
             && found.At >= suspicions[0].At && found.At <= suspicions[^1].At);
         if (!IsDivided([.. connections, .. suspicions], side) || !AreLostOnce(losses, side)
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
-            || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting))
+            || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
+            || AreOfOneProbe(facts, suspicions) || HaveMetMeanwhile(facts, side, suspicions))
         {
             return null;
         }
@@ -209,6 +215,20 @@ internal static class Partitions
         facts.By(suspicion.Author, suspicion.At - ProbesToMeet * facts.ProbeInterval, suspicion.At)
             .Any(found => found.Kind == LogEventKind.Joined && found.Subject == suspicion.Subject);
 
+    // One probe of each member does not tell whom else it would have missed.
+    private static bool AreOfOneProbe(LogFacts facts, List<LogEvent> suspicions) =>
+        suspicions[^1].At - suspicions[0].At < facts.ProbeInterval;
+
+    // A member that meets one of the other side, and then misses nobody for long, had other sides in between.
+    private static bool HaveMetMeanwhile(LogFacts facts, HashSet<int> side, List<LogEvent> suspicions)
+    {
+        var missed = suspicions.ToLookup(found => found.Author, found => found.At);
+        return facts.Within(suspicions[0].At + Moment, suspicions[^1].At)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })
+            .Where(join => side.Contains(join.Author) != side.Contains(join.Subject))
+            .Any(join => missed[join.Author].FirstOrDefault(at => at > join.At) > join.At + Detection / 2);
+    }
+
     // Both sides suspect each other, nobody misses a member of its own side, and no connection is accepted across.
     // Only suspicions count: they come from a member's own pings, while failures are often learned from others.
     private static bool IsDivided(List<LogEvent> events, HashSet<int> side)
@@ -278,6 +298,7 @@ internal static class Partitions
                 facts.Cite($"{facts.NamesOf(smaller)} got none either, so the processes were running.",
                     found => IsFrom(found, toSmaller: false)),
             ],
+            Against = [Limits],
         };
 
         bool IsFrom(LogEvent found, bool toSmaller) => found.Kind == LogEventKind.Suspicion && found.At >= from

@@ -27,6 +27,9 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
     // The program writes the same lines about a process that hangs.
     public bool MayHang { get; init; }
 
+    // No line names it: it was silent when the others lost the majority.
+    public bool IsUnheard => Outage?.First.Kind == LogEventKind.Unheard;
+
     public TimeSpan Start => Shutdown?.At ?? EndedAt ?? From;
 
     public TimeSpan? Until => Restart?.At ?? (Outage is { IsOpen: false, ReturnedAt: { } back } ? back : null);

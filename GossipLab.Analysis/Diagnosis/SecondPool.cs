@@ -8,6 +8,7 @@ internal static class SecondPool
 {
     private const int MinProblems = 3;
     private const double Most = 0.9;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Before = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan After = TimeSpan.FromSeconds(60);
 
@@ -63,6 +64,15 @@ internal static class SecondPool
         return returns;
     }
 
+    // A server that loses members in both pools at once may have lost this one in the first before its log begins.
+    private static bool MayHaveOlderFault(LogFacts facts, LogEvent problem) =>
+        facts.By(problem.Author, problem.At - Moment, problem.At + Moment)
+            .Any(found => found is { IsFailure: true, IsSecondPool: false })
+        && !HasStartBefore(facts, problem);
+
+    private static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
+        facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
+
     /// <summary>Finds servers that fail only in the second pool.</summary>
     public static Explanation? Find(LogFacts facts)
     {
@@ -85,6 +95,7 @@ internal static class SecondPool
             .ToLookup(found => found.Author, found => found.Subject);
         var divided = accusers.Where(server => lost[server].Except(failed).Any()).ToHashSet();
         problems.RemoveAll(found => divided.Contains(found.Author) && divided.Contains(found.Subject));
+        problems.RemoveAll(found => MayHaveOlderFault(facts, found));
         if (problems.Count < MinProblems)
         {
             return null;
@@ -94,8 +105,7 @@ internal static class SecondPool
         int[] central = [.. counts.Where(one => one.Value >= Most * problems.Count).Select(one => one.Key)];
         int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
         var between = central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members);
-        var hasStart = facts.By(problems[0].Author, TimeSpan.MinValue, problems[0].At)
-            .Any(found => found.Kind == LogEventKind.Started);
+        var hasStart = HasStartBefore(facts, problems[0]);
         var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin.";
         var explained = problems.ToHashSet();
         return new Explanation(new LikelyCause(FaultKind.SecondPool, members)

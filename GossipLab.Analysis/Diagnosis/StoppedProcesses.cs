@@ -6,6 +6,9 @@ internal static class StoppedProcesses
     public const string Advice = "Find out why the process ended: look at the last lines of its log, at its exit code, "
         + "and for a kill by the operating system when memory ran out.";
 
+    private const string SharedStart =
+        "They were missed only when the majority was lost, and may have failed at different times.";
+
     private const int ManyMembers = 3;
     private const int MaxCitedEnds = 8;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
@@ -43,6 +46,11 @@ internal static class StoppedProcesses
             cause = cause with { Title = $"{cause.Title} {LoneRefusals.Reservation}" };
         }
 
+        if (members.Length > 1 && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }))
+        {
+            cause = cause with { Title = $"{cause.Title} {SharedStart}" };
+        }
+
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
@@ -65,7 +73,7 @@ internal static class StoppedProcesses
             + "may have hung, or its machine may have been away.", []);
 
     // Without a majority, a member is declared failed and replaced only later.
-    private static TimeSpan DeclaredAt(LogFacts facts, ProcessEnd end) => end.Outage?.First.Kind != LogEventKind.Unheard
+    private static TimeSpan DeclaredAt(LogFacts facts, ProcessEnd end) => !end.IsUnheard
         ? end.From : facts.About(end.Member, end.From, end.To)
             .Where(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.Failed)
             .Select(found => found.At).FirstOrDefault(end.From);
@@ -144,6 +152,7 @@ internal static class StoppedProcesses
                 && ends.Exists(end => end.Outage is { IsListening: true, IsFailed: true }) =>
                 " after a hang, with no shutdown in the logs: a crash or a kill.",
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
+            EndKind.Stopped when ends.Exists(end => end.IsUnheard) => ", if these are the logs of all nodes.",
             EndKind.Stopped => ", so the others were right to suspect a failure.",
             _ when ends.Exists(end => end.Outage?.From < end.Shutdown?.At) =>
                 ", but had been missed before that. Either the clocks differ, or another fault came first.",
