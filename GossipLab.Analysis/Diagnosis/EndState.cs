@@ -109,7 +109,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         if (facts.AllOutages.Any(outage => LoneRefusals.MayBeRemovals(facts, outage)))
         {
-            remarks.Add("If those that refuse commands were removed (del-node, CLUSTER RESET), all others may run.");
+            remarks.Add("If those that refuse commands were removed (del-node, CLUSTER RESET) or are only cut off from "
+                + "each other, all others may run.");
+        }
+        else if (lone.Count < refusing.Length && absent.TrueForAll(one => one.Kind == Absence.Silent)
+            && causes.All(cause => cause.Period.Until is not null))
+        {
+            remarks.Add("All nodes may also run: check the network between the primaries, and the cluster bus port.");
         }
 
         text = $"{text} {facts.NamesOf(refusing)} {refusal}. {string.Join(' ', remarks)}";

@@ -33,7 +33,10 @@ internal static class InterruptionSearch
     {
         var ended = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
             .ToHashSet();
-        var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member));
+        var doubted = state.Absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Silent)
+            .Select(one => one.Member).ToHashSet();
+        var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
+            .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var leaderless = facts.Log.Elections.GroupBy(found => found.Author).SelectMany(own => GapsOf(facts, own));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
         var gaps = Longest(Group(leaderless.Where(IsTelling), IsSameGap));

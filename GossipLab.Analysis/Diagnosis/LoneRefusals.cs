@@ -7,7 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed class LoneRefusals(ClusterLog log)
 {
     public const string Reservation = "That does not hold if the nodes that refuse commands were removed (del-node, "
-        + "CLUSTER RESET), which causes the same lines.";
+        + "CLUSTER RESET) or are only cut off from each other, which causes the same lines.";
 
     private const int MaxLosses = 200;
     private const int MinCluster = 3;

@@ -27,8 +27,7 @@ internal sealed class UnheardNodes(ClusterLog log)
                 continue;
             }
 
-            var end = _written.Of(loss.Author, loss.At, TimeSpan.MaxValue)
-                .FirstOf(found => found.Kind == LogEventKind.Available);
+            var end = FindEnd(loss) ?? FindEndElsewhere(loss);
             if (end?.At - loss.At < Moment)
             {
                 continue; // The others have had no time to report the same.
@@ -47,6 +46,12 @@ internal sealed class UnheardNodes(ClusterLog log)
                 continue;
             }
 
+            // Replicas do not make the majority. They stay silent also if only the primaries miss each other.
+            if (Array.TrueForAll(silent, member => IsReplica(member, loss.At)))
+            {
+                continue;
+            }
+
             foreach (var member in silent)
             {
                 yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
@@ -57,6 +62,18 @@ internal sealed class UnheardNodes(ClusterLog log)
             }
         }
     }
+
+    private LogEvent? FindEnd(LogEvent loss) =>
+        _written.Of(loss.Author, loss.At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Available);
+
+    // The node that reported the loss first may have ended since.
+    private LogEvent? FindEndElsewhere(LogEvent loss) => Enumerable.Range(0, log.MemberCount)
+        .SelectMany(member => _written.Of(member, loss.At, loss.At + Together))
+        .Where(found => found.Kind == LogEventKind.LostMajority).Select(FindEnd).MinBy(end => end?.At);
+
+    private bool IsReplica(int member, TimeSpan at) => _written.Of(member, TimeSpan.MinValue, at)
+        .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted)?.Kind
+        == LogEventKind.Synchronized;
 
     // Nodes that still list this one as failed have not heard from it, and so have no reason to write.
     private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>

@@ -59,5 +59,29 @@ public sealed class ReservationTests
         Assert.DoesNotContain(Diagnose(parts).Notes, note => note.Contains("log of one member"));
     }
 
+    [Fact]
+    public void Replicas_that_stay_silent_while_the_primaries_miss_each_other_are_not_down()
+    {
+        var diagnosis = Of("redis-primaries-cut-off-from-each-other");
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.DoesNotContain(diagnosis.State!.Absent, one => one.Kind == Absence.Down);
+        Assert.Contains("check the network between the primaries", diagnosis.State.Text);
+    }
+
+    [Fact]
+    public void Nodes_without_known_roles_may_run_if_the_others_only_miss_each_other() => Assert.Contains(
+        "are only cut off from each other", Diagnose(Read("redis/redis8-primaries-half-crash")).Summary);
+
+    [Fact]
+    public void A_loss_of_the_majority_does_not_last_because_its_first_witness_has_ended()
+    {
+        var diagnosis = Of("redis-first-witness-killed");
+
+        var freeze = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.FrozenProcess);
+        Assert.Equal("12:54:27 to 12:55:21, now over", $"{freeze.Period}");
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
+    }
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
