@@ -5,7 +5,7 @@ namespace GossipLab.Views.Faults;
 
 /// <summary>
 /// A branch that an action in the past creates keeps the later actions of the visitor. Without a notice, they would
-/// seem to happen by themselves. A link does not say who added a command, so all count that are not built in.
+/// seem to happen by themselves. What a link has added to a built-in scenario counts as the visitor's, too.
 /// </summary>
 /// <param name="Noticed">The view of the new branch.</param>
 /// <param name="Own">The visitor's actions that are still to come; at least one.</param>
@@ -29,8 +29,8 @@ internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand>
     public static LaterActions? Find(LabView view)
     {
         var later = view.Scenario.Commands.Where(timed => timed.At > view.Now);
-        var builtIn = ScenarioLibrary.Find(view.InitialScenario.Name)?.Scenario.Commands ?? [];
-        var own = later.Except(builtIn).ToList();
+        var planned = ScenarioLibrary.Find(view.InitialScenario.Name)?.Scenario ?? view.InitialScenario;
+        var own = later.Except(planned.Commands).ToList();
         return own.Count == 0 ? null : new LaterActions(view, own);
     }
 
