@@ -41,6 +41,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             Expected = Expected,
             MissingServers = Expected > 0 ? 0 : CountMissingServers(members),
+            HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
             Doubt = FindDoubt(answers, tallies),

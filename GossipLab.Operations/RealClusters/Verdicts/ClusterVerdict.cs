@@ -61,7 +61,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             [.. members.Where(member => member.Condition == condition).Select(member => member.Name)];
 
         var known = members.Count(member => member.Condition != MemberCondition.Gone) + facts.Failed.Count;
-        var missing = Math.Max(facts.Expected - known, facts.MissingServers);
+
+        // Of a member that the cluster only remembers as failed, the role is unknown. It can be one of the servers.
+        var missing = Math.Max(0, Math.Max(facts.Expected - known, facts.MissingServers - facts.Failed.Count));
         var verdict = None with
         {
             Expected = known + missing,
@@ -100,7 +102,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ => (VerdictKind.Healthy,
                 all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
         };
-        return verdict with { Kind = kind, Headline = headline };
+        string[] limits = kind == VerdictKind.Healthy && facts.HasServers
+            ? ["Only gossip is checked, not whether the servers have a leader (Raft)."] : [];
+        return verdict with { Kind = kind, Headline = headline, Notes = [.. verdict.Notes, .. limits] };
     }
 
     /// <summary>Returns the first names of a list, and the number of the others.</summary>
@@ -115,13 +119,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string? MissingNote(ClusterFacts facts, int missing)
     {
-        if (missing == 0)
+        if (facts.MissingServers > 0)
         {
-            return null;
+            var overlap = facts.Failed.Count > 0 ? " Members that are down can be among them." : "";
+            return $"The cluster lists {facts.MissingServers:N0} fewer servers than its bootstrap_expect.{overlap}";
         }
 
-        return missing == facts.MissingServers
-            ? $"The cluster lists {missing:N0} fewer servers than its bootstrap_expect."
-            : $"The cluster lists {missing:N0} fewer members than expected.";
+        return missing == 0 ? null : $"The cluster lists {missing:N0} fewer members than expected.";
     }
 }

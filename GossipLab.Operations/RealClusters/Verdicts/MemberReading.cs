@@ -58,6 +58,9 @@ public sealed record ClusterFacts
     /// <summary>Number of servers that Consul or Nomad lacks to have those that it was configured with.</summary>
     public int MissingServers { get; init; }
 
+    /// <summary>Whether a member is a server of Consul or Nomad.</summary>
+    public bool HasServers { get; init; }
+
     /// <summary>The names of further members, which the cluster remembers as failed.</summary>
     public IReadOnlyList<string> Failed { get; init; } = [];
 

@@ -97,6 +97,26 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void A_failed_member_that_can_be_a_missing_server_is_counted_once()
+    {
+        var server = Third with { Servers = new ServerGroup("dc1", 3) };
+        _answer = _answer with { FailedNames = ["old"] };
+
+        Assert.Equal(
+            "Down: 1 of 5 members is down, and 1 more is missing. Down: old. The cluster lists 2 fewer servers than "
+                + "its bootstrap_expect. Members that are down can be among them.",
+            TextOf(Round([server], answering: server)));
+    }
+
+    [Fact]
+    public void Healthy_says_that_the_leader_of_the_servers_is_not_checked()
+    {
+        var server = Third with { Servers = new ServerGroup("dc1", 1) };
+
+        Assert.EndsWith("not whether the servers have a leader (Raft).", TextOf(Round([server], answering: server)));
+    }
+
+    [Fact]
     public void A_member_that_answers_and_is_dead_to_others_is_disputed_also_after_they_dropped_it()
     {
         Assert.Equal(VerdictKind.Disagree, Round([Dead], answering: Third).Verdict.Kind);
