@@ -76,6 +76,7 @@ public sealed class TuneCommandTests : IDisposable
         await RunAsync("--pause", "2");
 
         Assert.Contains("such a replica never takes over", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("until writes work again does not hold", $"{_out}", StringComparison.Ordinal);
     }
 
     [Fact]

@@ -46,7 +46,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
         $"No restart is needed: run CONFIG SET {Key} {value} on every node. The file keeps it for the next start.";
 
     public override string? FindCaveat(string text) => NoFailover().IsMatch(text)
-        ? "But cluster-replica-no-failover is set: such a replica never takes over by itself." : null;
+        ? "The time until writes work again does not hold with cluster-replica-no-failover, which is set here: such a "
+            + "replica never takes over by itself." : null;
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
     public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
