@@ -139,7 +139,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition, Period.Until: null } when !cause.Members.Contains(outage.Member)
                 && outage is { IsOpen: true, First.IsSecondPool: false } && !(member.Last > outage.To)
                 && outage.Listers.Except(cause.Members).Any() => Absence.ListedAsFailed,
-            not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) => null,
+            not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) =>
+                IsFailedBeside(facts, outage, cause) ? Absence.ListedAsFailed : null,
             _ when back is not null => Absence.Replaced,
             { Period.Until: not null } when HasNewId(facts, outage) => Absence.ListedAsFailed,
             { Period.Until: { } until } when outage is { IsOpen: true, First.IsSecondPool: false }
@@ -173,6 +174,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         return kind is { } absence ? new AbsentMember(outage.Member, absence, back?.At ?? since) : null;
     }
+
+    // A fault of other members explains only what they believe, and only while it lasts.
+    private static bool IsFailedBeside(LogFacts facts, LogOutage outage, LikelyCause cause) =>
+        cause.Kind != FaultKind.Partition && outage is { IsOpen: true, IsListed: true, First.IsSecondPool: false }
+        && !(facts.Log.Members[outage.Member].Last > outage.To)
+        && (cause.Period.Until < outage.To || outage.Listers.Except(cause.Members).Any());
 
     private static bool IsOnlyInferred(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.From, outage.To).All(one => !one.IsFailure || one.Kind == LogEventKind.Unheard);

@@ -18,9 +18,20 @@ internal static class MemberCauses
 
         var member = conflicts.CountBy(found => found.Subject).MaxBy(one => one.Value).Key;
         var name = facts.NameOf(member);
+        conflicts.RemoveAll(found => found.Subject != member);
+        var exclusion = Exclusion.Of(facts, member, conflicts);
+        LogEvent[] lines = [.. conflicts];
+
+        // The old address fails within moments. Whom the member itself misses has nothing to do with its name.
+        bool Explains(LogEvent found) => found.Subject == member && exclusion.Contains(found)
+            && EventIndex.Within(lines, found.At - 2 * Aftermath, found.At + Aftermath).Any();
+
+        var isListed = facts.Outages.Any(one => one is { IsOpen: true, FirstFailure: { } first } && Explains(first));
         return new Explanation(new LikelyCause(FaultKind.NameConflict, [member])
         {
             IsStated = true,
+            Period = isListed || exclusion.AcceptedAt is not null
+                ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) : default,
             Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice.",
             Advice = $"Let {name} leave before it moves, or give each member a name of its own. After a "
                 + "failure, the others accept a new address after 30 s at the earliest (LAN default).",
@@ -29,7 +40,7 @@ internal static class MemberCauses
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
                     found => found.Kind == LogEventKind.AddressConflict && found.Subject == member),
             ],
-        }, found => found.Concerns(member)) { IsRepeating = true };
+        }, Explains) { IsRepeating = true };
     }
 
     /// <summary>Finds members whose encryption key or label differs.</summary>
@@ -47,6 +58,7 @@ internal static class MemberCauses
         var member = pairs.MaxBy(others => others.Count())!.Key; // There are messages.
         var peers = pairs[member].ToHashSet();
         var isRefused = refused.Exists(found => found.Subject == member);
+        var exclusion = Exclusion.Of(facts, member, refused.FindAll(Concerns));
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
             Title = $"{facts.NameOf(member)} has another encryption key or label than "
@@ -59,7 +71,7 @@ internal static class MemberCauses
                     + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
                     found => IsMismatch(found) && Concerns(found)),
             ],
-        }, Concerns) { IsRepeating = true };
+        }, found => Concerns(found) && exclusion.Contains(found)) { IsRepeating = true };
 
         // Other problems of a member that only received such packets have another cause.
         bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
@@ -101,7 +113,7 @@ internal static class MemberCauses
                 : "Give it the data center of the cluster, or the contacts of its own data center.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
-        }, found => found.Concerns(member)) { IsRepeating = true };
+        }, Exclusion.Of(facts, member, own).Contains) { IsRepeating = true };
     }
 
     /// <summary>Finds an instance that stays in the ring. For a moment that is normal during a restart.</summary>

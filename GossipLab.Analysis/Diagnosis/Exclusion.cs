@@ -1,0 +1,31 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// The time in which lines state that the others do not accept a member. What happens before or after it has another
+/// cause.
+/// </summary>
+/// <param name="Member">Index of the member.</param>
+/// <param name="From">Time of the first such line.</param>
+/// <param name="AcceptedAt">Time of the first join after the last such line; null if there is none.</param>
+internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt)
+{
+    // The others miss a member from the start of the restart that changes its settings.
+    private static readonly TimeSpan Restart = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the time of some lines about a member.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="member">Index of the member.</param>
+    /// <param name="lines">At least one line, in the order of time.</param>
+    public static Exclusion Of(LogFacts facts, int member, List<LogEvent> lines)
+    {
+        // A member at a new address lists the others, although they do not list it.
+        var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
+        var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
+            && found.Author != found.Subject && (found.Subject == member || (isMutual && found.Author == member)));
+        return new Exclusion(member, lines[0].At, join?.At);
+    }
+
+    /// <summary>Returns whether a problem concerns the member in this time.</summary>
+    public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)
+        && found.At >= (found.Subject == Member ? From - Restart : From);
+}
