@@ -58,6 +58,9 @@ public sealed record ClusterLog
     /// <summary>Sentences about files and lines that were not read.</summary>
     public IReadOnlyList<string> Omissions { get; init; } = [];
 
+    /// <summary>The files with text that were not used: they have no time, and are not the configuration.</summary>
+    public IReadOnlyList<string> UnusedFiles { get; init; } = [];
+
     /// <summary>Number of known messages without a time. They were skipped.</summary>
     public long UntimedEvents { get; init; }
 }

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Analysis.Configuration;
-using GossipLab.Analysis.Diagnosis.Collectors;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -47,6 +46,7 @@ public sealed class ClusterLogReader
     private readonly List<LogSource> _latest = []; // By path: a text can have the logs of several members.
     private readonly List<LogSource> _sources = [];
     private readonly HashSet<string> _files = [];
+    private readonly List<string> _unused = [];
     private readonly ClusterLogBuilder _found = new();
     private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
@@ -59,6 +59,8 @@ public sealed class ClusterLogReader
     private int _length;
     private int? _file;
     private bool _hasText = true; // Whether the file so far has more than blank lines.
+    private bool _hasTime; // Whether a line of the file has a time.
+    private string? _name;
     private bool _isWithinFile; // Whether the file was begun by a line of another one.
 
     /// <summary>Number of lines read so far.</summary>
@@ -73,11 +75,11 @@ public sealed class ClusterLogReader
     {
         ArgumentNullException.ThrowIfNull(name);
         EndFile();
-        var folder = name.LastIndexOfAny(['/', '\\']) + 1;
+        _name = name;
+        _hasTime = false;
         _hasText = false;
         _isWithinFile = false;
-        var stem = name.AsSpan(folder).IndexOf(".log") is > 0 and var end ? name[..(folder + end)] : name;
-        _file = PathOf(PodPaths.Shorten(stem));
+        _file = PathOf(LogPaths.StemOf(name));
         var isNew = _files.Count < MaxFiles && _files.Add(name);
         if (_file >= 0)
         {
@@ -129,6 +131,7 @@ public sealed class ClusterLogReader
             Program = _configuration is { IsValid: true } ? program with { Options = _configuration.Options } : program,
             Configuration = _configuration,
             OtherProgram = _otherProgram,
+            UnusedFiles = [.. _unused],
         };
     }
 
@@ -166,7 +169,12 @@ public sealed class ClusterLogReader
         {
             _configuration = read;
         }
+        else if (_hasText && !_hasTime && _name is not null && _unused.Count < MaxFiles)
+        {
+            _unused.Add(_name[Math.Max(0, _name.Length - LogName.MaxLength)..]);
+        }
 
+        _name = null;
         _untimed = new StringBuilder();
         _secondLength = 0;
     }
@@ -178,6 +186,7 @@ public sealed class ClusterLogReader
         if (line.Length >= 8 && line.StartsWith("==> ") && line.EndsWith(" <=="))
         {
             _hasText |= !_isWithinFile;
+            _hasTime |= !_isWithinFile;
             BeginFile(line[4..^4].ToString()); // The programs tail and head separate files so.
             _isWithinFile = true;
             return;
@@ -199,6 +208,7 @@ public sealed class ClusterLogReader
         var prefix = LogName.FindPrefix(line);
         var path = prefix.Length > 0 ? PathOf(prefix) : PathOfFile();
         TimeSpan? time = LogTime.TryFind(line, out var found, out var end) && !IsMetric(line) ? found : null;
+        _hasTime |= time is not null;
         _secondLength = prefix.IsEmpty || line[..end].Overlaps(prefix) ? end : 0; // The author's name can follow.
         line[.._secondLength].CopyTo(_second);
         _untimed = time is null && _untimed?.Length + line.Length < GossipConfiguration.MaxLength

@@ -42,6 +42,11 @@ internal static class DiagnosisNotes
                 + $"{LogFacts.Count(ClusterLogReader.MaxMembers, "member")}. Choose the minutes around the problem.";
         }
 
+        if (log.UnusedFiles.Count > 0 && log.Events.Count > 0)
+        {
+            yield return $"Not used, because no line has a time in a known form: {LogFacts.List(log.UnusedFiles)}.";
+        }
+
         if (log.UntimedEvents > 0 && log.Events.Count > 0)
         {
             yield return string.Create(CultureInfo.InvariantCulture,

@@ -117,8 +117,9 @@ internal sealed partial class MemberLinks(
         var authors = new string?[sources.Count];
         var logs = sources.Where(source => source.HasTimes || source.HasEmptyFile).ToList();
         var parts = logs.ToLookup(log => log.Path);
-        var namesakes = logs.DistinctBy(log => log.Path).ToLookup(log => log.Name);
-        string LabelOf(LogSource log) => namesakes[log.Name].Count() > 1 ? log.Path : log.Name;
+        var labels = logs.DistinctBy(log => log.Path).GroupBy(log => log.Name, log => log.Path)
+            .SelectMany(namesakes => LogPaths.Label([.. namesakes])).ToDictionary();
+        string LabelOf(LogSource log) => labels[log.Path];
         foreach (var log in logs.Where(log => log.OwnNames.Count > 0))
         {
             authors[log.Index] = FromOwnNames(log, parts[log.Path].Count() == 1 ? LabelOf(log) : null);

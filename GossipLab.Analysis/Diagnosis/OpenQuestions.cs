@@ -8,6 +8,11 @@ internal static class OpenQuestions
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
     public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log)
     {
+        if (log is { Lines: 0, Omissions.Count: > 0 })
+        {
+            return (DiagnosisVerdict.NoLog, "No log could be read.");
+        }
+
         if (!log.Program.HasCluster)
         {
             return (DiagnosisVerdict.NoLog, $"This is a log of {log.OtherProgram ?? log.Program.Name}, or a part in "

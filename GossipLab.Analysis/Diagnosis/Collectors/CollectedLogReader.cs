@@ -23,9 +23,11 @@ public sealed class CollectedLogReader
     private readonly StringBuilder _pending = new(); // The start of the file; later the incomplete line.
     private readonly Stack<string> _reversed = new();
     private readonly List<string> _notes = [];
+    private readonly List<string> _packed = [];
     private string? _name;
     private LogLayout? _layout;
     private bool _isDecided;
+    private bool _isPacked;
     private bool _isNewestFirst;
     private long _reversedLength;
     private long _skipped;
@@ -76,7 +78,12 @@ public sealed class CollectedLogReader
     public ClusterLog Finish()
     {
         EndFile();
-        return _reader.Finish() with { Omissions = [.. _notes] };
+        string[] packed = _packed.Count == 0 ? [] :
+        [
+            $"Not read, because the format is not supported: {LogFacts.List(_packed)}. A failure that is reported only "
+                + "there is missing in this answer. Unpack such files, or use .gz, .tgz or .zip.",
+        ];
+        return _reader.Finish() with { Omissions = [.. packed, .. _notes] };
     }
 
     private static IEnumerable<string> LinesOf(string text)
@@ -137,6 +144,12 @@ public sealed class CollectedLogReader
         var lines = LinesOf(start);
         _pending.Clear();
         _isDecided = true;
+        if (PackedFiles.FindFormat(start) is { } format)
+        {
+            Skip(format);
+            return;
+        }
+
         if (start.Length < StartLength && MemberLists.Read(lines) is [_, ..] rows)
         {
             _layout = null;
@@ -160,8 +173,24 @@ public sealed class CollectedLogReader
         Pass(start);
     }
 
+    private void Skip(string format)
+    {
+        _isPacked = true;
+        _layout = null;
+        if (_packed.Count < ClusterLogReader.MaxMembers)
+        {
+            var name = _name ?? "log";
+            _packed.Add($"{name[Math.Max(0, name.Length - LogName.MaxLength)..]} ({format})");
+        }
+    }
+
     private void Pass(ReadOnlySpan<char> text)
     {
+        if (_isPacked)
+        {
+            return;
+        }
+
         if (_layout is null && !_isNewestFirst)
         {
             _reader.Append(text);
@@ -257,5 +286,6 @@ public sealed class CollectedLogReader
         _skipped = 0;
         _name = null;
         _isDecided = false;
+        _isPacked = false;
     }
 }

@@ -85,6 +85,35 @@ public sealed class LogFileReaderTests
     }
 
     [Theory]
+    [InlineData("n1.log.1.xz", "FD377A585A000004", "xz")]
+    [InlineData("logs.tar.bz2", "425A683931415926", "bzip2")]
+    [InlineData("n1.log.zst", "28B52FFD0458", "Zstandard")]
+    [InlineData("n1.log.1", "1F8B0800", "gzip without the ending .gz")]
+    public async Task A_file_in_an_unsupported_format_is_named(string name, string start, string format)
+    {
+        var reader = new LogFileReader();
+
+        await ReadAsync(reader, name, Convert.FromHexString(start));
+
+        var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish());
+        Assert.Equal("No log could be read.", diagnosis.Summary);
+        Assert.Contains($"not supported: {name} ({format}).", Assert.Single(diagnosis.Notes));
+    }
+
+    [Fact]
+    public async Task Files_that_add_nothing_are_named_beside_those_that_were_read()
+    {
+        var reader = new LogFileReader();
+
+        await ReadAsync(reader, "a.tar", Pack("a.tar",
+            [("oak.xz", Convert.FromHexString("FD377A585A00")), ("yew.bin", [1, 200, 3]), .. Frozen]));
+
+        Assert.Collection(ClusterDiagnosis.Of(reader.Log.Finish()).Notes,
+            note => Assert.Contains("not supported: a.tar/oak.xz (xz).", note),
+            note => Assert.EndsWith("no line has a time in a known form: a.tar/yew.bin.", note));
+    }
+
+    [Theory]
     [InlineData("logs.zip")]
     [InlineData("logs.tar")]
     [InlineData("logs.tgz")]
