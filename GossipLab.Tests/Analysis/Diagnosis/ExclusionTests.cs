@@ -37,6 +37,18 @@ public sealed class ExclusionTests
         Assert.Equal(["n1", "n2", "n3"], AbsentIn(diagnosis));
     }
 
+    [Fact]
+    public void A_failure_that_others_confirm_is_named_although_a_member_with_a_fault_reported_it_first()
+    {
+        const string Time = "2026-12-29T13:00:13.516Z";
+        const string Refusal = $"{Time} [ERROR] memberlist: Failed to send ping: sendto: operation not permitted\n";
+
+        var diagnosis = Diagnose(Read(BeforeKills).Replace(Time, Refusal + Refusal + Time, StringComparison.Ordinal));
+
+        Assert.Contains(diagnosis.Causes, cause => cause.Kind == FaultKind.SendRefused);
+        Assert.Contains("n3", AbsentIn(diagnosis));
+    }
+
     private static IEnumerable<string> AbsentIn(ClusterDiagnosis diagnosis) =>
         (diagnosis.State?.Absent ?? []).Select(one => diagnosis.Log.Members[one.Member].Name);
 }
