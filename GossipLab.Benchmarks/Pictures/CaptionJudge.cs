@@ -177,6 +177,8 @@ public sealed class CaptionJudge
     {
         Add($@"(?<=^{Node} (?:\D+){Node}\b.*)[Aa] partition separates them", n => AreSeparated(n[0], n[1]));
         Add($@"(?<=^{Node} .*)A partition stops its request to join {Node}", n => AreSeparated(n[0], n[1]));
+        Add($"A partition separates {Count} nodes? from all that have {Count}", n => n[0] == Up.Count(
+            node => !Has(node, n[1]) && Up.All(other => !Has(other, n[1]) || AreSeparated(node, other))));
         Add("That took .* after the network healed", _ => Cluster.Scenario.Commands.Any(
             timed => timed.Command is HealNetwork or RemovePartition && timed.At <= Cluster.Now));
     }
@@ -235,6 +237,8 @@ public sealed class CaptionJudge
         Add("Most messages are redundant now", _ => !_run.IsPushMode || Up.Any(IsPushing));
         Add("Only one primary and its replicas store it", _ => Cluster.Census.Informed
             <= 1 + ReplicaModel.CountOf(_run.Options.Node));
+        Add($"All have stopped sending {Count}, so {Count} nodes? will never receive it",
+            n => !Up.Any(IsPushing) && Up.Count() - Holders(n[0]) == n[1]);
         Add("They have all stopped pushing it", _ => !Up.Any(IsPushing));
         Add($"(?:It|One) gets generation {Count}, but a newer one exists", n => Newest > n[0]);
         Add($"It won the tie-break, and {Count} is lost", n => Holders(n[0]) == 0);
@@ -401,6 +405,8 @@ public sealed class CaptionJudge
     private VersionedValue StoredAt(int node) => Cluster.Node(new NodeId(node)).Store.Current;
 
     private long ValueOf(int node) => StoredAt(node).Value;
+
+    private bool Has(int node, long value) => ValueOf(node) == value && GenerationOf(node) == Newest;
 
     private long GenerationOf(int node) => StoredAt(node).Generation.Number;
 
