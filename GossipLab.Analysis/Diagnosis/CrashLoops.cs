@@ -23,7 +23,8 @@ internal static class CrashLoops
         var member = first.Author;
         var notice = ProbesToNotice * facts.ProbeInterval;
         var outages = facts.Outages.Where(outage => outage.Member == member
-            && outage.End >= first.At - notice && outage.From <= last.At + notice).ToList();
+            && outage.End >= first.At - notice && outage.From <= last.At + notice
+            && !StoppedProcesses.IsUnrelated(facts, outage, first)).ToList();
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
         var isTooFast = outages.Count == 0 && facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
             && found.At >= first.At - notice && found.At <= last.At);

@@ -54,6 +54,13 @@ internal static class StoppedProcesses
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
+    /// <summary>Returns whether a member was missed long before its start, and only by failed members.</summary>
+    public static bool IsUnrelated(LogFacts facts, LogOutage outage, LogEvent start) => !outage.IsWithinSide
+        && start.At - outage.From > ProbesToNotice * facts.ProbeInterval
+        && outage.Accusers.Concat(outage.Listers).All(accuser => facts.AllOutages.Any(other => other.Member == accuser
+            && other.Listers.Count > outage.Listers.Count && other.From < outage.From
+            && (other.IsOpen || other.End > outage.From)));
+
     private static LogEvidence DescribeDoubt(LogFacts facts, List<ProcessEnd> ends)
     {
         var refusals = facts.Within(ends[0].From, ends.Max(end => end.To))
@@ -210,6 +217,7 @@ internal static class StoppedProcesses
         var outages = facts.AllOutages.CountBy(outage => outage.Member).ToDictionary();
         var notice = ProbesToNotice * facts.ProbeInterval;
         var lost = new LostConnections(facts);
+        var unexplained = facts.Problems.Where(found => found.Kind == LogEventKind.Started).ToHashSet();
 
         // With probes, a member that wakes up writes at once. So a later start tells only that the clocks differ.
         var late = facts.Log.Program.ReportsProbes ? 3 * Ending : Ending;
@@ -233,6 +241,13 @@ internal static class StoppedProcesses
             var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late)
                 .FirstOrNull();
             var end = new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
+
+            // A restart that another incident explains is not told twice.
+            if (restart is { } other && facts.Starts.IsAfterCrash(other)
+                && (!unexplained.Contains(other) || IsUnrelated(facts, outage, other)))
+            {
+                continue;
+            }
 
             // A member that was cut off writes on until somebody restarts it.
             if (restart is { } start && !facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any())

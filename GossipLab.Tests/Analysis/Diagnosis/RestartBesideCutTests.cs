@@ -1,0 +1,34 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// Consul 1.7.3: n2 is cut off at 13:27:19 and lists all others as failed. From 13:28:16 on, n4 is killed three times.
+/// </summary>
+public sealed class RestartBesideCutTests
+{
+    private const string Log = "sequences/consul-crash-loop-beside-a-cut";
+
+    [Fact]
+    public void A_crash_loop_is_one_incident_that_begins_with_its_own_signs()
+    {
+        var loop = Assert.Single(Diagnose(Read(Log)).Causes, cause => cause.Kind != FaultKind.Partition);
+
+        Assert.Equal(FaultKind.CrashLoop, loop.Kind);
+        Assert.Contains("13:28:18", $"{loop.Period}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_restart_is_not_dated_by_the_verdict_of_a_member_that_is_cut_off()
+    {
+        var lines = Read(Log).Split('\n').Where(line => !line.Contains("T13:28:3", StringComparison.Ordinal)
+            && !line.Contains("T13:28:4", StringComparison.Ordinal)
+            && !line.Contains("T13:28:5", StringComparison.Ordinal));
+
+        var causes = Diagnose(string.Join('\n', lines)).Causes;
+
+        var restart = Assert.Single(causes, cause => cause.Kind == FaultKind.StoppedProcess);
+        Assert.StartsWith("13:28:18", $"{restart.Period}", StringComparison.Ordinal);
+    }
+}
