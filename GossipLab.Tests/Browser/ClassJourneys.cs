@@ -97,7 +97,7 @@ public sealed class ClassJourneys(BrowserFixture browser)
         await Expect(teacher.GetByTestId("class-answered")).ToContainTextAsync("1 of 1");
         await room.AdvanceAsync("answers");
         await room.AdvanceAsync("running");
-        await room.AdvanceAsync("result");
+        await Expect(room.Screen).ToHaveAttributeAsync("data-phase", "result"); // One round ends by itself.
         await Expect(phone.GetByText("Not this time")).ToBeVisibleAsync();
         await Expect(phone.GetByText("other random runs")).ToHaveCountAsync(0);
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using GossipLab.Views.Links;
+using GossipLab.Web.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Tests.TestKit;
@@ -9,7 +10,7 @@ internal static class DashboardPages
 {
     public static IReadOnlyList<DashboardPage> All { get; } =
     [
-        .. from type in typeof(PageRoutes).Assembly.GetTypes()
+        .. from type in typeof(App).Assembly.GetTypes()
            let routes = type.GetCustomAttributes<RouteAttribute>().Select(route => route.Template).Order().ToList()
            where routes.Count > 0
            orderby routes[0]
