@@ -25,7 +25,7 @@ public sealed class CaptionJudge
         + @"|A partition stops that|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
-        + @"|, and so on|Message \d+ is (?:dropped|held back|delivered now|duplicated)|The network changes: .*";
+        + @"|^At [\d.]+ s:|, and so on|Message \d+ is (?:dropped|held back|delivered now|duplicated)|The network changes: .*";
 
     private readonly LabRun _run;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];

@@ -89,7 +89,7 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
     private static List<PageBlock> Describe(WhyNotAnswer answer) => Blocks.Of(
     [
         new TextBlock(answer.Text) { Id = WhyTestIds.Not },
-        answer.ProbabilityOfNone is { } none ? DescribeModel(none, answer.Model) : null,
+        answer.ProbabilityOfNone is null ? null : DescribeModel(answer),
         answer.OpportunityCount == 0
             ? null : new TextBlock(WhyText.Opportunities(Numbers.Of(answer.OpportunityCount))) { Level = 2 },
         .. answer.Opportunities.Select(one => Blocks.Text(
@@ -106,10 +106,10 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
         Blocks.Text(graph.IsTruncated ? WhyText.Truncated : null, "note"),
     ]);
 
-    private static TextBlock DescribeModel(double chanceOfNone, string model) => new(
+    private static TextBlock DescribeModel(WhyNotAnswer answer) => new(
     [
-        new(WhyText.Model, "tag"), new($" {WhyText.NoneSoFar(WhyText.Percent(chanceOfNone))} "),
-        new(model.Length > 0 ? UiSentence.Of(model) : ""),
+        new(WhyText.Model, "tag"), new($" {WhyText.NoneSoFar(answer)} "),
+        new(answer.Model.Length > 0 ? UiSentence.Of(answer.Model) : ""),
     ]);
 
     private static TextBlock DescribeTruth(CauseGraph graph) => new(WhyText.TruthOf(graph))

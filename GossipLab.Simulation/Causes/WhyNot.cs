@@ -56,8 +56,12 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
             ?? builder.MachineFaultHistory.Find(_subject, MachineFaultKind.Paused, inquiry.At))?.From;
         var answer = Answer($"{_node} lists {_subject} as {state}: no accusation has reached {_node}. {truth}.",
             Accusations());
-        return since is { } from ? answer with { ProbabilityOfNone = NotProbed(from), Model = NotProbedModel(from) }
-            : answer;
+        return since is not { } from ? answer : answer with
+        {
+            ProbabilityOfNone = NotProbed(from),
+            None = $"no probe of {_subject} has begun",
+            Model = NotProbedModel(from),
+        };
     }
 
     /// <summary>Returns why a node does not accept another member's refutation.</summary>
@@ -194,9 +198,12 @@ public sealed record WhyNotAnswer(string Text)
     public int OpportunityCount { get; init; }
 
     /// <summary>
-    /// Probability that no opportunity has succeeded so far, computed from a model; null if no model applies.
+    /// Probability that <see cref="None"/> holds so far, computed from a model; null if no model applies.
     /// </summary>
     public double? ProbabilityOfNone { get; init; }
+
+    /// <summary>What <see cref="ProbabilityOfNone"/> is the probability of, as a clause.</summary>
+    public string None { get; init; } = "none has succeeded";
 
     /// <summary>Assumptions and prediction of the model; empty if no model applies.</summary>
     public string Model { get; init; } = "";

@@ -73,7 +73,7 @@ internal static class SiteWriter
     [
         .. catalog.Errors.Distinct().Select(one => $"{one.File}, {one.Error}"),
         .. from slug in only
-           where catalog.Find(slug) is null
+           where catalog.Find(slug) is null && !catalog.Errors.Any() // It may be in a file with an error.
            select $"Only: there is no lesson \"{slug}\". There are: "
                + string.Join(' ', catalog.Stories.Concat(catalog.All).Select(lesson => lesson.Slug)),
         .. from lesson in lessons

@@ -71,7 +71,8 @@ internal static class WhyText
 
     public static string NoChange(string count) => $"{count} would have changed nothing";
 
-    public static string NoneSoFar(string chance) => $"The chance that none has succeeded so far is {chance}.";
+    public static string NoneSoFar(WhyNotAnswer answer) => answer.ProbabilityOfNone is { } chance
+        ? $"The chance that {answer.None} so far is {Percent(chance)}." : "";
 
     public static string Opportunities(string count) => $"Events that could have caused it ({count})";
 
@@ -123,6 +124,8 @@ internal static class WhyText
     {
         var verdict = graph switch
         {
+            { IsFalse: true, Root.Form: CauseForm.Start } => "The belief is out of date.",
+            { IsFalse: false, Root.Form: CauseForm.Start } => "The belief is right.",
             { IsFalse: true } => WasFalse,
             { SuspectedTooEarlyAt: { } began } =>
                 $"The verdict was right, but the suspicion began at {TimeText.Of(began)}, while it was still running.",

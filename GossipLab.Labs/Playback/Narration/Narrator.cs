@@ -460,8 +460,8 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
                 Invariant($"Generation {what.Number} is higher than its own."));
             var condition = RemarkCondition.ProcessStays(facts, stamp.Node)
                 .And(ValueNarrator.Holds(stamp.Node, what.Value));
-            Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }, condition),
-                Invariant($"learns {what.Value}"));
+            var dated = sentence with { Node = stamp.Node, At = stamp.At };
+            Log.Add(new Remark(stamp.At, RemarkRank.Essential, dated, condition), Invariant($"learns {what.Value}"));
         }
     }
 

@@ -5,6 +5,7 @@ using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Why;
 
 namespace GossipLab.Tests.Simulation.Causes;
 
@@ -80,6 +81,7 @@ public sealed class WhyNotTests
 
         // 31 nodes, a fifth of a period.
         Assert.Equal(Math.Pow(30.0 / 31, 31 * 0.2), answer.ProbabilityOfNone!.Value, 1e-6);
+        Assert.StartsWith("The chance that no probe of n", WhyText.NoneSoFar(answer), StringComparison.Ordinal);
     }
 
     [Fact]

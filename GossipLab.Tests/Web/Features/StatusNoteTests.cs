@@ -19,6 +19,27 @@ public sealed class StatusNoteTests
     private static readonly Instant Set = Instant.FromMilliseconds(400);
 
     [Fact]
+    public async Task A_caption_says_when_a_restarted_node_learned_the_value_if_that_was_long_ago()
+    {
+        var node = new NodeId(2);
+        var scenario = ScenarioLibrary.All[0].Scenario with
+        {
+            Nodes = 4,
+            Commands =
+            [
+                new(Instant.FromMilliseconds(100), new SetValue(new NodeId(0), 7)),
+                new(Instant.FromMilliseconds(5_000), new KillNode(node)),
+                new(Instant.FromMilliseconds(20_000), new RestartNode(node, KeepDisk: false)),
+            ],
+        };
+
+        await using var lab = await LabRig.OpenAtAsync(scenario, Instant.FromMilliseconds(35_000));
+
+        Assert.StartsWith("n2 learns 7", lab.View.Caption, StringComparison.Ordinal);
+        Assert.StartsWith("At 2", CaptionText.TimeOf(lab.View), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task With_a_membership_protocol_no_value_is_needed()
     {
         var view = await ViewAfter(new Scenario { Node = GossipNodeOptions.Swim }, rounds: 1);
