@@ -23,9 +23,9 @@ public sealed class CaptionJudge
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
         + @"|It tells the others before it stops|It reaches no other node|They cannot reach the rest"
         + @"|A partition stops that|Lost messages stay lost|That took .*|The higher incarnation won"
-        + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
+        + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+|^At [\d.]+ s:"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
-        + @"|^At [\d.]+ s:|, and so on|Message \d+ is (?:dropped|held back|delivered now|duplicated)|The network changes: .*";
+        + @"|, and so on|Message \d+ is (?:dropped|held back|delivered now|duplicated)|The network changes: .*";
 
     private readonly LabRun _run;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
