@@ -256,23 +256,7 @@ public sealed class LabRun : IStageSource
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<FlightMark> MessagesInFlight()
-    {
-        var marks = new List<FlightMark>();
-        if (Flights.IsEnabled)
-        {
-            foreach (var (flight, message) in Cluster.InFlight())
-            {
-                if (Flights.Mark(flight, message) is { } mark)
-                {
-                    marks.Add(mark);
-                }
-            }
-        }
-
-        marks.Sort((left, right) => left.Id.CompareTo(right.Id));
-        return marks;
-    }
+    public IReadOnlyList<FlightMark> MessagesInFlight() => Flights.InFlight(Cluster);
 
     /// <summary>Returns the total flight time of each watched message in flight.</summary>
     public List<TimeSpan> WatchedFlights()

@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.UserNodes;
@@ -51,6 +52,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
 {
     private readonly List<FlightMark> _marks = [];
     private readonly Dictionary<long, int> _places = [];
+    private readonly DrawnFlights _drawn = new();
     private readonly Func<VersionedValue, byte> _colorOf;
     private readonly MessageFilter _filter;
 
@@ -92,7 +94,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         if (IsEnabled && Mark(flight, message) is { } mark)
         {
             Total++;
-            Keep(mark);
+            Keep(mark, stamp.At, lostAt: null);
             if (flight.DueAt > DrawnUntil)
             {
                 DrawnUntil = flight.DueAt;
@@ -117,7 +119,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         };
         var whole = Math.Max(1, (flight.DueAt - flight.SentAt).Ticks);
         var share = Math.Clamp((double)(lostAt - flight.SentAt).Ticks / whole, 0, 1);
-        Keep(mark with { Fate = fate, FateAt = (byte)Math.Round(share * byte.MaxValue) });
+        Keep(mark with { Fate = fate, FateAt = (byte)Math.Round(share * byte.MaxValue) }, stamp.At, lostAt);
     }
 
     /// <inheritdoc/>
@@ -136,17 +138,51 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     }
 
     /// <inheritdoc/>
-    public ObserverState Save() => new Nothing();
+    public ObserverState Save() => new State(_drawn.Save());
 
     /// <inheritdoc/>
     public void Restore(ObserverState state)
     {
         Clear();
         DrawnUntil = Instant.Zero;
+        _drawn.Restore(((State)state).Drawn);
     }
 
-    /// <summary>Returns a message as the stage draws it; null if it is not about the subject.</summary>
-    public FlightMark? Mark(in Flight flight, in Message message)
+    /// <summary>
+    /// Returns the messages on their way, in the order in which they were sent: those about the present subject, and
+    /// those that a stage has drawn which has played up to this moment.
+    /// </summary>
+    public List<FlightMark> InFlight(SimulatedCluster cluster)
+    {
+        if (!IsEnabled)
+        {
+            return [];
+        }
+
+        var drawn = _drawn.ById();
+        List<FlightMark> marks =
+            [.. drawn.Values.Where(one => one.LostAt > cluster.Now && IsShown(one)).Select(one => one.Mark)];
+        foreach (var (flight, message) in cluster.InFlight())
+        {
+            if (drawn.TryGetValue(flight.Id, out var known) && IsShown(known))
+            {
+                marks.Add(known.Mark with { DueAt = flight.DueAt });
+            }
+            else if (Mark(flight, message) is { } mark)
+            {
+                marks.Add(mark);
+            }
+        }
+
+        marks.Sort((left, right) => left.Id.CompareTo(right.Id));
+        return marks;
+    }
+
+    private bool IsShown(DrawnFlight flight) =>
+        flight.Subject == _filter.Subject || (flight.WasFollowed && _filter.FollowsRun);
+
+    // Returns null if the message is not about the subject.
+    private FlightMark? Mark(in Flight flight, in Message message)
     {
         // Also for a hidden message: the scene must have its type when the subject changes.
         var type = message.Body is UserNodeMessage sent ? Types.PlaceOf(sent) : null;
@@ -192,8 +228,9 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         return FlightMark.Reconnects;
     }
 
-    private void Keep(in FlightMark mark)
+    private void Keep(in FlightMark mark, Instant now, Instant? lostAt)
     {
+        _drawn.Add(new DrawnFlight(mark, _filter.Subject, _filter.FollowsRun, lostAt), now);
         if (_places.TryGetValue(mark.Id, out var place))
         {
             _marks[place] = mark;
@@ -214,5 +251,5 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         _ => 8,
     };
 
-    private sealed record Nothing() : ObserverState(Bytes: 24);
+    private sealed record State(DrawnFlight[] Drawn) : ObserverState(48 + 88L * Drawn.Length);
 }

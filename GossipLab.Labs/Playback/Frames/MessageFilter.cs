@@ -31,6 +31,12 @@ public sealed class MessageFilter(RunNarration run)
     private readonly (NodeId Prober, uint Sequence, NodeId Member)[] _requests = new (NodeId, uint, NodeId)[16];
     private int _nextRequest;
 
+    /// <summary>The subject of the stage.</summary>
+    public StageSubject Subject => run.Narrator.Subject;
+
+    /// <summary>Whether that is the subject which the commands and events of the run have chosen.</summary>
+    public bool FollowsRun => Subject == run.Narrator.Followed;
+
     /// <summary>Returns whether Auto speed slows down for a message.</summary>
     public bool IsWatched(in Flight flight, in Message message)
     {
@@ -47,7 +53,7 @@ public sealed class MessageFilter(RunNarration run)
     /// <param name="update">The update that the stage names as its content; null for none.</param>
     public Relevance Judge(in Flight flight, in Message message, out MemberUpdate? update)
     {
-        var subject = run.Narrator.Subject;
+        var subject = Subject;
         if (!subject.IsAllMessages || message.IsAboutValue)
         {
             return Judge(subject, flight, message, out update);
