@@ -93,6 +93,22 @@ public sealed class PartitionCaptionTests
         Assert.Contains("n9 is dead", lab.View.Sentence.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_running_member_that_some_still_believe_dead_becomes_the_caption_when_nothing_else_happens()
+    {
+        var hello = ScenarioLibrary.Find("hello")!.Scenario; // It exists.
+        TimedCommand[] commands =
+        [
+            new(Instant.FromMilliseconds(13_000), new KillNode(new NodeId(3))),
+            new(Instant.FromMilliseconds(40_000), new CreatePartition("cut", [new NodeId(15)])),
+            new(Instant.FromMilliseconds(40_100), new RestartNode(new NodeId(3), KeepDisk: false)),
+        ];
+
+        var said = SaidBetween(hello with { Commands = [.. hello.Commands, .. commands] }, 62, 63);
+
+        Assert.Equal(["14 of 15 list n3 as alive. A partition keeps that from some nodes."], said);
+    }
+
     // The remarks of a run, and its captions if it is paused every 50 ms. Each of these must be true.
     private static HashSet<string> SaidBetween(Scenario scenario, int fromSecond, int untilSecond)
     {
