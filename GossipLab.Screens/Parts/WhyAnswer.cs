@@ -115,7 +115,7 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
     private static TextBlock DescribeTruth(CauseGraph graph) => new(WhyText.TruthOf(graph))
     {
         Id = WhyTestIds.Truth,
-        Style = graph.IsFalse is true ? "callout error" : "callout holds",
+        Style = graph.IsOrWasFalse ? "callout error" : "callout holds",
     };
 
     private static GroupBlock Describe(OutlineLine line) => Blocks.Group($"cause depth-{line.Depth}",

@@ -41,6 +41,15 @@ public sealed record CauseGraph
     public bool? IsFalse { get; init; }
 
     /// <summary>
+    /// The moment of the question and the actual state of the member then, if a belief that was right has become wrong
+    /// by that moment; otherwise null.
+    /// </summary>
+    public (Instant At, string ActualState)? OutdatedBy { get; init; }
+
+    /// <summary>Whether the belief was wrong when it was formed, or has become wrong since.</summary>
+    public bool IsOrWasFalse => IsFalse is true || OutdatedBy is not null;
+
+    /// <summary>
     /// Time at which the suspicion behind a correct belief began, if the member was still running then; otherwise null.
     /// </summary>
     public Instant? SuspectedTooEarlyAt { get; init; }

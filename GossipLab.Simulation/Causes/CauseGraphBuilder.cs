@@ -53,7 +53,7 @@ internal sealed partial class CauseGraphBuilder
 
         Explain();
         return entry.Kind == TraceKind.Reported && entry.What.Kind == NodeEventKind.BeliefChanged
-            ? OfBelief(entry) : Graph();
+            ? OfBelief(entry, stillAt ?? entry.Stamp.At) : Graph();
     }
 
     /// <summary>Returns why a message was sent and whether it arrived.</summary>
@@ -88,12 +88,13 @@ internal sealed partial class CauseGraphBuilder
         };
     }
 
-    private CauseGraph OfBelief(TraceEntry entry)
+    private CauseGraph OfBelief(TraceEntry entry, Instant askedAt)
     {
         var what = entry.What;
         var at = entry.Stamp.At;
         var down = _machines.Find(what.Subject, MachineFaultKind.Down, at);
-        var isUp = down is null;
+        var wasFalse = IsFalse(what, at);
+        var isOutdated = wasFalse is false && IsFalse(what, askedAt) is true;
         var tooEarly = from suspicion in _suspicions
                        where suspicion.What.Subject == what.Subject && suspicion.What.Number == what.Number
                        where suspicion.Stamp.At < down?.From
@@ -101,14 +102,21 @@ internal sealed partial class CauseGraphBuilder
         return Graph() with
         {
             ActualState = _machines.DescribeState(what.Subject, at),
-            IsFalse = what.State switch
-            {
-                MemberState.Dead or MemberState.Suspect => isUp,
-                MemberState.Alive => !isUp,
-                _ => null,
-            },
+            IsFalse = wasFalse,
+            OutdatedBy = isOutdated ? (askedAt, _machines.DescribeState(what.Subject, askedAt)) : null,
             SuspectedTooEarlyAt = what.State is MemberState.Dead or MemberState.Suspect ? tooEarly.Min() : null,
             LaterRefutations = Since(entry),
+        };
+    }
+
+    private bool? IsFalse(in NodeEvent belief, Instant at)
+    {
+        var isUp = _machines.Find(belief.Subject, MachineFaultKind.Down, at) is null;
+        return belief.State switch
+        {
+            MemberState.Dead or MemberState.Suspect => isUp,
+            MemberState.Alive => !isUp,
+            _ => null,
         };
     }
 

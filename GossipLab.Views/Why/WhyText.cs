@@ -21,6 +21,7 @@ internal static class WhyText
     public const string AllOf = "because of all of these:";
     public const string WasFalse = "The verdict was wrong.";
     public const string WasTrue = "The verdict was right.";
+    public const string IsOutdated = "The belief is out of date.";
     public const string Truncated =
         "Earlier causes are left out: the answer has reached its maximum length, or the record does not show them.";
     public const string WhatIf = "What would have changed it";
@@ -119,12 +120,12 @@ internal static class WhyText
         return UiSentence.Of($"{result.Change.Text}: {effect}");
     }
 
-    /// <summary>Returns the true state at the time of the result, and whether a verdict was right.</summary>
+    /// <summary>Returns the true state at the time of the result, and whether a verdict was and is right.</summary>
     public static string TruthOf(CauseGraph graph)
     {
         var verdict = graph switch
         {
-            { IsFalse: true, Root.Form: CauseForm.Start } => "The belief is out of date.",
+            { IsFalse: true, Root.Form: CauseForm.Start } => IsOutdated,
             { IsFalse: false, Root.Form: CauseForm.Start } => "The belief is right.",
             { IsFalse: true } => WasFalse,
             { SuspectedTooEarlyAt: { } began } =>
@@ -132,7 +133,8 @@ internal static class WhyText
             { IsFalse: false } => WasTrue,
             _ => "",
         };
-        return $"{Truth(TimeText.Of(graph.Root.At), graph.ActualState)} {verdict}".TrimEnd();
+        var then = $"{Truth(TimeText.Of(graph.Root.At), graph.ActualState)} {verdict}".TrimEnd();
+        return graph.OutdatedBy is var (now, state) ? $"{then} {Truth(TimeText.Of(now), state)} {IsOutdated}" : then;
     }
 
     /// <summary>Returns the sign before a cause in a list.</summary>

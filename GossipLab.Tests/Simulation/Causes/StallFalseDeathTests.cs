@@ -100,6 +100,23 @@ public sealed class StallFalseDeathTests
         Assert.Equal(isTooEarly, WhyText.TruthOf(graph).Contains("still running", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(29_000, "The verdict was right.")]
+    [InlineData(30_001, "The verdict was right. Truth at 30.001 s: n3 is running. The belief is out of date.")]
+    public void A_right_verdict_is_out_of_date_once_the_member_has_restarted(double askedAtMs, string ending)
+    {
+        TimedCommand[] commands =
+        [
+            new(Instant.FromMilliseconds(1_000), new KillNode(WhyDead.Subject)),
+            new(Instant.FromMilliseconds(30_000), new RestartNode(WhyDead.Subject, KeepDisk: true)),
+        ];
+        var scenario = Scenario() with { Commands = commands };
+        var inquiry = new Inquiry(scenario, WhyDead, Instant.FromMilliseconds(askedAtMs));
+        inquiry.Play(() => true);
+
+        Assert.EndsWith(ending, WhyText.TruthOf(inquiry.Explain()!), StringComparison.Ordinal); // n7 knows n3.
+    }
+
     private static Scenario Scenario() => ScenarioLibrary.Find("stall-false-death")!.Scenario; // It is in the library.
 
     private static CauseGraph Answer(double milliseconds)
