@@ -73,6 +73,9 @@ public abstract class SiteScreen(ScreenHost host) : IAsyncDisposable
     /// <summary>Returns the node of a request; null for none.</summary>
     protected static NodeId? NodeOf(SiteRequest request) => request.Node is { } index ? new NodeId(index) : null;
 
+    /// <summary>Returns the moment whose milliseconds are the number of a request.</summary>
+    protected static Instant MomentOf(SiteRequest request) => new((long)Math.Round(request.Number * 1_000));
+
     /// <summary>Returns the page without its alert.</summary>
     protected abstract Task<SitePage> BuildAsync();
 
@@ -132,6 +135,4 @@ public abstract class SiteScreen(ScreenHost host) : IAsyncDisposable
         SiteAction.Select => new SelectNode(NodeOf(request)),
         _ => null,
     };
-
-    private static Instant MomentOf(SiteRequest request) => new((long)Math.Round(request.Number * 1_000));
 }

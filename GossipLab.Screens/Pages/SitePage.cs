@@ -30,6 +30,12 @@ public sealed record SitePage(PageLayout Layout, string Title)
     /// <summary>The address that shows the same after a reload; null to keep the present one.</summary>
     public string? Address { get; init; }
 
+    /// <summary>
+    /// The request that brings back what <see cref="Address"/> leaves out, such as the moves of a game; null for none.
+    /// The browser keeps it with its history, so it is no part of a link.
+    /// </summary>
+    public SiteRequest? Restore { get; init; }
+
     /// <summary>Names what the text is about. When it changes, the reader starts at the top again.</summary>
     public string Place { get; init; } = "";
 

@@ -9,6 +9,9 @@ public enum SiteAction
     /// <summary>Pauses at the moment in ms at which the engine takes over from a recording.</summary>
     Hold,
 
+    /// <summary>Brings back what the reader did before a reload. See <see cref="SitePage.Restore"/>.</summary>
+    Restore,
+
     /// <summary>Lets time run.</summary>
     Play,
 
@@ -127,6 +130,6 @@ public sealed record SiteRequest(SiteAction Action)
     /// <summary>A key or an id; see the action.</summary>
     public string? Text { get; init; }
 
-    /// <summary>The numbers of an answer.</summary>
+    /// <summary>The numbers of an answer, or the moves of a game.</summary>
     public IReadOnlyList<double>? Values { get; init; }
 }

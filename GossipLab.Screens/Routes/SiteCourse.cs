@@ -112,6 +112,9 @@ internal sealed class SiteCourse : SiteScreen
                 await Player.SendAsync(new CourseRequest.Skip());
                 await _why.AskAsync(Main.View, question);
                 break;
+            case SiteAction.Vary:
+                Host.Navigate(AddressOfVariation(slide, (int)request.Number));
+                break;
             case SiteAction.OpenLab:
                 Host.Navigate(LabLinkWriter.Share(Main.View, slide.Attempt?.Step.View.Panel));
                 break;
@@ -135,12 +138,17 @@ internal sealed class SiteCourse : SiteScreen
             SiteAction.Skip => new CourseRequest.Skip(),
             SiteAction.ChooseScene => new CourseRequest.ChooseScene(number),
             SiteAction.Again => new CourseRequest.TryAgain(),
-            SiteAction.Vary when number < slide.Attempt?.Step.Variations.Count =>
-                new CourseRequest.GoTo(new CoursePosition(slide.Index) { Variation = number < 0 ? null : number }),
             SiteAction.Select when slide.Story is not null =>
                 new CourseRequest.Choose(NodeOf(request) ?? Core.Protocol.NodeId.None),
             _ => null,
         };
+    }
+
+    // An address of its own lets the browser's "Back" return to the run before.
+    private static string AddressOfVariation(Slide slide, int index)
+    {
+        var position = new CoursePosition(slide.Index) { Variation = index < 0 ? null : index };
+        return PageRoutes.Step(slide.Lesson.Slug, slide.Index) + PageRoutes.RunQuery(position, '?');
     }
 
     private CoursePosition PositionIn(Uri address)

@@ -59,6 +59,9 @@ internal sealed class SiteGame : SiteScreen
             case (SiteAction.Again, _) when running is null:
                 await StartAsync();
                 break;
+            case (SiteAction.Restore, _) when _lab is null && _seed is { } seed:
+                await RestoreAsync(seed, request);
+                break;
             case (SiteAction.Toggle, _) when running is not null:
                 await running.SendAsync(running.View.IsPlaying ? new Pause() : new Play());
                 break;
@@ -81,6 +84,7 @@ internal sealed class SiteGame : SiteScreen
         new(PageLayout.Text, GameText.Name)
         {
             Address = PageRoutes.GameOf(view.Scenario.Seed),
+            Restore = GameMoves.Write(view.Scenario, view.Now),
             Place = $"board {view.Scenario.Seed}",
             Phase = "board",
             Side =
@@ -150,6 +154,7 @@ internal sealed class SiteGame : SiteScreen
         return new SitePage(PageLayout.Course, GameText.Name)
         {
             Address = address,
+            Restore = GameMoves.Write(lab.View.Scenario, DetectorGame.End),
             Place = $"result {address}",
             Phase = "result",
             Run = [RunBlocks.Stage(lab), RunBlocks.Time(lab.View)],
@@ -170,6 +175,15 @@ internal sealed class SiteGame : SiteScreen
                 Blocks.Button(GameTestIds.NewGame, GameText.NewGame, SiteAction.Again) with { Style = "main" },
             ],
         };
+    }
+
+    // The game waits, so that no time passes before the player is ready.
+    private async Task RestoreAsync(ulong seed, SiteRequest request)
+    {
+        var scene = GamePlay.SceneOf(seed);
+        var lab = Open(scene with { Scenario = GameMoves.AddTo(scene.Scenario, request) }, LabStart.Paused);
+        await lab.SendAsync(new JumpTo(MomentOf(request)));
+        _lab = lab;
     }
 
     private async Task StartAsync()

@@ -54,6 +54,7 @@ internal sealed class SiteRace(ScreenHost host, IReadOnlyList<SitePauses> pauses
         return Task.FromResult(new SitePage(PageLayout.Race, DetectorText.Title)
         {
             Address = _wanted == DetectorChoice.Default ? null : _wanted.Link,
+            Restore = _heat.Restore,
             Place = $"{_wanted.ShowsResults}",
             Run = Blocks.Of(
             [
@@ -85,6 +86,11 @@ internal sealed class SiteRace(ScreenHost host, IReadOnlyList<SitePauses> pauses
                 _heat.Bet = detector;
                 _heat.HasStarted = true;
                 await group.ToggleAsync();
+                break;
+            case SiteAction.Restore:
+                _heat.Bet = detector;
+                _heat.HasStarted = true;
+                await group.JumpAsync(MomentOf(request));
                 break;
             case SiteAction.Toggle:
                 await group.ToggleAsync();
@@ -236,6 +242,9 @@ internal sealed class SiteRace(ScreenHost host, IReadOnlyList<SitePauses> pauses
         public bool HasStarted { get; set; }
 
         public bool HasEnded { get; set; }
+
+        public SiteRequest? Restore => Bet is null ? null
+            : new(SiteAction.Restore) { Text = Bet.Key, Number = Group.Now.Milliseconds };
 
         public IReadOnlyList<string?> Links =>
             field ??= [.. Race.Entries.Select(entry => DetectorRace.LinkTo(entry.Trial))];

@@ -1,7 +1,12 @@
 using GossipLab.Benchmarks.StaticSite;
+using GossipLab.Screens.Pages;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.Services.Classes;
 using GossipLab.Tests.Site;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Game;
+using GossipLab.Views.Links;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -80,6 +85,62 @@ public sealed class SiteJourneys(BrowserFixture browser)
 
         await Expect(visit.Find($"lesson-card-{PublishedSite.Own}")).ToContainTextAsync("My <own> lesson");
         await Expect(visit.Find($"lesson-card-{PublishedSite.Own}")).ToContainTextAsync("1 done");
+        await AssertSoundAsync(visit);
+    }
+
+    [Fact]
+    public async Task A_reload_keeps_a_game()
+    {
+        await using var server = await StartAsync();
+        await using var visit = await browser.VisitAsync(server.Address, VisitOptions.Phone);
+        await visit.Page.GotoAsync(server.AddressOf("/game"));
+        await visit.Find(GameTestIds.Start).ClickAsync();
+        await visit.Find(GameTestIds.Pause).ClickAsync();
+        await Expect(visit.Find(GameTestIds.Pause)).ToHaveTextAsync(GameText.Continue);
+        var board = await visit.Find(GameTestIds.Board).TextContentAsync();
+
+        await visit.Page.ReloadAsync();
+
+        await Expect(visit.Find(GameTestIds.Board)).ToHaveTextAsync(board ?? "");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task The_stage_is_dimmed_while_a_long_jump_passes_moments_that_nobody_asked_for()
+    {
+        await using var server = await StartAsync();
+        await using var visit = await browser.VisitAsync(server.Address);
+
+        await visit.Page.GotoAsync(server.AddressOf("/lab?s=swim-1000&t=3000000"));
+
+        await Expect(visit.Page.Locator("[data-status=moving] > .stage-view")).Not.ToHaveCSSAsync("opacity", "1");
+    }
+
+    [Fact]
+    public async Task A_main_button_keeps_its_text_readable_under_the_pointer()
+    {
+        await using var server = await StartAsync();
+        await using var visit = await browser.VisitAsync(server.Address, new VisitOptions { HasReducedMotion = true });
+        await visit.Page.GotoAsync(server.AddressOf("/story/one-value/1"));
+
+        await visit.Page.Locator("button.main").HoverAsync();
+
+        await AssertSoundAsync(visit);
+    }
+
+    [Fact]
+    public async Task A_link_with_the_node_of_a_student_leads_to_the_dashboard()
+    {
+        var setup = new UserNodeOptions("echo", 3) { Record = RecordedCode.Write([]) };
+        var scenario = UserNodeProtocol.Attach(new Scenario { Nodes = 3 }, setup);
+        var link = LabLinkWriter.Share(scenario, standAt: null) ?? "";
+        await using var server = await StartAsync();
+        await using var visit = await browser.VisitAsync(server.Address, VisitOptions.Phone);
+
+        await visit.Page.GotoAsync(server.AddressOf(link));
+
+        await Expect(visit.Find(SiteTestIds.Notice)).ToHaveTextAsync(SiteText.HasUserCode);
+        await Expect(visit.Find(SiteTestIds.InDashboard)).ToHaveAttributeAsync("href", $"http://localhost:5080{link}");
         await AssertSoundAsync(visit);
     }
 

@@ -35,6 +35,19 @@ internal sealed class SiteRig(SiteScreen screen, List<string> navigated) : IAsyn
     public static string TextOf(SitePage page) =>
         string.Join('\n', page.ListBlocks().OfType<TextBlock>().Select(TextOf));
 
+    /// <summary>Opens what a browser shows after a reload of this screen.</summary>
+    public async Task<SiteRig> ReloadAsync()
+    {
+        var page = await PageAsync();
+        var reloaded = await OpenAsync(page.Address ?? "");
+        if (page.Restore is { } restore)
+        {
+            await reloaded.Screen.ActAsync(restore);
+        }
+
+        return reloaded;
+    }
+
     public Task<SitePage> PageAsync() => screen.DescribeAsync();
 
     public async Task<string> TextAsync() => TextOf(await PageAsync());

@@ -179,6 +179,60 @@ public sealed class SiteScreenTests
     }
 
     [Fact]
+    public async Task After_a_reload_a_game_waits_where_it_was_and_has_the_moves_of_the_player()
+    {
+        await using var first = await SiteRig.OpenAsync("/game?seed=3");
+        await first.PressAsync(GameTestIds.Start);
+        await first.PressAsync(GameTestIds.Pause);
+        await first.ActAsync(SiteAction.AskFriend, node: 1);
+        await first.ActAsync(SiteAction.Declare, node: 2);
+
+        await using var site = await first.ReloadAsync();
+
+        Assert.Equal(await first.TextAsync(), await site.TextAsync());
+        Assert.Equal((await first.PageAsync()).Restore?.Values, (await site.PageAsync()).Restore?.Values);
+        Assert.Equal(GameText.Continue, (await site.FindAsync<ButtonBlock>(GameTestIds.Pause)).Label);
+    }
+
+    [Fact]
+    public async Task After_a_reload_a_game_that_has_ended_shows_its_score()
+    {
+        await using var first = await SiteRig.OpenAsync("/game?seed=3");
+        await first.PressAsync(GameTestIds.Start);
+        await first.ActAsync(SiteAction.Declare, node: 2);
+        var moves = (await first.PageAsync()).Restore!; // A game has begun.
+        await using var ended = await SiteRig.OpenAsync("/game?seed=3");
+        await ended.Screen.ActAsync(moves with { Number = DetectorGame.End.Milliseconds });
+
+        await using var site = await ended.ReloadAsync();
+
+        var own = (await site.FindAsync<TableBlock>(GameTestIds.Result)).Rows[1];
+        Assert.Equal([GameText.You, "1"], own.Take(2));
+    }
+
+    [Fact]
+    public async Task After_a_reload_the_race_still_knows_the_bet()
+    {
+        await using var first = await SiteRig.OpenAsync("/compare?clusters=swim,akka");
+        await first.PressAsync("bet-akka");
+        await first.ActAsync(SiteAction.Slide, 100);
+
+        await using var site = await first.ReloadAsync();
+
+        Assert.StartsWith("You win", await site.TextAsync(DetectorTestIds.Verdict), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_variation_has_an_entry_in_the_history_of_the_browser()
+    {
+        await using var site = await SiteRig.OpenAsync("/learn/rumour/2");
+
+        await site.ActAsync(SiteAction.Vary, 0);
+
+        Assert.Equal(["/learn/rumour/2?try=1"], site.Navigated);
+    }
+
+    [Fact]
     public async Task The_race_names_its_winner_only_when_it_has_noticed_the_kill()
     {
         await using var site = await SiteRig.OpenAsync("/compare?clusters=swim,akka");

@@ -67,7 +67,7 @@ export function pauseBlock({ label }, host) {
   return {
     element: el("figure", {}, axisOf("heights", ["100 %", "50 %", "0"]),
       plotOf(`0 0 ${LastSecond} 100`, grid, cursor, curves),
-      axisOf("seconds", ["0 s", "10 s", "20 s", "kill"]), slider),
+      axisOf("seconds", ["0 s", "10 s", "20 s", "kill"]), slider, axisOf("columns", [label])),
     style: "chart pauses",
     show({ lines, place, fault }) {
       update(curves, lines, () => lines.map(lineOf));

@@ -26,6 +26,8 @@ async function fetchPreview() {
   return response?.ok ? response.json() : null;
 }
 
+/** @typedef {{ address: string, restore?: object }} HistoryEntry */
+
 class Site {
   #screen = new Screen({
     act: (request) => this.#act(request),
@@ -43,11 +45,18 @@ class Site {
   /** What the reader has asked for while the engine loads. @type {{ key: string, run: () => Promise<void> }[]} */
   #asked = [];
   #address = document.body.dataset.address + location.search;
+  /** The request that brings back what the address leaves out. @type {object | undefined} */
+  #restore = history.state?.restore;
   #addressTimer = 0;
   #openings = 0;
 
+  /** @returns {HistoryEntry} */
+  get #entry() {
+    return { address: this.#address, restore: this.#restore };
+  }
+
   async start() {
-    const recording = await fetchPreview();
+    const recording = this.#restore ? null : await fetchPreview();
     this.#screen.showLoading(0, recording === null);
     this.#preview = recording && new Preview(recording, this.#screen, stillness.matches);
     this.#engine = new Engine({
@@ -57,10 +66,11 @@ class Site {
       onNavigate: (address) => this.#go(address),
       onFailure: (error) => this.#screen.fail(error, this.#isLive),
     });
-    history.replaceState(this.#address, "");
+    history.replaceState(this.#entry, "");
     addEventListener("popstate", ({ state }) => state && this.#open(state));
-    await this.#engine.open(this.#address, stillness.matches);
+    await this.#load(this.#entry);
     await this.#takeOver();
+    addEventListener("beforeunload", () => this.#addressTimer && this.#writeAddress());
     document.addEventListener("visibilitychange", () => this.#engine.watch(!document.hidden));
     if (document.hidden) this.#engine.watch(false);
     for (const { run } of this.#asked) await run();
@@ -94,15 +104,17 @@ class Site {
 
   #show(page) {
     this.#screen.show(page);
-    if (!page.address || page.address === this.#address || this.#openings > 0) return;
-    this.#address = page.address;
+    const entry = { address: page.address ?? this.#address, restore: page.restore };
+    if (this.#openings > 0 || JSON.stringify(entry) === JSON.stringify(this.#entry)) return;
+    this.#address = entry.address;
+    this.#restore = entry.restore;
     this.#addressTimer ||= setTimeout(() => this.#writeAddress(), AddressMs);
   }
 
   #writeAddress() {
     clearTimeout(this.#addressTimer);
     this.#addressTimer = 0;
-    history.replaceState(this.#address, "", toUrl(this.#address));
+    history.replaceState(this.#entry, "", toUrl(this.#address));
   }
 
   #act(request) {
@@ -120,16 +132,24 @@ class Site {
       return;
     }
     if (this.#addressTimer) this.#writeAddress();
-    history.pushState(address, "", toUrl(address));
-    this.#open(address);
+    history.pushState({ address }, "", toUrl(address));
+    this.#open({ address });
   }
 
-  async #open(address) {
+  /** @param {HistoryEntry} entry */
+  async #load({ address, restore }) {
+    await this.#engine.open(address, stillness.matches);
+    if (restore) await this.#engine.act(restore);
+  }
+
+  /** @param {HistoryEntry} entry */
+  async #open(entry) {
     clearTimeout(this.#addressTimer);
     this.#addressTimer = 0;
-    this.#address = address;
+    this.#address = entry.address;
+    this.#restore = entry.restore;
     this.#openings++;
-    await this.#screen.whileBusy(this.#engine.open(address, stillness.matches));
+    await this.#screen.whileBusy(this.#load(entry));
     this.#openings--;
   }
 }
