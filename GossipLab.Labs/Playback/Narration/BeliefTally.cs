@@ -84,7 +84,8 @@ internal sealed class BeliefTally
             (MemberState.Dead, ProcessState.Running) when dissent.SeparatedBelievers == count =>
                 $"{unlisted} But it runs behind the partition.".TrimStart(),
             (MemberState.Dead, ProcessState.Running) => $"{unlisted} But {_member} is running.".TrimStart(),
-            (MemberState.Alive, ProcessState.Ended) when dissent.IsBehind => $"But {_member} is not running.",
+            (MemberState.Alive, ProcessState.Ended) when dissent.IsBehind || count == Others =>
+                $"But {_member} is not running.",
             (MemberState.Suspect, _) when this[MemberState.Dead] > 0 =>
                 $"And {Quantity.Of(this[MemberState.Dead])} {words.Dead.Verb(this[MemberState.Dead], "it")}.",
             _ when dissent is { IsBehind: true, IsPaused: true } => "A paused node hears nothing.",

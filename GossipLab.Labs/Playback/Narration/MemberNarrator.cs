@@ -67,8 +67,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     /// <summary>Whether probes of the member matter: no node has accused it yet.</summary>
     public bool AwaitsSuspicion => !Has(Milestones.Accused | Milestones.Answered);
 
-    /// <summary>Whether the member runs, and some node believes it dead.</summary>
-    public bool IsFalselyDead => facts.ProcessOf(member) == ProcessState.Running && Tally()[MemberState.Dead] > 0;
+    /// <summary>Whether the member runs, and some node does not list it as alive.</summary>
+    public bool IsDoubted =>
+        facts.ProcessOf(member) == ProcessState.Running && Tally() is var all && all[MemberState.Alive] < all.Others;
 
     /// <summary>Whether the member is suspected, and no timer has run out yet.</summary>
     public bool HasTimer => Has(Milestones.Suspected) && !Has(Milestones.Declared | Milestones.Refuted);

@@ -295,7 +295,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     {
         { Rank: RemarkRank.Notable, Member: not null, Sentence.At: null } => Now - remark.At > MaxEventAge,
         { Topic: ValueNarrator.EndingTopic } => _member is not null && Now > remark.At, // The stage shows a member.
-        { Member: null } => Now - remark.At > MaxEventAge && _member is { IsFalselyDead: true },
+        { Member: null } => Now - remark.At > MaxEventAge && _member is { IsDoubted: true },
         _ => false,
     };
 

@@ -104,7 +104,7 @@ public sealed class PartitionCaptionTests
             new(Instant.FromMilliseconds(40_100), new RestartNode(new NodeId(3), KeepDisk: false)),
         ];
 
-        var said = SaidBetween(hello with { Commands = [.. hello.Commands, .. commands] }, 62, 63);
+        var said = SaidBetween(hello with { Commands = [.. hello.Commands, .. commands] }, 58, 63);
 
         Assert.Equal(["14 of 15 list n3 as alive. A partition keeps that from some nodes."], said);
     }
