@@ -191,7 +191,7 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
     /// <exception cref="LabLimitException">The lab is closed.</exception>
     public async ValueTask<T> ReadAsync<T>(Func<LabRun, T> read)
     {
-        StrongBox<T>? ReadIfShown() => _loop.Player.IsReplaying ? null : new StrongBox<T>(read(_loop.Player.Run));
+        StrongBox<T>? ReadIfShown() => _loop.Player.IsHidden ? null : new StrongBox<T>(read(_loop.Player.Run));
         while (true)
         {
             if (await _pump.AskAsync(ReadIfShown).ConfigureAwait(false) is { } box)

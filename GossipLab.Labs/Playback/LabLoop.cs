@@ -138,7 +138,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
 
         LimitWaitForStage();
         var isParked = IsParked;
-        if (IsResting && !isParked && IsActive && (!_isDirty || Player.IsReplaying))
+        if (IsResting && !isParked && IsActive && (!_isDirty || Player.IsHidden))
         {
             return;
         }
@@ -153,6 +153,12 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         }
 
         WatchMemory(isParked);
+        if (Player.IsHidden)
+        {
+            Player.Run.Flights.Clear();
+            ShowView();
+            return;
+        }
 
         // Also publish when time stops in this tick, because the stage keeps showing the last frame.
         if (wasActive || _isDirty || Viewers.HasWaitingViewer)
@@ -273,7 +279,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
 
     private void ShowView()
     {
-        _view = Player.IsReplaying ? ProgressView() : BuildView();
+        _view = Player.IsHidden ? ProgressView() : BuildView();
         _viewedAt = Wall;
         Subscribers.Notify();
         _answers.ForEach(answer => answer());

@@ -15,6 +15,7 @@ public sealed class LabPlayer
     private static readonly TimeSpan MaxTickLength = TimeSpan.FromMinutes(1);
 
     private readonly StepLog _steps;
+    private readonly Jump? _hiddenJump;
 
     // Whether time ran when the end of the branch was last left, so that it runs again after the return.
     private bool _wasPlaying;
@@ -55,7 +56,9 @@ public sealed class LabPlayer
         }
         else if (scene.Start is { } moment)
         {
-            Begin(Jump.Beyond(run.History, moment, scene.StartEvent));
+            var jump = Jump.Beyond(run.History, moment, scene.StartEvent);
+            _hiddenJump = start.ReplacesRun ? jump : null;
+            Begin(jump);
         }
 
         if (plays)
@@ -82,8 +85,14 @@ public sealed class LabPlayer
     /// <summary>Whether a jump is in progress.</summary>
     public bool IsJumping => State is Jumping;
 
-    /// <summary>Whether a jump replays the history. The cluster is then at a moment that nobody should see.</summary>
+    /// <summary>Whether a jump replays the history.</summary>
     public bool IsReplaying => Run.History.IsJumping;
+
+    /// <summary>
+    /// Whether the cluster is at a moment that nobody should see: in a replay, or on its way to the start of a scene
+    /// that replaces another. There it would look like a past of the scene before.
+    /// </summary>
+    public bool IsHidden => IsReplaying || (State is Jumping jumping && jumping.Jump == _hiddenJump);
 
     /// <summary>Whether the run has arrived at the end of its scene, or is beyond it.</summary>
     public bool HasEnded => !IsMoving && Run.Cluster.Now >= Scene.End;

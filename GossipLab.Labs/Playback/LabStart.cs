@@ -26,6 +26,9 @@ public sealed record LabStart
     /// <summary>Whether the scene starts again at its end, for visitors who can only watch it.</summary>
     public bool Repeats { get; init; }
 
+    /// <summary>Whether the lab has shown another run, which stays in view until this one is at its start.</summary>
+    internal bool ReplacesRun { get; init; }
+
     /// <summary>The visitor who opens the lab; null where it belongs to no visitor.</summary>
     internal VisitorId? Owner { get; init; }
 

@@ -249,6 +249,7 @@ public sealed class PlaybackQueue
             IsPlaying = request.Plays,
             IsManual = Player.IsManual,
             WaitsForStage = Player.WaitsForStage,
+            ReplacesRun = true,
         };
         Player = new LabPlayer(run, request.Scene, start) { Arrived = _host.OnPictureReplaced };
         Epoch++;

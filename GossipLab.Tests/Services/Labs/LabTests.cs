@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
@@ -10,6 +11,27 @@ namespace GossipLab.Tests.Services.Labs;
 /// <summary>A lab is a scenario and a position in time.</summary>
 public sealed class LabTests
 {
+    [Fact]
+    public async Task The_way_to_the_start_of_the_next_scene_is_not_shown()
+    {
+        var scenario = ScenarioLibrary.Find("swim-1000")!.Scenario; // In the library.
+        var end = Instant.FromMilliseconds(1_000);
+        var start = Instant.FromMilliseconds(20_000);
+        await using var lab = await LabRig.OpenAtAsync(scenario, end);
+        var shown = new ConcurrentBag<Instant>();
+        using var subscription = lab.Subscribe(() =>
+        {
+            shown.Add(lab.View.Now);
+            return Task.CompletedTask;
+        });
+
+        var arrival = lab.SendAsync(new ShowScene(new Scene(scenario) { Start = start }, Plays: false));
+        shown.Add(await lab.ReadAsync(run => run.Cluster.Now));
+        await arrival;
+
+        Assert.Equal([start], shown.Distinct().Except([end]));
+    }
+
     [Fact]
     public async Task The_step_to_the_next_change_gives_up_after_a_minute_in_a_settled_cluster()
     {

@@ -65,6 +65,8 @@ class Stage {
   #draws = 0;
   #hasFrame = false;
   #isShown = false;
+  /** A new run has no state until its first frame. Drawn before, it would be a cluster in which nothing happened. */
+  #awaitsRun = false;
 
   constructor(root, options, callbacks) {
     this.#root = root;
@@ -226,6 +228,7 @@ class Stage {
     const cueBefore = this.#cluster.scene.cue;
     const { isNewRun } = this.#cluster.setScene(raw);
     if (isNewRun) this.#flights.clear();
+    this.#awaitsRun ||= isNewRun && this.#hasFrame;
     const { scene } = this.#cluster;
     if (scene.cue !== cueBefore) this.#picture.cueSince = wallMs;
     this.#renderer.rebuild();
@@ -234,6 +237,7 @@ class Stage {
   }
 
   #takeFrame(frame, wallMs) {
+    this.#awaitsRun = false;
     const jumped = this.#timeline.accept(frame, wallMs);
     if (jumped) this.#cluster.catchUp(-Infinity);
     this.#flights.add(frame);
@@ -288,6 +292,7 @@ class Stage {
 
   #tick(wallMs) {
     this.#request = 0;
+    if (this.#awaitsRun) return;
     const began = performance.now();
     const playheadMs = this.#timeline.advance(wallMs);
     const isMoving = playheadMs !== this.#lastPlayheadMs;
