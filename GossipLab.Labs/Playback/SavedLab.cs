@@ -1,5 +1,5 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback.Rules;
@@ -16,12 +16,6 @@ public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback P
 {
     /// <summary>Maximum size of the text of a saved lab, in bytes: two scenario files and the playback.</summary>
     public const int MaxBytes = 3 * ScenarioJson.MaxBytes;
-
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
-    {
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-    };
 
     /// <summary>Returns the state of a player that does not replay its history at present.</summary>
     public static SavedLab Of(LabPlayer player)
@@ -40,11 +34,11 @@ public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback P
     {
         var files = new ScenarioFiles(ScenarioJson.Write(Initial), ScenarioJson.Write(Played));
         return Math.Max(files.Initial.Length, files.Played.Length) <= ScenarioJson.MaxBytes
-            ? JsonSerializer.Serialize(files, Json) : null;
+            ? JsonSerializer.Serialize(files, SavedLabJson.Default.ScenarioFiles) : null;
     }
 
     /// <summary>Returns the playback as JSON. It changes all the time, and the scenarios seldom.</summary>
-    public string WritePlayback() => JsonSerializer.Serialize(Playback, Json);
+    public string WritePlayback() => JsonSerializer.Serialize(Playback, SavedLabJson.Default.SavedPlayback);
 
     /// <summary>Returns the text that <see cref="Read"/> takes; null if the run is too large.</summary>
     public string? Write() => WriteRun() is { } run ? $$"""{"run":{{run}},"playback":{{WritePlayback()}}}""" : null;
@@ -64,8 +58,9 @@ public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback P
     public static SavedLab? Read(string text)
     {
         StoredLab? stored = null;
-        if (ParserGuard.FindError(() => stored = JsonSerializer.Deserialize<StoredLab>(text, Json)) is not null
-            || stored is null || !ScenarioJson.TryRead(stored.Run.Initial, out var initial, out _)
+        var error = ParserGuard.FindError(
+            () => stored = JsonSerializer.Deserialize(text, SavedLabJson.Default.StoredLab));
+        if (error is not null || stored is null || !ScenarioJson.TryRead(stored.Run.Initial, out var initial, out _)
             || !ScenarioJson.TryRead(stored.Run.Played, out var read, out _))
         {
             return null;
@@ -76,11 +71,17 @@ public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback P
             ? new SavedLab(initial, played, stored.Playback) : null;
     }
 
-    private sealed record ScenarioFiles(string Initial, string Played);
+    internal sealed record ScenarioFiles(string Initial, string Played);
 
-    [SuppressMessage("Performance", "CA1812", Justification = "The JSON serializer creates it.")]
-    private sealed record StoredLab(ScenarioFiles Run, SavedPlayback Playback);
+    internal sealed record StoredLab(ScenarioFiles Run, SavedPlayback Playback);
 }
+
+/// <summary>The JSON of a saved lab. The trimmed engine of the static site cannot derive it by reflection.</summary>
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(SavedLab.StoredLab))]
+internal sealed partial class SavedLabJson : JsonSerializerContext;
 
 /// <summary>The position and the settings of a lab's player.</summary>
 /// <param name="Edges">The end of each open branch, in the order of the scenario; the first branch first.</param>

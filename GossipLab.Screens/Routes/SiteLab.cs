@@ -30,15 +30,16 @@ internal sealed class SiteLab : SiteScreen
     private static readonly Lazy<ChoiceOption[]> Scenarios = new(() =>
         [.. ScenarioMenu.Entries.Select(one => new ChoiceOption(one.Entry.Title, Request: null, AddressOf(one)))]);
 
-    private readonly Lab _lab;
     private readonly LabLink _link;
     private readonly WhyAnswer _why;
     private readonly int _scenario;
+    private Lab _lab;
     private NodeId _target;
     private StepKind _lastStep = StepKind.Belief;
     private LaterActions? _later;
     private bool _hasActed;
     private (object Key, string? Address)? _shared;
+    private (object Key, SiteRequest? Request)? _saved;
 
     public SiteLab(ScreenHost host, LabLink link)
         : base(host)
@@ -60,13 +61,15 @@ internal sealed class SiteLab : SiteScreen
         return base.DisposeAsync();
     }
 
-    protected override Task<SitePage> BuildAsync()
+    protected override async Task<SitePage> BuildAsync()
     {
+        var restore = await SaveAsync();
         var view = _lab.View;
         var address = Share(view);
-        return Task.FromResult(new SitePage(PageLayout.Lab, LibraryText.TitleOf(view.Scenario))
+        return new SitePage(PageLayout.Lab, LibraryText.TitleOf(view.Scenario))
         {
             Address = _hasActed ? address : null,
+            Restore = restore,
             Place = _why.Place,
             Run = Blocks.Of(
                 RunBlocks.Stage(_lab) with { IsStill = _link.IsStill }, _why.IsOpen ? null : RunBlocks.Time(view)),
@@ -75,7 +78,7 @@ internal sealed class SiteLab : SiteScreen
                 .. Notices(view), Actions(view), .. Inspector(view), .. About(view), Links(view, address),
             ]),
             Footer = _why.IsOpen ? [WhyAnswer.CloseButton] : StepButtons(view),
-        });
+        };
     }
 
     protected override async Task HandleAsync(SiteRequest request)
@@ -88,6 +91,10 @@ internal sealed class SiteLab : SiteScreen
         else if (request.Action == SiteAction.Why)
         {
             await ToggleWhyAsync();
+        }
+        else if (request.Action == SiteAction.Restore && SavedLab.Read(request.Text ?? "") is { } saved)
+        {
+            await RestoreAsync(saved);
         }
         else if (PlaybackOf(request) is { } playback)
         {
@@ -195,6 +202,10 @@ internal sealed class SiteLab : SiteScreen
         return Blocks.Fold(SiteTestIds.Links, SiteText.Share, [.. links, paste]);
     }
 
+    // While time runs, the address stays at the moment at which it began to run, or of the last command.
+    private static object KeyOf(LabView view) => (view.Timeline.Branch.Id, view.Scenario.Commands.Count,
+        view.IsPlaying ? null : (object)view.Now, view.IsPlaying ? 0 : view.Event, view.Lens, view.Selected?.Id);
+
     // The most useful question about a node is why another one does not believe it alive.
     private static CauseQuestion? FindDoubt(LabRun run, NodeId member) =>
         (from index in Enumerable.Range(0, run.Cluster.NodeCount)
@@ -263,12 +274,29 @@ internal sealed class SiteLab : SiteScreen
             Blocks.Text(text, "note"), RunBlocks.Rule(view));
     }
 
-    // While time runs, the address stays at the moment at which it began to run, or of the last command.
+    // An address has one branch up to one moment. Other branches, and what was played beyond that moment, are saved.
+    private async Task<SiteRequest?> SaveAsync()
+    {
+        var view = _lab.View;
+        if (view.Timeline is { Branches.Count: < 2, IsAtEdge: true })
+        {
+            return null;
+        }
+
+        var key = KeyOf(view);
+        if (!key.Equals(_saved?.Key) && await _lab.SaveAsync() is { } saved)
+        {
+            var text = saved.Write();
+            _saved = (key, text is null ? null : new SiteRequest(SiteAction.Restore) { Text = text });
+        }
+
+        return _saved?.Request;
+    }
+
     private string? Share(LabView view)
     {
         var scenario = view.Scenario;
-        object key = (view.Timeline.Branch.Id, scenario.Commands.Count, view.IsPlaying ? null : (object)view.Now,
-            view.IsPlaying ? 0 : view.Event, view.Lens, view.Selected?.Id);
+        var key = KeyOf(view);
         if (_shared is not { } known || !known.Key.Equals(key))
         {
             var link = new LabLink
@@ -336,10 +364,15 @@ internal sealed class SiteLab : SiteScreen
             _target = kill.Node;
         }
 
-        if (_lab.View.Timeline.Branch.Id != branch)
-        {
-            _later = LaterActions.Find(_lab.View);
-        }
+        _later = LaterActions.Find(_lab.View, branch);
+    }
+
+    private async Task RestoreAsync(SavedLab saved)
+    {
+        var opened = _lab;
+        _lab = Open(new Scene(saved.Initial), _link.Start with { Saved = saved });
+        await CloseAsync(opened);
+        await _lab.SendAsync();
     }
 
     private async Task ToggleWhyAsync()

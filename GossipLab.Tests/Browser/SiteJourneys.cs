@@ -89,7 +89,7 @@ public sealed class SiteJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task A_reload_keeps_a_game()
+    public async Task A_reload_keeps_a_game_and_the_branches_of_a_lab()
     {
         await using var server = await StartAsync();
         await using var visit = await browser.VisitAsync(server.Address, VisitOptions.Phone);
@@ -102,6 +102,14 @@ public sealed class SiteJourneys(BrowserFixture browser)
         await visit.Page.ReloadAsync();
 
         await Expect(visit.Find(GameTestIds.Board)).ToHaveTextAsync(board ?? "");
+
+        await visit.Page.GotoAsync(server.AddressOf("/lab?s=hello&t=3000"));
+        await visit.Find(SiteTestIds.StepBack).ClickAsync();
+        await visit.Find(SiteTestIds.Kill).ClickAsync();
+        await Expect(visit.Find(SiteTestIds.Branch).Locator("option")).ToHaveCountAsync(2);
+        await visit.Page.ReloadAsync();
+
+        await Expect(visit.Find(SiteTestIds.Branch).Locator("option")).ToHaveCountAsync(2);
         Faults.AssertNone(visit.Errors);
     }
 

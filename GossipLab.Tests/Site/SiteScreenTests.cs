@@ -83,6 +83,49 @@ public sealed class SiteScreenTests
     }
 
     [Fact]
+    public async Task A_reload_keeps_all_branches_and_what_was_played_beyond_the_shown_moment()
+    {
+        await using var first = await SiteRig.OpenAsync("/lab?s=hello&t=5000");
+        await first.PressAsync(SiteTestIds.Kill);
+        await first.ActAsync(SiteAction.Hold, 6_000);
+        var hash = (await first.StageAsync()).TraceHash;
+        await first.ActAsync(SiteAction.Jump, 2_000);
+        await using var rewound = await first.ReloadAsync();
+        await rewound.PressAsync(SiteTestIds.Set);
+
+        await using var site = await rewound.ReloadAsync();
+
+        Assert.Equal((await rewound.StageAsync()).TraceHash, (await site.StageAsync()).TraceHash);
+        await site.Screen.ActAsync((await site.FindAsync<ChoiceBlock>(SiteTestIds.Branch)).Options[0].Request!);
+        await site.ActAsync(SiteAction.Slide, 100);
+        Assert.Equal(hash, (await site.StageAsync()).TraceHash);
+    }
+
+    [Fact]
+    public async Task An_action_in_the_link_of_a_rewound_run_names_what_is_still_to_come()
+    {
+        await using var sender = await SiteRig.OpenAsync("/lab?s=hello&t=5000");
+        await sender.PressAsync(SiteTestIds.Kill);
+        await sender.ActAsync(SiteAction.Jump, 2_000);
+        await using var site = await SiteRig.OpenAsync((await sender.PageAsync()).Address ?? "");
+
+        await site.PressAsync(SiteTestIds.Set);
+
+        Assert.Contains("This run still has a later action: kill n5", await site.TextAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_killed_node_that_all_list_as_alive_is_said_not_to_run()
+    {
+        await using var site = await SiteRig.OpenAsync("/lab?s=hello&t=8016");
+        await site.PressAsync(SiteTestIds.Kill);
+
+        await site.ActAsync(SiteAction.Hold, 10_800);
+
+        Assert.Equal("But n5 is not running.", (await site.StageAsync()).Sentence.Detail);
+    }
+
+    [Fact]
     public void Every_kind_of_block_can_be_sent_to_the_page()
     {
         var blocks = typeof(PageBlock).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(PageBlock)));

@@ -69,9 +69,13 @@ internal static class FaultText
     public static string Without(IReadOnlyList<TimedCommand> actions) =>
         actions is [var only] ? $"without {Describe(only)}" : $"without {actions.Count} later actions";
 
-    public static string StillToCome(IReadOnlyList<TimedCommand> actions) => actions is [var only]
-        ? $"This new branch repeats a later action: {Describe(only)}."
-        : $"This new branch repeats {actions.Count} later actions. The first is: {Describe(actions[0])}.";
+    public static string StillToCome(IReadOnlyList<TimedCommand> actions, bool isNewBranch)
+    {
+        var lead = isNewBranch ? "This new branch repeats" : "This run still has";
+        return actions is [var only]
+            ? $"{lead} a later action: {Describe(only)}."
+            : $"{lead} {actions.Count} later actions. The first is: {Describe(actions[0])}.";
+    }
 
     public static string TakesNoValue(NodeId node) =>
         $"{node} is stopped or paused. Set the value at a node that is running.";

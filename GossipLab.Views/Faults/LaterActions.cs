@@ -7,12 +7,13 @@ namespace GossipLab.Views.Faults;
 /// A branch that an action in the past creates keeps the later actions of the visitor. Without a notice, they would
 /// seem to happen by themselves. What a link has added to a built-in scenario counts as the visitor's, too.
 /// </summary>
-/// <param name="Noticed">The view of the new branch.</param>
+/// <param name="Noticed">The view after the action.</param>
 /// <param name="Own">The visitor's actions that are still to come; at least one.</param>
-internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand> Own)
+/// <param name="IsNewBranch">Whether the action has created a branch. If not, the later ones came with a link.</param>
+internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand> Own, bool IsNewBranch)
 {
     /// <summary>The notice, which names the first action.</summary>
-    public string Text => FaultText.StillToCome(Own);
+    public string Text => FaultText.StillToCome(Own, IsNewBranch);
 
     /// <summary>
     /// The requests for a branch without these actions. The run may have played on, so it first returns to the moment
@@ -26,12 +27,14 @@ internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand>
     ];
 
     /// <summary>Returns the visitor's actions that are still to come; null if there are none.</summary>
-    public static LaterActions? Find(LabView view)
+    /// <param name="view">The view after an action.</param>
+    /// <param name="branchBefore">The id of the branch before that action.</param>
+    public static LaterActions? Find(LabView view, int? branchBefore)
     {
         var later = view.Scenario.Commands.Where(timed => timed.At > view.Now);
         var planned = ScenarioLibrary.Find(view.InitialScenario.Name)?.Scenario ?? view.InitialScenario;
         var own = later.Except(planned.Commands).ToList();
-        return own.Count == 0 ? null : new LaterActions(view, own);
+        return own.Count == 0 ? null : new LaterActions(view, own, view.Timeline.Branch.Id != branchBefore);
     }
 
     /// <summary>Returns whether a view shows the same branch before the last of the actions.</summary>

@@ -104,7 +104,7 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
             return false;
         }
 
-        if (session is Lab lab && lab.View.Timeline.Branch.Id != branch && LaterActions.Find(lab.View) is { } later)
+        if (session is Lab lab && LaterActions.Find(lab.View, branch) is { } later)
         {
             Announce(lab, later);
         }
