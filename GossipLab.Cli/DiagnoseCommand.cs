@@ -74,6 +74,7 @@ internal static class DiagnoseCommand
         members = cause.Members.Select(member => log.Members[member].Name),
         from = IncidentPeriod.Write(cause.Period.From),
         until = cause.Period.Until is { } end ? IncidentPeriod.Write(end) : null,
+        mayEndEarlier = cause.Period.MayEndEarlier,
         explainedShare = Math.Round(cause.Share, 3),
         title = cause.Title,
         advice = cause.Advice,

@@ -98,6 +98,7 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
+        causes = causes.ConvertAll(PartitionEnds.WithBound);
         causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
         causes = Consistency.WithoutContradictions(causes);
         var state = EndState.Of(facts, causes);

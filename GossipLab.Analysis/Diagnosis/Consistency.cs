@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class Consistency
 {
     private const int MinMissingOfMajority = 2;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the causes without the freezes of processes that had ended at that time.</summary>
     public static List<LikelyCause> WithoutContradictions(List<LikelyCause> causes) =>
@@ -32,6 +33,11 @@ internal static class Consistency
         return refusals.Count > 0 && state.Absent.Count < needed
             ? "Nodes still refuse commands, and the members that are known to be missing do not explain that." : null;
     }
+
+    /// <summary>Returns whether an outage is a further report of a process that has ended for good.</summary>
+    public static bool IsDuringEnd(LogOutage outage, LikelyCause cause) => IsEnd(cause)
+        && cause is { Members: [var member], Period.Until: null } && member == outage.Member
+        && outage.From >= cause.Period.From - Moment;
 
     private static bool IsEnd(LikelyCause cause) => cause.Kind
         is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown or FaultKind.MassRestart;

@@ -6,7 +6,7 @@ public enum Absence
     /// <summary>Its process has ended or does not run on.</summary>
     Down,
 
-    /// <summary>It runs, but the others do not reach it.</summary>
+    /// <summary>It ran when it was first missed, but the others do not reach it.</summary>
     Unreached,
 
     /// <summary>Others list it as failed, and the logs do not tell whether it runs.</summary>
@@ -153,6 +153,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 && outage.From > until && !member.IsRenamed => Absence.ListedAsFailed,
             { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: { } until }
                 => IsStillListed(facts, outage, until) ? Absence.ListedAsFailed : null,
+
+            // Only its own log shows whether it has woken up without reaching the others.
+            { Kind: FaultKind.FrozenProcess, Period.Until: null } when outage.IsOpen && !member.HasFile =>
+                Absence.ListedAsFailed,
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
                 or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
             _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
@@ -212,13 +216,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     }
 
     // A member that is cut off can end without a line. Without probes, all logs then end long before they are read.
+    private static bool HasFallenSilent(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last
+        > (facts.Log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue);
+
     private static IEnumerable<string> DescribeSilence(LogFacts facts, List<AbsentMember> absent)
     {
-        var maxSilence = facts.Log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue;
         int[] silent =
         [
             .. absent.Where(one => one.Kind == Absence.Unreached).Select(one => one.Member)
-                .Where(member => facts.End - facts.Log.Members[member].Last > maxSilence),
+                .Where(member => HasFallenSilent(facts, member)),
         ];
         if (silent.Length > 0)
         {
@@ -325,6 +331,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var (one, several) = same[0].Kind switch
         {
             Absence.Down => ("is down", "are down"),
+            Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>
+                ("is not reached", "are not reached"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}", $"are {word}"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
@@ -340,5 +348,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         };
         var when = same[0].Kind == Absence.FailedEarlier ? "since before" : "since";
         return isOne ? $"{names} {one} ({when} {LogTime.Write(same[0].Since)})" : $"{names} {several}";
+
+        bool WritesOn(int member) => facts.Log.Members[member].HasLog && !HasFallenSilent(facts, member);
     }
 }

@@ -150,6 +150,11 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
 /// <param name="Until">Time of its end; null if it is still going on at the end of the logs.</param>
 public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
 {
+    /// <summary>Whether the fault can have ended long before <see cref="Until"/>, when members met again.</summary>
+    public bool MayEndEarlier { get; init; }
+
+    private string Bound => MayEndEarlier ? " at the latest" : "";
+
     /// <summary>Returns a time as in ISO 8601, without a date if its line had no year.</summary>
     public static string Write(TimeSpan time) => LogTime.HasYear(time)
         ? FormattableString.Invariant($"{DateOnly.FromDayNumber(time.Days):yyyy-MM-dd}T{LogTime.Write(time)}")
@@ -161,8 +166,8 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
         null => $"since {LogTime.Write(From)}, still going on",
         { } end when LogTime.Write(end) == LogTime.Write(From) => $"at {LogTime.Write(From)}",
         { } end when end.Days != From.Days =>
-            $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}, now over",
-        { } end => $"{LogTime.Write(From)} to {LogTime.Write(end)}, now over",
+            $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}{Bound}, now over",
+        { } end => $"{LogTime.Write(From)} to {LogTime.Write(end)}{Bound}, now over",
     };
 }
 

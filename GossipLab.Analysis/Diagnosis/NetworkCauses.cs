@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class NetworkCauses
 {
     private const int MinCount = 5;
+    private const int MinProbes = 2;
     private const int MaxPeriods = 20;
     private const int ProbesOfPause = 45;
     private const int ProbesOfMargin = 5;
@@ -28,8 +29,11 @@ internal static class NetworkCauses
         }
 
         return LogFacts.Split(OfFirstMember(facts, all), ProbesOfPause * facts.ProbeInterval)
-            .Where(answers => answers.Count >= MinCount).Take(MaxPeriods).Select(answers => BlockedIn(facts, answers))
-            .FirstOrDefault(found => found is not null);
+            .Where(answers => answers.Count >= MinCount && IsLasting(answers)).Take(MaxPeriods)
+            .Select(answers => BlockedIn(facts, answers)).FirstOrDefault(found => found is not null);
+
+        // When a cut is repaired, TCP repeats the pings that were under way, and UDP does not.
+        bool IsLasting(List<LogEvent> answers) => answers[^1].At - answers[0].At > MinProbes * facts.ProbeInterval;
     }
 
     // If two members without UDP account for all answers, each is an incident of its own.

@@ -47,6 +47,10 @@ internal static class PartitionEnds
             time is not null && !(facts.Log.Members[outage.Member].Last > time + Moment);
     }
 
+    /// <summary>Marks the end of a partition as a bound. No line reports the repair, only the returns.</summary>
+    public static LikelyCause WithBound(LikelyCause cause) => cause is { Kind: FaultKind.Partition, Period.Until: { } }
+        ? cause with { Period = cause.Period with { MayEndEarlier = true } } : cause;
+
     /// <summary>Adds to a partition that seems to last that some of its members have returned.</summary>
     public static LikelyCause WithReturns(LogFacts facts, LikelyCause cause)
     {

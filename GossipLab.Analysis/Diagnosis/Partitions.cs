@@ -9,7 +9,7 @@ internal static class Partitions
     /// <summary>What no log tells about a partition.</summary>
     public static readonly LogEvidence Limits = new("A cut in only one direction can cause the same lines. Members "
         + "can meet again a minute after a repair, so a cut can be shorter than it seems, or be several, also with "
-        + "other sides.", []);
+        + "other sides. A member that ends or freezes while it is cut off may leave no line.", []);
 
     private const int MaxIncidents = 20;
     private const int MaxInTurn = 3;
@@ -109,6 +109,7 @@ internal static class Partitions
             return null;
         }
 
+        from = FindLastAgreement(facts, side, suspicions, from) ?? from;
         return new Explanation(Describe(facts, side, gone, from, to), found => IsOfItsTime(found) && IsOfItsKind(found)
             && !IsOfOwnSide(found) && !gone.Unplaced.Contains(found.Subject));
 
@@ -141,6 +142,18 @@ internal static class Partitions
     private static TimeSpan? FindIsolation(LogFacts facts, int? member, TimeSpan to) => facts.Outages
         .Where(outage => outage.Member == member && !outage.First.IsSecondPool).Select(outage => outage.Next)
         .LastOrDefault(next => next is { IsWithinSide: true } && next.From <= to)?.From - Moment;
+
+    // A verdict that reaches both sides before they miss each other is about an earlier fault of a third member.
+    private static TimeSpan? FindLastAgreement(
+        LogFacts facts, HashSet<int> side, List<LogEvent> suspicions, TimeSpan from)
+    {
+        var mutual = suspicions.Where(found => side.Contains(found.Author) != side.Contains(found.Subject))
+            .DistinctBy(found => side.Contains(found.Author)).Max(found => found.At);
+        var verdicts = facts.Within(from, mutual - Moment).Where(found => found.IsFailure && !found.IsSecondPool);
+        return verdicts.GroupBy(found => found.Subject).SelectMany(same => LogFacts.Split(same, Moment))
+            .Where(same => same.DistinctBy(found => side.Contains(found.Author)).Count() == 2)
+            .Max(same => (TimeSpan?)same[^1].At) + Moment;
+    }
 
     // Each side loses the other, and not again and again.
     private static bool AreLostOnce(List<LogEvent> losses, HashSet<int> side)
