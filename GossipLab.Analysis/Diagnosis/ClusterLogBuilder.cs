@@ -79,6 +79,11 @@ internal sealed class ClusterLogBuilder
             _labels[_names.Names[subject]] = message.Label.ToString();
         }
 
+        if (message.IsOnce || found.Kind is LogEventKind.Started or LogEventKind.Left)
+        {
+            source.Trail.AddChange(found);
+        }
+
         LearnOwnName(source, found);
         if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
             && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host

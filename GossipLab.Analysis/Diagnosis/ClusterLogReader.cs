@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Diagnosis.Collectors;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -226,7 +227,7 @@ public sealed class ClusterLogReader
         }
         else if (time is { } now)
         {
-            _latest[path].Advance(now);
+            Advance(path, now, line, isNewRole: false);
         }
     }
 
@@ -235,6 +236,21 @@ public sealed class ClusterLogReader
         var source = new LogSource(_sources.Count, _latest[path].Path);
         _latest[path] = source;
         _sources.Add(source);
+        return source;
+    }
+
+    // Another process that goes back in time begins another log in the same text. Returns the log of the line.
+    private LogSource Advance(int path, TimeSpan now, ReadOnlySpan<char> line, bool isNewRole)
+    {
+        var source = _latest[path];
+        var process = AuthorTrail.FindProcess(line);
+        if (now < source.Now && source.Trail.IsNew(process) && _sources.Count < MaxMembers)
+        {
+            source = BeginSource(path);
+        }
+
+        source.Advance(now);
+        source.Trail.AddLine(process, now, isNewRole);
         return source;
     }
 
@@ -253,7 +269,8 @@ public sealed class ClusterLogReader
 
         if (time is { } now)
         {
-            source.Advance(now);
+            var isNewRole = isKnown && message.Kind is LogEventKind.Started or LogEventKind.Promoted;
+            source = Advance(path, now, line, isNewRole);
         }
 
         if (own.Length is > 0 and <= LogName.MaxLength)

@@ -51,6 +51,9 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <summary>Whether the message is the leave of a member that the author had listed as failed.</summary>
     public bool IsForced { get; init; }
 
+    /// <summary>Whether a process writes the message once for a change, and again only after the opposite.</summary>
+    public bool IsOnce { get; init; }
+
     /// <summary>Reads the rest of a message whose form is not that of memberlist; default none.</summary>
     public MessageReader? Read { get; init; }
 
@@ -70,7 +73,8 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
             return TryReadUsual(line, start, out message);
         }
 
-        message = Read(new LogMessage { Kind = Kind, Form = Form }, line[..start], line[(start + Text.Length)..]);
+        message = new LogMessage { Kind = Kind, Form = Form, IsOnce = IsOnce };
+        message = Read(message, line[..start], line[(start + Text.Length)..]);
         return Form == SubjectForm.Author || message.Subject.Length is > 0 and <= LogName.MaxLength;
     }
 
@@ -105,6 +109,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
             IsLateStart = IsLateStart,
             IsSync = IsSync,
             IsForced = IsForced,
+            IsOnce = IsOnce,
         };
         return kind is not null && (form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength)
             && !(Kind == LogEventKind.JoinSucceeded && message.Number == 0);
@@ -247,6 +252,9 @@ internal readonly ref struct LogMessage
 
     /// <summary>Whether the message is the leave of a member that the author had listed as failed.</summary>
     public bool IsForced { get; init; }
+
+    /// <summary>Whether a process writes the message once for a change, and again only after the opposite.</summary>
+    public bool IsOnce { get; init; }
 
     /// <summary>The name under which the author starts; empty if the line does not have it.</summary>
     public ReadOnlySpan<char> OwnName { get; init; }

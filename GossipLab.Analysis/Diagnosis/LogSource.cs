@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Diagnosis.Collectors;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>The lines that one member wrote: their times, and what they tell about their author.</summary>
@@ -27,6 +29,9 @@ internal sealed class LogSource(int index, string path)
 
     /// <summary>The names under which the member started. Some programs draw a new one at each start.</summary>
     public IReadOnlyList<string> OwnNames => _ownNames;
+
+    /// <summary>What shows that the lines have more than one author.</summary>
+    public AuthorTrail Trail { get; } = new();
 
     /// <summary>The address of the member's machine, from an error of a connection; null if there is none.</summary>
     public string? OwnHost { get; set; }
@@ -91,6 +96,7 @@ internal sealed class LogSource(int index, string path)
         _silences.AddRange(later._silences.Take(MaxSilences - _silences.Count));
         later._ownNames.ForEach(AddOwnName);
         OwnHost ??= later.OwnHost;
+        Trail.Sign ??= later.Trail.Sign;
         IsVerbose |= later.IsVerbose;
         later.First = TimeSpan.MaxValue;
         later.Last = TimeSpan.MinValue;

@@ -21,9 +21,15 @@ internal sealed record LogVocabulary
     /// <summary>Reads the words of a row in the program's list of members; default none.</summary>
     public Func<string[], MemberListRow?>? ReadMember { get; init; }
 
+    /// <summary>Finds what a line tells about the process that wrote it, such as its role; default none.</summary>
+    public ProcessReader? ReadProcess { get; init; }
+
     /// <summary>Texts in the lines of a second gossip pool, whose names end with the data center.</summary>
     public IReadOnlyList<string> SecondPoolMarks { get; init; } = [];
 
     /// <summary>Words in the names of members by which programs with these lines can be told apart.</summary>
     public IReadOnlyList<string> Products { get; init; } = [];
 }
+
+/// <summary>Returns the part of a line that is the same while its process runs in one role; empty if none is.</summary>
+internal delegate ReadOnlySpan<char> ProcessReader(ReadOnlySpan<char> line);

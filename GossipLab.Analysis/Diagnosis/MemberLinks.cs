@@ -263,6 +263,7 @@ internal sealed partial class MemberLinks(
     {
         HasFile = true,
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
+        SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
         IsInferred = _inferred.Contains(name),
         First = logs.Min(log => log.HasTimes ? log.First : (TimeSpan?)null),
         Last = logs.Max(log => log.HasTimes ? log.Last : (TimeSpan?)null),

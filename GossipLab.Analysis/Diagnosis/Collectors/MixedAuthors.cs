@@ -1,7 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis.Collectors;
 
 /// <summary>
-/// Notices a log that has the lines of several members. One member reports each change once, and has one address.
+/// Notices a log that has the lines of several members. One member reports each change once, has one address, and
+/// does not accuse itself.
 /// </summary>
 internal static class MixedAuthors
 {
@@ -13,7 +14,8 @@ internal static class MixedAuthors
     /// <summary>Returns the answer for logs of which one has several authors; null if none has.</summary>
     public static string? Describe(ClusterLog log)
     {
-        if ((FindRepeatedChange(log) ?? FindSeveralAddresses(log)) is not var (author, sign))
+        var found = FindRepeatedChange(log) ?? FindSeveralAddresses(log) ?? FindOwnFailure(log) ?? FindNoticed(log);
+        if (found is not var (author, sign))
         {
             return null;
         }
@@ -22,6 +24,25 @@ internal static class MixedAuthors
             + "They cannot be separated, because the lines do not tell who wrote them. Give one file per member, or "
             + "let the collector write the name of the pod or host before each line.";
     }
+
+    private static (int Author, string Sign)? FindNoticed(ClusterLog log)
+    {
+        foreach (var (author, member) in log.Members.Index())
+        {
+            if (member.SignOfOthers is { } sign)
+            {
+                return (author, sign);
+            }
+        }
+
+        return null;
+    }
+
+    // A member can miss its earlier name, and one of the same name in another data center.
+    private static (int Author, string Sign)? FindOwnFailure(ClusterLog log) => log.Events
+        .FirstOf(found => found.Author == found.Subject && !found.IsSecondPool && !log.Members[found.Author].IsRenamed
+            && found.Kind is LogEventKind.Suspicion or LogEventKind.Failed or LogEventKind.DeclaredFailed) is { } own
+            ? (own.Author, $"at {LogTime.Write(own.At)} it reports its own failure") : null;
 
     private static (int Author, string Sign)? FindRepeatedChange(ClusterLog log)
     {

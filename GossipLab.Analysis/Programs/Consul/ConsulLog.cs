@@ -17,6 +17,7 @@ internal static class ConsulLog
     public static LogVocabulary Format { get; } = new()
     {
         ReadMember = ReadMember,
+        ReadProcess = ReadProcess,
         SecondPoolMarks = [".wan: ", ".wan\""],
         Programs =
         [
@@ -76,6 +77,18 @@ internal static class ConsulLog
             Subject = before.LastIndexOf(BeforeName) is >= 0 and var at ? before[(at + BeforeName.Length)..] : default,
             IsJoin = before.Contains("Failed to join", StringComparison.OrdinalIgnoreCase),
         };
+
+    // The name of the logger tells whether the agent is a server or a client.
+    private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line)
+    {
+        var logger = line.IndexOf(" agent.") is >= 0 and var start ? line[(start + 1)..] : default;
+        if (logger.StartsWith("agent.server"))
+        {
+            return "agent.server";
+        }
+
+        return logger.StartsWith("agent.client") ? "agent.client" : default;
+    }
 
     // A line of "consul members". That of "serf members" begins in the same way.
     private static MemberListRow? ReadMember(string[] words)

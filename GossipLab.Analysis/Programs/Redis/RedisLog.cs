@@ -13,6 +13,7 @@ internal static class RedisLog
     private const bool ActOnIt = false;
 
     private const int IdLetters = 40;
+    private const int MaxProcessDigits = 10;
 
     private static readonly SearchValues<char> Hex = SearchValues.Create("0123456789abcdef");
 
@@ -33,6 +34,7 @@ internal static class RedisLog
     {
         IsWarning = IsWarning,
         ReadMember = ReadMember,
+        ReadProcess = ReadProcess,
         Programs =
         [
             new("Redis or Valkey", MembershipOptions.Lan,
@@ -67,15 +69,15 @@ internal static class RedisLog
             OfAuthor("is already used by a different", LogEventKind.StartFailed),
             OfAuthor("configuration found, I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
             OfAuthor("configuration loaded, I'm ", LogEventKind.Resumed) with { Read = ReadOwnId },
-            OfId(" as failing (quorum", LogEventKind.DeclaredFailed),
-            OfId("FAIL message received from", LogEventKind.Failed),
-            OfId("Clear FAIL state for node", LogEventKind.Joined),
+            OfId(" as failing (quorum", LogEventKind.DeclaredFailed) with { IsOnce = true },
+            OfId("FAIL message received from", LogEventKind.Failed) with { IsOnce = true },
+            OfId("Clear FAIL state for node", LogEventKind.Joined) with { IsOnce = true },
             OfId("Failover auth granted to", LogEventKind.Mentioned),
             OfId("myself as a replica of", LogEventKind.Mentioned),
             OfId(" possibly failing", LogEventKind.Mentioned),
             new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
-            OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable),
-            OfAuthor("Cluster state changed: ok", LogEventKind.Available),
+            OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
+            OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
             OfAuthor("Cluster reset (user request", LogEventKind.Reset),
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
@@ -167,6 +169,11 @@ internal static class RedisLog
     // "12:00:00.000 # text"
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
         && line[mark - 4] == '.' && line[mark - 7] == ':' && !Routine.IsIn(line[mark..]);
+
+    // "1234:M 02 Jan": the id of the process, and M for a primary or S for a replica. Children write C.
+    private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line) =>
+        line.IndexOfAnyExceptInRange('0', '9') is > 0 and <= MaxProcessDigits and var end
+            && line[end..] is [':', 'M' or 'S', ' ', ..] ? line[..(end + 2)] : default;
 
     // "FAIL message received from ID about ID": the subject is the last id. Valkey can add that of its shard.
     private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)

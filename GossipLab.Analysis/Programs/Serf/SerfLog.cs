@@ -22,8 +22,8 @@ internal static class SerfLog
         ],
         Phrases =
         [
-            new("EventMemberFailed: ", LogEventKind.Failed),
-            new("EventMemberJoin: ", LogEventKind.Joined),
+            new("EventMemberFailed: ", LogEventKind.Failed) { IsOnce = true },
+            new("EventMemberJoin: ", LogEventKind.Joined) { IsOnce = true },
             new("EventMemberLeave: ", LogEventKind.Left),
             new("EventMemberLeave (forced): ", LogEventKind.Left) { IsForced = true },
             new("attempting reconnect to ", LogEventKind.Reconnecting),

@@ -1,0 +1,106 @@
+using GossipLab.Analysis.Programs;
+
+namespace GossipLab.Analysis.Diagnosis.Collectors;
+
+/// <summary>Follows the lines of one log, and notices what a single member cannot have written.</summary>
+internal sealed class AuthorTrail
+{
+    private const int MaxKept = 8;
+
+    // A verdict reaches all members within this time.
+    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(2);
+
+    // The role of one process changes with a failover, which takes longer.
+    private static readonly TimeSpan MaxTurn = TimeSpan.FromSeconds(10);
+
+    private static readonly ProcessReader[] Readers =
+        [.. ProgramCatalog.Logs.Select(log => log.ReadProcess).OfType<ProcessReader>()];
+
+    private readonly List<LogEvent> _changes = [];
+    private readonly List<string> _processes = []; // The one that wrote last is at the end.
+    private (string Process, TimeSpan At)? _lastReturn;
+
+    /// <summary>The first sign of a second author, as part of a sentence; null if there is none.</summary>
+    public string? Sign { get; set; }
+
+    /// <summary>Returns what a line tells about the process that wrote it; empty if it tells nothing.</summary>
+    public static ReadOnlySpan<char> FindProcess(ReadOnlySpan<char> line)
+    {
+        foreach (var read in Readers)
+        {
+            if (read(line) is { IsEmpty: false } process)
+            {
+                return process;
+            }
+        }
+
+        return default;
+    }
+
+    /// <summary>Returns whether a process differs from those that have written so far.</summary>
+    public bool IsNew(ReadOnlySpan<char> process) =>
+        !process.IsEmpty && _processes.Count > 0 && !_processes.Contains(process.ToString());
+
+    /// <summary>Records the process that wrote a line. One may follow another, but two do not take turns.</summary>
+    /// <param name="written">The result of <see cref="FindProcess"/>.</param>
+    /// <param name="at">Time of the line.</param>
+    /// <param name="isNewRole">Whether the line tells that the author starts, or changes its role.</param>
+    public void AddLine(ReadOnlySpan<char> written, TimeSpan at, bool isNewRole)
+    {
+        if (isNewRole)
+        {
+            _processes.Clear();
+            _lastReturn = null;
+        }
+
+        if (written.IsEmpty || (_processes is [.., var latest] && written.SequenceEqual(latest)))
+        {
+            return;
+        }
+
+        var process = written.ToString();
+        if (_processes.Remove(process))
+        {
+            if (_lastReturn is var (other, since) && other != process && at - since <= MaxTurn)
+            {
+                Sign ??= $"at {LogTime.Write(at)} lines of \"{other}\" and of \"{process}\" take turns";
+            }
+
+            _lastReturn = (process, at);
+        }
+
+        Keep(_processes, process);
+    }
+
+    /// <summary>Records a change that each member reports once, a leave, or the start of a process.</summary>
+    /// <param name="change">The event. Its subject is the name as it is written, with its data center.</param>
+    public void AddChange(LogEvent change)
+    {
+        if (change.Kind == LogEventKind.Started)
+        {
+            _changes.Clear();
+            return;
+        }
+
+        // A collector can deliver the same line twice, but not with another time.
+        var before = _changes.FindLast(one => one.Subject == change.Subject && one.IsSecondPool == change.IsSecondPool);
+        var distance = (change.At - before.At).Duration();
+        var isSame = before.Kind == change.Kind && change.Kind != LogEventKind.Left;
+        if (isSame && distance > TimeSpan.Zero && distance <= Spreading)
+        {
+            Sign ??= $"at {LogTime.Write(change.At)} it reports the same change twice";
+        }
+
+        Keep(_changes, change);
+    }
+
+    private static void Keep<T>(List<T> latest, T item)
+    {
+        if (latest.Count == MaxKept)
+        {
+            latest.RemoveAt(0);
+        }
+
+        latest.Add(item);
+    }
+}
