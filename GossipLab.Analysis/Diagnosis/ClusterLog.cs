@@ -58,6 +58,9 @@ public sealed record ClusterLog
     /// <summary>Sentences about files and lines that were not read.</summary>
     public IReadOnlyList<string> Omissions { get; init; } = [];
 
+    /// <summary>Sentences about files whose author is a guess.</summary>
+    internal IReadOnlyList<string> Assumptions { get; init; } = [];
+
     /// <summary>The files with text that were not used: they have no time, and are not the configuration.</summary>
     public IReadOnlyList<string> UnusedFiles { get; init; } = [];
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using GossipLab.Analysis.Diagnosis.Collectors;
 using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
@@ -105,10 +106,12 @@ internal sealed class ClusterLogBuilder
     /// <summary>Returns the collected events with the members that wrote them.</summary>
     public ClusterLog Build(IReadOnlyList<LogSource> sources)
     {
+        var assumptions = NumberedFiles.Unite(sources, _names.Names);
         JoinRotated(sources);
         var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build() with
         {
             Listed = Listed,
+            Assumptions = assumptions,
             Texts = _texts,
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,

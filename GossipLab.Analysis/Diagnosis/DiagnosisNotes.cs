@@ -9,7 +9,7 @@ internal static class DiagnosisNotes
     private const int MaxShifts = 3;
 
     /// <summary>Returns the notes about a log.</summary>
-    public static IReadOnlyList<string> Of(ClusterLog log) => [.. log.Omissions, .. Find(log)];
+    public static IReadOnlyList<string> Of(ClusterLog log) => [.. log.Omissions, .. log.Assumptions, .. Find(log)];
 
     /// <summary>Adds the lines of the configuration that can cause a fault to its evidence.</summary>
     public static LikelyCause WithConfiguration(LikelyCause cause, ClusterLog log) => cause with

@@ -29,6 +29,9 @@ internal static partial class LogPaths
         return PodPaths.Shorten(folder + name);
     }
 
+    /// <summary>Returns a path without its folders.</summary>
+    public static string NameOf(string path) => path[(path.LastIndexOfAny(Separators) + 1)..];
+
     /// <summary>Returns a label for each path: the name of its file, after the folders in which they differ.</summary>
     /// <param name="namesakes">Different paths of files with the same name.</param>
     public static IEnumerable<(string Path, string Label)> Label(IReadOnlyList<string> namesakes)

@@ -22,10 +22,11 @@ internal sealed class LogSource(int index, string path)
 
     public int Index => index;
 
-    public string Path => path;
+    /// <summary>The path. The parts of a rotated log have the same one.</summary>
+    public string Path { get; set; } = path;
 
     /// <summary>The path without its folders.</summary>
-    public string Name { get; } = path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
+    public string Name => LogPaths.NameOf(Path);
 
     /// <summary>The names under which the member started. Some programs draw a new one at each start.</summary>
     public IReadOnlyList<string> OwnNames => _ownNames;
