@@ -116,7 +116,7 @@ public sealed record ClusterDiagnosis
                 _ => DiagnosisVerdict.Unclear,
             },
             Summary = summary,
-            Notes = [.. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
+            Notes = [.. DataLosses.Describe(facts), .. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
             Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
             Others = [.. search.FindUnexplained(causes), .. isExplained ? [] : harmless],
             State = state,

@@ -117,6 +117,7 @@ internal sealed class ClusterLogBuilder
             UntimedEvents = _untimed,
         };
         log = WithRaftApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
@@ -126,13 +127,17 @@ internal sealed class ClusterLogBuilder
         LogEvent[] raft = [.. log.Events.Where(IsOfRaft)];
         return raft.Length == 0 ? log : log with
         {
-            Elections = [.. raft.Where(found => found.Kind != LogEventKind.RaftRefused)],
+            Elections =
+                [.. raft.Where(found => found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected)],
+            ServerSearches =
+                [.. raft.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
             RaftRefusals = [.. raft.Where(found => found.Kind == LogEventKind.RaftRefused)],
             Events = [.. log.Events.Where(found => !IsOfRaft(found))],
         };
 
         static bool IsOfRaft(LogEvent found) =>
-            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected or LogEventKind.RaftRefused;
+            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected or LogEventKind.RaftRefused
+                or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }
 
     // An id alone does not tell the reader where to look.

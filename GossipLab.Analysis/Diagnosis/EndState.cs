@@ -140,6 +140,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             _ when !outage.IsOpen && !isUnanswered => null,
             { Kind: FaultKind.SecondPool } => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
+            _ when outage.IsOpen && facts.By(outage.Member).LastOrDefault().IsLoadFailure => Absence.Down,
 
             // The smaller side of a partition lists the larger one as failed. That counts only if its own side agrees.
             { Kind: FaultKind.Partition, Period.Until: null } when !cause.Members.Contains(outage.Member)

@@ -18,7 +18,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         ReplicaCauses.OldAddresses, ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
         SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, StoppedProcesses.Find,
-        FrozenProcesses.FindStated, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen,
+        LoadFailures.Find, FrozenProcesses.FindStated, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen,
         NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
     ];
 

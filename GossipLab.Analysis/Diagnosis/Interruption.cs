@@ -11,7 +11,7 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
     public string Text { get; init; } = "";
 }
 
-/// <summary>Finds the times in which nodes refused commands, or found no leader.</summary>
+/// <summary>Finds the times in which nodes refused commands, or found no leader or no server.</summary>
 internal static class InterruptionSearch
 {
     private const int MaxListed = 10;
@@ -37,11 +37,12 @@ internal static class InterruptionSearch
             .Select(one => one.Member).ToHashSet();
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
-        var leaderless = facts.Log.Elections.GroupBy(found => found.Author).SelectMany(own => GapsOf(facts, own));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
-        var gaps = Longest(Group(leaderless.Where(IsTelling), IsSameGap));
+        var gaps = Longest(Group(FindGaps(facts, facts.Log.Elections).Where(IsTelling), IsSameGap));
+        var serverless = Longest(Group(FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling), IsSameGap));
         var all = outages.Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same) })
-            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }));
+            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }))
+            .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
         return [.. all.OrderBy(one => one.From)];
 
         // A process that has ended reports no end, so its last state tells nothing.
@@ -52,8 +53,15 @@ internal static class InterruptionSearch
     }
 
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
-    public static bool HasLongGap(LogFacts facts) => facts.Log.Elections.GroupBy(found => found.Author)
-        .SelectMany(own => GapsOf(facts, own)).Any(gap => !(gap.Until - gap.First.At <= MaxElection));
+    public static bool HasLongGap(LogFacts facts) =>
+        FindGaps(facts, facts.Log.Elections).Any(gap => !(gap.Until - gap.First.At <= MaxElection));
+
+    /// <summary>Returns whether a client knows no server at the end of the logs.</summary>
+    public static bool LacksServer(LogFacts facts) =>
+        FindGaps(facts, facts.Log.ServerSearches).Any(gap => gap.IsOngoing);
+
+    private static IEnumerable<Report> FindGaps(LogFacts facts, IReadOnlyList<LogEvent> lines) =>
+        lines.GroupBy(found => found.Author).SelectMany(own => GapsOf(facts, own));
 
     private static IEnumerable<Report> RefusalsOf(LogFacts facts, int member)
     {
@@ -85,7 +93,7 @@ internal static class InterruptionSearch
         foreach (var found in own)
         {
             var isOpen = gaps is [.., { Until: null } last] && found.At - last.Last <= MaxPause;
-            if (found.Kind == LogEventKind.LeaderElected)
+            if (found.Kind is LogEventKind.LeaderElected or LogEventKind.ServerFound)
             {
                 elected = found.At;
                 if (isOpen)
@@ -239,6 +247,21 @@ internal static class InterruptionSearch
             { IsOngoing: true } => $"{start}{again}. No election follows, so that seems to be still going on. Writes "
                 + "fail without a leader, which needs a majority of the servers.",
             _ => $"{start}{again}. No line tells when that ended.",
+        };
+    }
+
+    private static string DescribeServerless(LogFacts facts, List<Report> same)
+    {
+        var all = Summarize(same);
+        var first = same[^1].First.At - all.From > SameStart ? ", the first" : "";
+        var start = $"{facts.NamesOf(all.Members)} knew no server{first} at {LogTime.Write(all.From)}";
+        return all switch
+        {
+            { Until: { } until } => $"{start}, and found one at {LogTime.Write(until)}. Requests that need a server "
+                + "failed there meanwhile.",
+            { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on. Requests that "
+                + "need a server fail there, such as writes and lookups without a cache.",
+            _ => $"{start}, so requests that need one failed there. No line tells when that ended.",
         };
     }
 

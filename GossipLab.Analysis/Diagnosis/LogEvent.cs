@@ -49,6 +49,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     internal bool IsConnectionError =>
         Kind is LogEventKind.ConnectionRefused or LogEventKind.ConnectionSilent or LogEventKind.ConnectionTimeout;
 
+    /// <summary>Whether the author cannot load its saved data.</summary>
+    internal bool IsLoadFailure => Kind is LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable;
+
     /// <summary>Returns whether a member is the author or the subject.</summary>
     internal bool Concerns(int member) => Author == member || Subject == member;
 }
@@ -250,4 +253,19 @@ public enum LogEventKind
 
     /// <summary>The author was told to forget its cluster.</summary>
     Reset,
+
+    /// <summary>The author, a client, knows no server to which it could pass a request.</summary>
+    ServerMissing,
+
+    /// <summary>The author, a client, has learned of a server.</summary>
+    ServerFound,
+
+    /// <summary>The author has loaded a snapshot with keys, from its disk or from its primary.</summary>
+    LoadedKeys,
+
+    /// <summary>The author gives up while it starts, because it cannot load its snapshot.</summary>
+    SnapshotUnreadable,
+
+    /// <summary>The author gives up while it starts, because it cannot load its append-only file.</summary>
+    AppendFileUnreadable,
 }

@@ -245,6 +245,7 @@ internal sealed class LogFacts
             or LogEventKind.BroadcastsDropped or LogEventKind.LostMajority or LogEventKind.Unheard
             or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost or LogEventKind.PrimaryUnreachable
             or LogEventKind.ReplicationRefused => true,
+        LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable => true,
         LogEventKind.Paused => !Starts.IsStarting(found),
         LogEventKind.Started => Starts.IsAfterCrash(found),
         LogEventKind.ConnectionTimeout or LogEventKind.ConnectionSilent when found.IsSync => true,

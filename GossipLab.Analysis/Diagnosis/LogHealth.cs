@@ -136,6 +136,16 @@ internal static class LogHealth
                 + "between them.";
         }
 
+        if (InterruptionSearch.LacksServer(facts))
+        {
+            return "No member was suspected, but a client knows no server. Check the servers, and its contacts.";
+        }
+
+        if (DataLosses.Find(facts).Any())
+        {
+            return "No member was suspected, but a node has replaced its data by an empty copy.";
+        }
+
         return facts.Log.Listed.Any(row => row.Trouble is not null)
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
     }

@@ -58,7 +58,7 @@ internal static class OwnLines
             return null;
         }
 
-        var last = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed);
+        var last = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed && !found.IsLoadFailure);
         var since = last?.At - MaxShutdown ?? TimeSpan.MaxValue;
         var stop = facts.By(member, since, TimeSpan.MaxValue).LastOf(IsStartOrStop);
         return stop?.Kind == LogEventKind.Stopped ? stop : null;

@@ -42,6 +42,8 @@ internal static class ConsulLog
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),
             OfAuthor("Election timeout reached", LogEventKind.LeaderMissing),
+            OfAuthor("No known Consul servers", LogEventKind.ServerMissing),
+            OfAuthor("adding server", LogEventKind.ServerFound),
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
             OfAuthor("cluster leadership acquired", LogEventKind.LeaderElected),
 

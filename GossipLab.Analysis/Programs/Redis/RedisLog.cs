@@ -20,6 +20,15 @@ internal static class RedisLog
     // Valkey writes "primary" where Redis writes "master".
     private static readonly string[] Primary = ["master", "primary"];
 
+    private static readonly string[] SnapshotErrors =
+    [
+        "Short read or OOM loading DB", "Wrong RDB checksum", "Wrong signature trying to load DB",
+        "Can't handle RDB format version", "Internal error in RDB reading", "Fatal error loading the DB",
+    ];
+
+    private static readonly string[] AppendFileErrors =
+        ["reading the append only file", "Error reading the RDB base file", "Reading the manifest file, at line"];
+
     // Lines with the level "warning" that every cluster writes. Redis 7.0 gives that level to most lines.
     private static readonly PhraseSearch Routine = new(
     [
@@ -41,7 +50,7 @@ internal static class RedisLog
             [
                 "Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state",
                 "configuration found, I'm", "configuration loaded, I'm", "Failover election won",
-                "Currently unable to failover",
+                "Currently unable to failover", "corrupted cluster config file",
             ])
             {
                 ReportsProbes = false,
@@ -98,6 +107,9 @@ internal static class RedisLog
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
+            OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
+            .. SnapshotErrors.Select(text => OfAuthor(text, LogEventKind.SnapshotUnreadable)),
+            .. AppendFileErrors.Select(text => OfAuthor(text, LogEventKind.AppendFileUnreadable)),
         ],
         Messages = Messages,
     };

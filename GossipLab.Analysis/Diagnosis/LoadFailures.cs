@@ -1,0 +1,81 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds nodes that do not start, because they cannot load their saved data.</summary>
+internal static class LoadFailures
+{
+    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// Returns the log without the starts that end so, however long the loading took. A replica writes the same errors
+    /// about a copy from its primary; those are removed.
+    /// </summary>
+    public static ClusterLog WithoutTheirStarts(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.IsLoadFailure))
+        {
+            return log;
+        }
+
+        var removed = new HashSet<int>();
+        foreach (var own in log.Events.Index().GroupBy(one => one.Item.Author))
+        {
+            var start = new List<int>();
+            var isStarting = true;
+            foreach (var (index, found) in own)
+            {
+                switch (found.Kind)
+                {
+                    case LogEventKind.Started:
+                        start = [index];
+                        isStarting = true;
+                        break;
+                    case LogEventKind.Resumed or LogEventKind.Identified or LogEventKind.LoadedNothing
+                        or LogEventKind.LoadedKeys:
+                        start.Add(index);
+                        break;
+                    case LogEventKind.Following or LogEventKind.PrimaryLost:
+                        isStarting = false;
+                        break;
+                    case var _ when found.IsLoadFailure:
+                        removed.UnionWith(isStarting ? start : [index]);
+                        start.Clear();
+                        break;
+                }
+            }
+        }
+
+        return log with { Events = log.Events.Where((_, index) => !removed.Contains(index)).ToArray() };
+    }
+
+    /// <summary>Returns the first node with such a failure, until it starts after all.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        if (facts.Problems.FirstOf(found => found.IsLoadFailure) is not { Author: var member } first)
+        {
+            return null;
+        }
+
+        var restart = facts.Next(member, LogEventKind.Started, first.At);
+        var lines = facts.By(member, first.At, restart?.At ?? facts.End).Where(one => one.IsLoadFailure).ToHashSet();
+
+        // The others miss it from the end of its last process on.
+        var outage = facts.Outages.LastOrDefault(one => restart is null && one.Member == member && one.IsOpen
+            && facts.By(member, one.From + Ending, facts.End).All(found => found.IsLoadFailure));
+        var from = outage?.From < first.At ? outage.From : first.At;
+        var (file, tool) = first.Kind == LogEventKind.SnapshotUnreadable
+            ? ("RDB file", "redis-check-rdb") : ("append-only file", "redis-check-aof");
+        var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
+        {
+            Title = $"{facts.NameOf(member)} failed to start at {LogTime.Write(first.At)}, because it could not load "
+                + $"its {file}." + (from < first.At ? " It had been missed before that." : ""),
+            Advice = $"The quoted line has the reason. Keep a copy of the file, and check it with {tool}. If a replica "
+                + "has taken over, the node can start without the file and copy the data. Otherwise restore a backup: "
+                + "a primary that starts empty makes its replicas drop their data.",
+            IsStated = true,
+            Period = new IncidentPeriod(from, restart?.At),
+            For = [facts.Cite("It says so itself.", lines.Contains)],
+        };
+        return new Explanation(cause, found => lines.Contains(found)
+            || (found.Subject == member && found.IsFailure && found.At >= outage?.From));
+    }
+}
