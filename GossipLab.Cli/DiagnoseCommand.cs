@@ -16,8 +16,8 @@ internal static class DiagnoseCommand
         var files = new Argument<string[]>("files")
         {
             Description = "Logs of Serf, Consul, Nomad or a program with memberlist, best one per member, at level "
-                + "DEBUG. Text, JSON or CSV, also as *.gz, *.zip, *.tgz or a folder; - reads standard input. One of "
-                + "the files can be the configuration",
+                + "DEBUG. Text, JSON or CSV, also as *.gz, *.xz, *.bz2, *.zst, *.zip, *.tgz or a folder; - reads "
+                + "standard input. One of the files can be the configuration",
             Arity = ArgumentArity.OneOrMore,
         };
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON" };
@@ -29,7 +29,7 @@ internal static class DiagnoseCommand
         };
         command.SetAction(async (given, interrupt) =>
         {
-            var reader = new LogFileReader();
+            var reader = new LogFileReader { UnpacksAllFormats = true };
             foreach (var file in given.GetRequiredValue(files))
             {
                 await ReadAsync(reader, file, interrupt);

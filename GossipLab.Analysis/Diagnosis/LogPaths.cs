@@ -45,7 +45,7 @@ internal static partial class LogPaths
         return namesakes.Zip(all.Select(parts => string.Join('/', parts[before..^(after + 1)].Append(parts[^1]))));
     }
 
-    [GeneratedRegex(@"\.gz$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\.(gz|xz|bz2|zst)$", RegexOptions.NonBacktracking)]
     private static partial Regex Ending();
 
     // A day with an optional time, or the nanoseconds since 1970 that Consul and Nomad use.

@@ -32,6 +32,12 @@ public sealed class LogFileReader
     /// </summary>
     public long MaxLength { get; init; } = long.MaxValue;
 
+    /// <summary>
+    /// Whether *.xz, *.bz2 and *.zst are read. Default false, which only names them: the header of such a file can ask
+    /// for gigabytes of memory, so a server does not unpack those of its visitors.
+    /// </summary>
+    public bool UnpacksAllFormats { get; init; }
+
     /// <summary>Number of characters that were read so far.</summary>
     public long Length { get; private set; }
 
@@ -73,6 +79,10 @@ public sealed class LogFileReader
             {
                 await ReadZipAsync(name, content, advanced, cancel);
             }
+            else if (UnpacksAllFormats && PackedLogs.IsPacked(name))
+            {
+                await ReadPackedAsync(name, content, advanced, cancel);
+            }
             else if (IsArchive(name))
             {
                 await using var tar = Has(name, ".tar") ? content : Unpack(content);
@@ -86,7 +96,8 @@ public sealed class LogFileReader
             }
         }
         catch (Exception broken) when (broken is EndOfStreamException or InvalidDataException or FormatException
-            or OverflowException or NotSupportedException or InvalidOperationException or ArgumentException)
+            or OverflowException or NotSupportedException or InvalidOperationException or ArgumentException
+            || PackedLogs.IsDamage(broken))
         {
             if (!IsTruncated)
             {
@@ -140,6 +151,26 @@ public sealed class LogFileReader
         ShouldIncludePredicate = (ref entry) => !entry.IsDirectory,
         ShouldRecursePredicate = (ref entry) => !entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
     };
+
+    private async Task ReadPackedAsync(string name, Stream content, Action? advanced, CancellationToken cancel)
+    {
+        await using var unpacked = await PackedLogs.OpenAsync(name, content, cancel);
+        if (PackedLogs.IsArchive(name))
+        {
+            await ReadTarAsync(name, unpacked, advanced, cancel);
+            return;
+        }
+
+        await using var text = new MeteredStream(unpacked, TryUnpack);
+        Log.BeginFile(name);
+        await ReadAsync(text, advanced, cancel);
+
+        // Of several xz files that were joined into one, the library reads the first.
+        if (!IsTruncated && await content.ReadAsync(new byte[1], cancel) > 0)
+        {
+            Log.AddOmission($"{Path.GetFileName(name)} has several packed parts. Only the first was read: unpack it.");
+        }
+    }
 
     private async Task ReadZipAsync(string name, Stream content, Action? advanced, CancellationToken cancel)
     {
@@ -210,9 +241,15 @@ public sealed class LogFileReader
             return;
         }
 
-        if (IsArchive(path))
+        if (IsArchive(path) || PackedLogs.IsArchive(path))
         {
             Log.AddOmission("An archive within an archive was not read. Unpack the outer one.");
+            return;
+        }
+
+        if (UnpacksAllFormats && PackedLogs.IsPacked(path))
+        {
+            await ReadPackedAsync($"{archive}/{path}", content, advanced, cancel);
             return;
         }
 
