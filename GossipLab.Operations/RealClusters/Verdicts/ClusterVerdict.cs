@@ -87,6 +87,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var (kind, headline) = verdict switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
+            _ when facts is { MissingServers: > 0, Failed.Count: > 0 } =>
+                (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or missing."),
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down, and {missing:N0} more {(missing == 1 ? "is" : "are")} "
                 + "missing."),

@@ -103,9 +103,19 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { FailedNames = ["old"] };
 
         Assert.Equal(
-            "Down: 1 of 5 members is down, and 1 more is missing. Down: old. The cluster lists 2 fewer servers than "
+            "Down: At least 2 of 5 members are down or missing. Down: old. The cluster lists 2 fewer servers than "
                 + "its bootstrap_expect. Members that are down can be among them.",
             TextOf(Round([server], answering: server)));
+    }
+
+    [Fact]
+    public void A_failed_member_that_need_not_be_the_missing_server_makes_the_count_a_lower_bound()
+    {
+        var server = Third with { Servers = new ServerGroup("dc1", 2) };
+        _answer = _answer with { FailedNames = ["old"] };
+
+        Assert.StartsWith("Down: At least 1 of 4 members is down or missing.",
+            TextOf(Round([server], answering: server)), StringComparison.Ordinal);
     }
 
     [Fact]
