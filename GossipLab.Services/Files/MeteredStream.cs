@@ -8,6 +8,8 @@ internal sealed class MeteredStream(Stream inner, Func<int, bool> tryTake) : Str
     // The reader of tar archives asks for a name at once, however long its header says that it is.
     private const int MaxRead = 1 << 20;
 
+    private long _position; // The reader of xz computes its padding from it.
+
     public override bool CanRead => true;
 
     public override bool CanSeek => false;
@@ -18,7 +20,7 @@ internal sealed class MeteredStream(Stream inner, Func<int, bool> tryTake) : Str
 
     public override long Position
     {
-        get => throw new NotSupportedException();
+        get => _position;
         set => throw new NotSupportedException();
     }
 
@@ -46,5 +48,9 @@ internal sealed class MeteredStream(Stream inner, Func<int, bool> tryTake) : Str
     private static int Check(int count) =>
         count <= MaxRead ? count : throw new InvalidDataException("A header of the archive is too long.");
 
-    private int Take(int count) => tryTake(count) ? count : 0;
+    private int Take(int count)
+    {
+        _position += count;
+        return tryTake(count) ? count : 0;
+    }
 }
