@@ -143,6 +143,7 @@ public sealed class LogOutage
         }
 
         var joins = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Joined);
+        var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
         foreach (var outage in returned)
         {
             var latest = outage.End + NewFault;
@@ -150,11 +151,18 @@ public sealed class LogOutage
                 .Where(found => found.IsSecondPool == outage.First.IsSecondPool)
                 .Where(found => outage._listers.Contains(found.Author))
                 .Select(found => (TimeSpan?)found.At).FirstOrDefault();
-            if (!(join <= latest) && outage._listers.Any(lister => log.Members[lister].Last > latest))
+            var isMissedLater = outage._listers.Any(lister => log.Members[lister].Last > latest);
+            if (!(join <= latest) && (isMissedLater || (outage._hasRunOn && IsFoundByNewcomer(outage))))
             {
                 outage.ReturnedAt = join;
             }
         }
+
+        // A process that starts lists the members of its own side.
+        bool IsFoundByNewcomer(LogOutage outage) =>
+            joins.Of(outage.Member, outage.End - Moment, outage.End).ToList() is [_, ..] last
+            && last.TrueForAll(found => found.Author != outage.Member
+                && starts.Of(found.Author, found.At - MaxPause, found.At + Moment).Any());
     }
 
     private bool IsOver(TimeSpan now) => ReturnedAt is { } back && back > To

@@ -196,7 +196,8 @@ internal static class OwnLines
         if (refused is not [var first, ..])
         {
             var at = LogTime.Write(accepted);
-            return cause with { Title = $"{cause.Title} That was so at {at}; it may have ended since." };
+            var change = facts.Log.Members[member].HasFile ? "ended" : "ended or woken up";
+            return cause with { Title = $"{cause.Title} That was so at {at}; it may have {change} since." };
         }
 
         var lines = refused.Where(found => found.Line >= 0).Take(1).Select(found => facts.Log.Texts[found.Line]);

@@ -31,7 +31,11 @@ internal static class SecondPool
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
 
         bool IsEcho(LogEvent found) => found.Kind != LogEventKind.Joined
-            && (HasFault(found.Subject, found) || HasFault(found.Author, found));
+            && (HasFault(found.Subject, found) || HasFault(found.Author, found) || IsSilentAndLost(found));
+
+        // The first pool can have lost it before the logs begin, and report that again only much later.
+        bool IsSilentAndLost(LogEvent found) => outages[found.Subject].Any(outage => outage.IsOpen)
+            && log.Members[found.Subject] is { HasFile: true } member && !(member.Last >= found.At - After);
 
         // A third member that is cut off lists all as failed.
         static bool Lasts(LogOutage outage, LogEvent found) =>
@@ -70,6 +74,12 @@ internal static class SecondPool
             .Any(found => found is { IsFailure: true, IsSecondPool: false })
         && !HasStartBefore(facts, problem);
 
+    // A server that is cut off for a short time does not probe every member of the first pool meanwhile.
+    private static bool MissesSeveral(LogFacts facts, LogEvent problem) => facts
+        .By(problem.Author, problem.At - After, problem.At + Before)
+        .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
+        .DistinctBy(found => found.Subject).Skip(1).Any();
+
     private static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
         facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
 
@@ -96,6 +106,7 @@ internal static class SecondPool
         var divided = accusers.Where(server => lost[server].Except(failed).Any()).ToHashSet();
         problems.RemoveAll(found => divided.Contains(found.Author) && divided.Contains(found.Subject));
         problems.RemoveAll(found => MayHaveOlderFault(facts, found));
+        problems.RemoveAll(found => accusers.Count == 1 && MissesSeveral(facts, found));
         if (problems.Count < MinProblems)
         {
             return null;
