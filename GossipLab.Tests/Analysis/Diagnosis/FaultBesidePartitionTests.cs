@@ -21,7 +21,7 @@ public sealed class FaultBesidePartitionTests
     {
         var diagnosis = Of("consul-frozen-before-the-healing");
 
-        Assert.Equal("11:40:49 to 11:41:43, now over", $"{diagnosis.Incidents[0].Period}");
+        Assert.Equal("11:40:49 to 11:41:43 at the latest, now over", $"{diagnosis.Incidents[0].Period}");
         Assert.EndsWith("n3 is down (since 11:41:16).", diagnosis.State?.Text);
     }
 
@@ -57,7 +57,8 @@ public sealed class FaultBesidePartitionTests
     [Fact]
     public void The_old_list_of_a_member_that_wakes_up_does_not_revive_those_that_ended_meanwhile() => Assert.Equal(
         [
-            "11:48:08 to 11:50:28, now over", "11:48:48 to 11:49:34, now over", "since 11:49:33, still going on",
+            "11:48:08 to 11:50:28, now over", "11:48:48 to 11:49:34 at the latest, now over",
+            "since 11:49:33, still going on",
             "since 11:49:41, still going on",
         ],
         Of("consul-wakes-with-old-list").Incidents.Select(one => $"{one.Period}"));

@@ -30,7 +30,7 @@ public sealed class InterruptionTests
     [Fact]
     public void The_loss_of_a_leader_ends_with_the_next_election() => Assert.Equal(
         ["n1 and n3 found no leader at 05:47:41. One was elected 9.3 s later, at 05:47:50."],
-        TextsOf("situations/consul-3"));
+        TextsOf("situations/consul-3").Where(text => text.Contains("leader")));
 
     [Fact]
     public void The_first_election_of_a_cluster_is_no_interruption() => Assert.Empty(TextsOf("situations/consul-12"));
@@ -49,6 +49,16 @@ public sealed class InterruptionTests
         Assert.Equal((null, isOngoing), (interruption.Until, interruption.IsOngoing));
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
     }
+
+    [Fact]
+    public void Clients_without_a_server_are_an_effect() => Assert.Contains(
+        TextsOf("sequences/consul-all-servers-down"),
+        text => text.StartsWith("n4 and n6 knew no server") && text.Contains("still going on"));
+
+    [Fact]
+    public void A_client_that_finds_a_server_ends_that_effect() => Assert.StartsWith(
+        "n3 and n4 knew no server at 06:45:35, and found one at 06:46:05.",
+        Assert.Single(TextsOf("deployments/consul-info-late-contacts")));
 
     private static string[] TextsOf(string log) => [.. Diagnose(Read(log)).Interruptions.Select(one => one.Text)];
 }
