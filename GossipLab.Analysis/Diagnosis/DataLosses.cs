@@ -3,9 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds replicas that copied an empty primary. Their own lines show that, whatever the cause was.</summary>
 internal static class DataLosses
 {
-    /// <summary>Returns for each node the last time that it loaded no keys while it could have had some.</summary>
+    /// <summary>Returns for each node the first time that it loaded no keys while it could have had some.</summary>
     public static IEnumerable<LogEvent> Find(LogFacts facts) => facts.Log.Program.ReportsProbes
-        ? [] : facts.Authors.Select(member => FindLast(facts, member)).OfType<LogEvent>();
+        ? [] : facts.Authors.Select(member => FindFirst(facts, member)).OfType<LogEvent>();
 
     /// <summary>Returns the warning about lost data; empty if no node has lost any.</summary>
     public static IEnumerable<string> Describe(LogFacts facts)
@@ -19,9 +19,8 @@ internal static class DataLosses
     }
 
     // A process that starts has nothing to lose until it has loaded keys, or has replicated or been replicated.
-    private static LogEvent? FindLast(LogFacts facts, int member)
+    private static LogEvent? FindFirst(LogFacts facts, int member)
     {
-        LogEvent? loss = null;
         var mayHaveKeys = false;
         var hasStart = false;
         foreach (var found in facts.By(member))
@@ -38,11 +37,10 @@ internal static class DataLosses
                     mayHaveKeys = true;
                     break;
                 case LogEventKind.LoadedNothing when mayHaveKeys:
-                    loss = found;
-                    break;
+                    return found;
             }
         }
 
-        return loss;
+        return null;
     }
 }

@@ -17,14 +17,19 @@ internal static class PackedLogs
         IsPacked(name) && EndingOf(Path.GetFileNameWithoutExtension(name)) == ".TAR";
 
     /// <summary>Returns the unpacked bytes of a file.</summary>
-    public static async Task<Stream> OpenAsync(string name, Stream packed, CancellationToken cancel) =>
-        EndingOf(name) switch
+    public static async Task<Stream> OpenAsync(string name, Stream packed, CancellationToken cancel)
+    {
+        switch (EndingOf(name))
         {
-            ".XZ" => new XZStream(packed),
-            ".ZST" => new DecompressionStream(packed),
-            _ => await BZip2Stream.CreateAsync(packed, CompressionMode.Decompress, decompressConcatenated: true,
-                leaveOpen: true, cancellationToken: cancel),
-        };
+            case ".XZ":
+                return new XZStream(packed);
+            case ".ZST":
+                return new DecompressionStream(packed);
+            default:
+                return await BZip2Stream.CreateAsync(packed, CompressionMode.Decompress, decompressConcatenated: true,
+                    leaveOpen: true, cancellationToken: cancel);
+        }
+    }
 
     /// <summary>Returns whether an error of the library means that it cannot read the file.</summary>
     public static bool IsDamage(Exception error) =>

@@ -29,8 +29,12 @@ public sealed class InterruptionTests
 
     [Fact]
     public void The_loss_of_a_leader_ends_with_the_next_election() => Assert.Equal(
-        ["n1 and n3 found no leader at 05:47:41. One was elected 9.3 s later, at 05:47:50."],
-        TextsOf("situations/consul-3").Where(text => text.Contains("leader")));
+        [
+            "n1 and n3 found no leader at 05:47:41. One was elected 9.3 s later, at 05:47:50.",
+            "n5 knew no server at 05:49:38. None is found later, so that seems to be still going on. Requests that "
+                + "need a server fail there, such as writes and lookups without a cache.",
+        ],
+        TextsOf("situations/consul-3"));
 
     [Fact]
     public void The_first_election_of_a_cluster_is_no_interruption() => Assert.Empty(TextsOf("situations/consul-12"));
