@@ -16,6 +16,9 @@ public sealed record ClusterLog
     /// <summary>The lines about the leader of the servers. They are no events of the gossip.</summary>
     internal IReadOnlyList<LogEvent> Elections { get; init; } = [];
 
+    /// <summary>The lines of clients that miss or find a server. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> ServerSearches { get; init; } = [];
+
     /// <summary>The refused connections to the port of Raft. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftRefusals { get; init; } = [];
 
@@ -57,6 +60,9 @@ public sealed record ClusterLog
 
     /// <summary>Sentences about files and lines that were not read.</summary>
     public IReadOnlyList<string> Omissions { get; init; } = [];
+
+    /// <summary>Sentences about files whose author is a guess.</summary>
+    internal IReadOnlyList<string> Assumptions { get; init; } = [];
 
     /// <summary>The files with text that were not used: they have no time, and are not the configuration.</summary>
     public IReadOnlyList<string> UnusedFiles { get; init; } = [];
@@ -104,4 +110,7 @@ public sealed record LogMember(string Name)
 
     /// <summary>Whether no line has its id, so that its log was recognized as the one that never names it.</summary>
     public bool IsInferred { get; init; }
+
+    /// <summary>What shows that its log has more than one author, as part of a sentence; null if nothing.</summary>
+    internal string? SignOfOthers { get; init; }
 }

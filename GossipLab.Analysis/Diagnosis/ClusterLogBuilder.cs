@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using GossipLab.Analysis.Diagnosis.Collectors;
 using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
@@ -79,6 +80,11 @@ internal sealed class ClusterLogBuilder
             _labels[_names.Names[subject]] = message.Label.ToString();
         }
 
+        if (message.IsOnce || found.Kind is LogEventKind.Started or LogEventKind.Left)
+        {
+            source.Trail.AddChange(found);
+        }
+
         LearnOwnName(source, found);
         if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
             && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host
@@ -100,15 +106,18 @@ internal sealed class ClusterLogBuilder
     /// <summary>Returns the collected events with the members that wrote them.</summary>
     public ClusterLog Build(IReadOnlyList<LogSource> sources)
     {
+        var assumptions = NumberedFiles.Unite(sources, _names.Names);
         JoinRotated(sources);
         var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build() with
         {
             Listed = Listed,
+            Assumptions = assumptions,
             Texts = _texts,
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
         log = WithRaftApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
@@ -118,13 +127,17 @@ internal sealed class ClusterLogBuilder
         LogEvent[] raft = [.. log.Events.Where(IsOfRaft)];
         return raft.Length == 0 ? log : log with
         {
-            Elections = [.. raft.Where(found => found.Kind != LogEventKind.RaftRefused)],
+            Elections =
+                [.. raft.Where(found => found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected)],
+            ServerSearches =
+                [.. raft.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
             RaftRefusals = [.. raft.Where(found => found.Kind == LogEventKind.RaftRefused)],
             Events = [.. log.Events.Where(found => !IsOfRaft(found))],
         };
 
         static bool IsOfRaft(LogEvent found) =>
-            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected or LogEventKind.RaftRefused;
+            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected or LogEventKind.RaftRefused
+                or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }
 
     // An id alone does not tell the reader where to look.

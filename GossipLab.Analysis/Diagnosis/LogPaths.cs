@@ -29,6 +29,9 @@ internal static partial class LogPaths
         return PodPaths.Shorten(folder + name);
     }
 
+    /// <summary>Returns a path without its folders.</summary>
+    public static string NameOf(string path) => path[(path.LastIndexOfAny(Separators) + 1)..];
+
     /// <summary>Returns a label for each path: the name of its file, after the folders in which they differ.</summary>
     /// <param name="namesakes">Different paths of files with the same name.</param>
     public static IEnumerable<(string Path, string Label)> Label(IReadOnlyList<string> namesakes)
@@ -42,7 +45,7 @@ internal static partial class LogPaths
         return namesakes.Zip(all.Select(parts => string.Join('/', parts[before..^(after + 1)].Append(parts[^1]))));
     }
 
-    [GeneratedRegex(@"\.gz$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\.(gz|xz|bz2|zst)$", RegexOptions.NonBacktracking)]
     private static partial Regex Ending();
 
     // A day with an optional time, or the nanoseconds since 1970 that Consul and Nomad use.

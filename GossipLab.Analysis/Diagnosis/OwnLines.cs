@@ -58,7 +58,7 @@ internal static class OwnLines
             return null;
         }
 
-        var last = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed);
+        var last = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed && !found.IsLoadFailure);
         var since = last?.At - MaxShutdown ?? TimeSpan.MaxValue;
         var stop = facts.By(member, since, TimeSpan.MaxValue).LastOf(IsStartOrStop);
         return stop?.Kind == LogEventKind.Stopped ? stop : null;
@@ -196,7 +196,8 @@ internal static class OwnLines
         if (refused is not [var first, ..])
         {
             var at = LogTime.Write(accepted);
-            return cause with { Title = $"{cause.Title} That was so at {at}; it may have ended since." };
+            var change = facts.Log.Members[member].HasFile ? "ended" : "ended or woken up";
+            return cause with { Title = $"{cause.Title} That was so at {at}; it may have {change} since." };
         }
 
         var lines = refused.Where(found => found.Line >= 0).Take(1).Select(found => facts.Log.Texts[found.Line]);

@@ -13,11 +13,21 @@ internal static class RedisLog
     private const bool ActOnIt = false;
 
     private const int IdLetters = 40;
+    private const int MaxProcessDigits = 10;
 
     private static readonly SearchValues<char> Hex = SearchValues.Create("0123456789abcdef");
 
     // Valkey writes "primary" where Redis writes "master".
     private static readonly string[] Primary = ["master", "primary"];
+
+    private static readonly string[] SnapshotErrors =
+    [
+        "Short read or OOM loading DB", "Wrong RDB checksum", "Wrong signature trying to load DB",
+        "Can't handle RDB format version", "Internal error in RDB reading", "Fatal error loading the DB",
+    ];
+
+    private static readonly string[] AppendFileErrors =
+        ["reading the append only file", "Error reading the RDB base file", "Reading the manifest file, at line"];
 
     // Lines with the level "warning" that every cluster writes. Redis 7.0 gives that level to most lines.
     private static readonly PhraseSearch Routine = new(
@@ -33,13 +43,14 @@ internal static class RedisLog
     {
         IsWarning = IsWarning,
         ReadMember = ReadMember,
+        ReadProcess = ReadProcess,
         Programs =
         [
             new("Redis or Valkey", MembershipOptions.Lan,
             [
                 "Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state",
                 "configuration found, I'm", "configuration loaded, I'm", "Failover election won",
-                "Currently unable to failover",
+                "Currently unable to failover", "corrupted cluster config file",
             ])
             {
                 ReportsProbes = false,
@@ -67,15 +78,15 @@ internal static class RedisLog
             OfAuthor("is already used by a different", LogEventKind.StartFailed),
             OfAuthor("configuration found, I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
             OfAuthor("configuration loaded, I'm ", LogEventKind.Resumed) with { Read = ReadOwnId },
-            OfId(" as failing (quorum", LogEventKind.DeclaredFailed),
-            OfId("FAIL message received from", LogEventKind.Failed),
-            OfId("Clear FAIL state for node", LogEventKind.Joined),
+            OfId(" as failing (quorum", LogEventKind.DeclaredFailed) with { IsOnce = true },
+            OfId("FAIL message received from", LogEventKind.Failed) with { IsOnce = true },
+            OfId("Clear FAIL state for node", LogEventKind.Joined) with { IsOnce = true },
             OfId("Failover auth granted to", LogEventKind.Mentioned),
             OfId("myself as a replica of", LogEventKind.Mentioned),
             OfId(" possibly failing", LogEventKind.Mentioned),
             new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
-            OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable),
-            OfAuthor("Cluster state changed: ok", LogEventKind.Available),
+            OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
+            OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
             OfAuthor("Cluster reset (user request", LogEventKind.Reset),
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
@@ -96,6 +107,9 @@ internal static class RedisLog
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
+            OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
+            .. SnapshotErrors.Select(text => OfAuthor(text, LogEventKind.SnapshotUnreadable)),
+            .. AppendFileErrors.Select(text => OfAuthor(text, LogEventKind.AppendFileUnreadable)),
         ],
         Messages = Messages,
     };
@@ -167,6 +181,11 @@ internal static class RedisLog
     // "12:00:00.000 # text"
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
         && line[mark - 4] == '.' && line[mark - 7] == ':' && !Routine.IsIn(line[mark..]);
+
+    // "1234:M 02 Jan": the id of the process, and M for a primary or S for a replica. Children write C.
+    private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line) =>
+        line.IndexOfAnyExceptInRange('0', '9') is > 0 and <= MaxProcessDigits and var end
+            && line[end..] is [':', 'M' or 'S', ' ', ..] ? line[..(end + 2)] : default;
 
     // "FAIL message received from ID about ID": the subject is the last id. Valkey can add that of its shard.
     private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
