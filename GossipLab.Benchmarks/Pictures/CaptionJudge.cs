@@ -227,7 +227,10 @@ public sealed class CaptionJudge
     private void AddValues()
     {
         Add($"The cluster has {Count} nodes?", n => n[0] == Cluster.NodeCount);
-        AddCount($"{Share} (?:nodes? )?(?:has|have) {Count}",
+        AddCount($"{Share} (?:nodes? )?(?:has|have) {Count} and {Count}",
+            n => IsShare(n[..^2], Keepers(n[^2..]), Up.Count()));
+        Add($"{Count} (?:nodes? )?(?:has|have) (?:the values )?{Count} and {Count}", n => Keepers(n[1..]) == n[0]);
+        AddCount($"{Share} (?:nodes? )?(?:has|have) {Count}(?![\\d,]* and -?\\d)",
             n => IsShare(n[..^1], Holders(n[^1]), Up.Count()));
         Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count} from {Node}",
             n => Up.Count(node => ValueOf(node) == n[1] && StoredAt(node).Writer.Index == n[2]) == n[0]);
@@ -416,7 +419,10 @@ public sealed class CaptionJudge
     // Of the newest generation. A node may keep several values of it.
     private int Holders(long value) => Newest == 0
         ? Up.Count(node => ValueOf(node) == value)
-        : Cluster.Census.Values.Where(held => held.Value == value).Sum(held => held.Holders);
+        : Cluster.Census.Values.Where(held => held.Value == value && held.Others.Count == 0).Sum(held => held.Holders);
+
+    private int Keepers(int[] values) => Up.Count(node => GenerationOf(node) == Newest
+        && Cluster.Node(new NodeId(node)).Store.Siblings.ToArray().Select(one => (int)one.Value).SequenceEqual(values));
 
     private bool IsWriting(int node) => Times("Value.Quorum.Asked", node)
         > Times("Value.Set", node) + Times("Value.Quorum.Missed", node);

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Engine;
@@ -230,7 +231,9 @@ public sealed class PictureOracle(Func<string, Lab?> findLab, TimeSpan patience)
             return drawn.Number;
         }
 
-        return store.Current.Value.ToString(CultureInfo.InvariantCulture);
+        VersionedValue[] kept = run.Options.Node.Value.TieBreak == TieBreak.KeepBoth
+            ? [.. store.Siblings] : [store.Current];
+        return string.Join('&', kept.Select(one => one.Value.ToString(CultureInfo.InvariantCulture)));
     }
 
     private static string BadgeOf(LabRun run, NodeId id) =>

@@ -197,7 +197,7 @@ async ([summaryId, count]) => {
     width: (right - left) * scale, height: (bottom - top) * scale,
   }));
   const textsIn = ({ x, y, r }) => texts.filter((text) => Math.hypot(text.x - x, text.y - y) < 0.55 * r);
-  const readNumber = (place) => textsIn(place).find(({ text }) => /^−?[\d.]+[kMGTPE]?$/.test(text))?.text ?? "";
+  const readNumber = (place) => textsIn(place).find(({ text }) => /^−?[\d.&]+[kMGTPE]?$/.test(text))?.text ?? "";
 
   const nodes = [];
   const places = [];

@@ -81,6 +81,17 @@ public partial struct ValueStore
         }
     }
 
+    /// <summary>Returns the numbers that the node keeps beside that of <see cref="Current"/>; mostly none.</summary>
+    public readonly long[] OtherNumbers()
+    {
+        if (_options.TieBreak != TieBreak.KeepBoth || Siblings.Length < 2)
+        {
+            return [];
+        }
+
+        return [.. Siblings.ToArray().Select(sibling => sibling.Value).Distinct().Skip(1)];
+    }
+
     /// <summary>Whether the store keeps siblings or the parts of a sum.</summary>
     internal readonly bool HasSiblings => _siblings.IsAllocated;
 

@@ -72,6 +72,9 @@ public sealed record ClusterNode(NodeId Id)
     /// <summary>The value that the node holds.</summary>
     public VersionedValue? Value { get; init; }
 
+    /// <summary>The numbers that a simulated node keeps beside <see cref="Value"/> as siblings; mostly none.</summary>
+    public IReadOnlyList<long> OtherNumbers { get; init; } = [];
+
     /// <summary>Number of the color of the value, 1 to 3; 0 if it is not a newest value.</summary>
     public int Slot { get; init; }
 

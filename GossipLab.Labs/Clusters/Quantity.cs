@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Labs.Clusters;
 
@@ -18,6 +19,10 @@ public static class Quantity
     /// <summary>Writes how many nodes have a value, for example <c>1 node has the value 5</c>.</summary>
     public static string Holders(long count, long value) =>
         FormattableString.Invariant($"{Of(count, "node has", "nodes have")} the value {value}");
+
+    /// <summary>The same for nodes that may keep several values: <c>2 nodes have the values 7 and 5</c>.</summary>
+    public static string Holders(ValueCensus.HeldValue held) => held.Others.Count == 0
+        ? Holders(held.Holders, held.Value) : $"{Of(held.Holders, "node has", "nodes have")} the values {held.Name()}";
 
     /// <summary>Writes a duration for a sentence: <c>40 ms</c> or <c>6.2 s</c>.</summary>
     public static string Of(TimeSpan span) => span.TotalSeconds < 1

@@ -146,6 +146,7 @@ public sealed class LabViewBuilder
             Slowness = condition.ProcessingDelay,
             IsObserved = true,
             Value = node.Store.IsWritten || run.Narration.HasInitialValue ? node.Store.Current : null,
+            OtherNumbers = node.Store.OtherNumbers(),
             Slot = condition.IsUp ? run.Cluster.Census.SlotOf(node.Store) : 0,
             Incarnation = node.Detector?.Incarnation.Number,
             Suspecting = run.Beliefs.Suspecting(id),

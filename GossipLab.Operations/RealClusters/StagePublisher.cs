@@ -38,6 +38,6 @@ internal sealed class StagePublisher(ObservedCluster cluster, int mostViewers)
         Subject = cluster.Narration.Narrator.Subject,
         Generation = cluster.Census.Newest.Number,
         PastMessages = [.. cluster.Narration.Narrator.PastMessages],
-        Values = [.. cluster.Census.Values.Take(3).Select(held => (held.Slot, held.Value))],
+        Values = [.. cluster.Census.Values.Take(3).Select(held => (held.Slot, held.Name()))],
     };
 }

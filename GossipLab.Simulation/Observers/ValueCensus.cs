@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -41,7 +42,16 @@ public sealed class ValueCensus
     /// <param name="Holders">Number of running nodes that hold the value.</param>
     /// <param name="Slot">Number of its color, 1 to 3. From the third value on, all share 3.</param>
     /// <param name="Fingerprint">Distinguishes sets of siblings that have the same highest writer.</param>
-    public readonly record struct HeldValue(long Value, NodeId Writer, int Holders, int Slot, ulong Fingerprint);
+    public readonly record struct HeldValue(long Value, NodeId Writer, int Holders, int Slot, ulong Fingerprint)
+    {
+        /// <summary>The numbers that these nodes keep beside <see cref="Value"/> as siblings; mostly none.</summary>
+        public IReadOnlyList<long> Others { get => field ?? []; init; }
+
+        /// <summary>Returns all numbers that these nodes keep, for example <c>7 and 5</c>.</summary>
+        /// <param name="separator">The text between two numbers.</param>
+        public string Name(string separator = " and ") => string.Join(
+            separator, Others.Prepend(Value).Select(number => number.ToString(CultureInfo.InvariantCulture)));
+    }
 
     /// <summary>Returns the color of what a node holds: 1 to 3 if it is a newest value, otherwise 0.</summary>
     /// <param name="store">The node's store.</param>
@@ -72,15 +82,21 @@ public sealed class ValueCensus
             return 0;
         }
 
+        var asSibling = 0;
         foreach (var held in _newest)
         {
             if (held.Value == value.Value && held.Writer == value.Writer)
             {
                 return held.Slot;
             }
+
+            if (held.Others.Contains(value.Value))
+            {
+                asSibling = held.Slot;
+            }
         }
 
-        return 0;
+        return asSibling;
     }
 
     /// <summary>Returns an independent copy of the census.</summary>
@@ -131,7 +147,7 @@ public sealed class ValueCensus
         }
 
         Forget(node);
-        var held = new ValueHolders.Held(store.Current, store.Fingerprint, 0);
+        var held = new ValueHolders.Held(store.Current, store.Fingerprint, 0) { Others = store.OtherNumbers() };
         Running++;
         if (held.Value.Generation > Newest || (_holding == 0 && held.Value.Generation == Newest))
         {
@@ -201,7 +217,10 @@ public sealed class ValueCensus
             }
         }
 
-        _newest.Add(new HeldValue(value.Value.Value, value.Value.Writer, 1, FreeSlot(), value.Fingerprint));
+        _newest.Add(new HeldValue(value.Value.Value, value.Value.Writer, 1, FreeSlot(), value.Fingerprint)
+        {
+            Others = value.Others,
+        });
     }
 
     private int FreeSlot()

@@ -203,6 +203,8 @@ internal sealed class ValueHolders
     /// <summary>A value and the number of nodes that hold it.</summary>
     internal record struct Held(VersionedValue Value, ulong Fingerprint, int Holders)
     {
+        public long[] Others { get; init; } = [];
+
         public readonly bool IsSame(in Held other) => Value == other.Value && Fingerprint == other.Fingerprint;
     }
 }

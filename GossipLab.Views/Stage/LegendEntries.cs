@@ -137,7 +137,7 @@ internal static class LegendEntries
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot
            let slot = Math.Clamp(held.Slot, 1, 3)
-           let text = StageText.Holds(held.Value) + view.Names.WriterOf(held, view.Values)
+           let text = StageText.Holds(held.Name()) + view.Names.WriterOf(held, view.Values)
            select new LegendEntry(SlotMarks[slot], text, StageFilter.OfSlot(slot)),
         new("stale", StageText.Stale, StageFilter.OfSlot(StaleFill)),
     ];

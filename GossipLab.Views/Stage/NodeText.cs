@@ -16,6 +16,7 @@ internal static class NodeText
         {
             words.Add(node.IsInformed ? StageText.Informed : StageText.DoesNotKnow);
             words.Add(StageText.Value(value.Value, value.Generation.Number));
+            words.AddRange(node.OtherNumbers.Select(StageText.AlsoKeeps));
         }
 
         if (node.Value is null || node.Process != ProcessState.Running || node.Slowness > TimeSpan.Zero)

@@ -87,7 +87,9 @@ internal static class StageText
 
     public static string BelievedByObserver(string belief) => $"believed {belief} by the selected observer";
 
-    public static string Holds(long value) => string.Create(CultureInfo.InvariantCulture, $"has {value}");
+    public static string Holds(string values) => $"has {values}";
+
+    public static string AlsoKeeps(long value) => string.Create(CultureInfo.InvariantCulture, $"also keeps {value}");
 
     /// <summary>Returns the legend of a gauge.</summary>
     /// <param name="gauge">The gauge.</param>

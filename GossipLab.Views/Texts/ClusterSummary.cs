@@ -49,7 +49,7 @@ internal sealed record ClusterSummary(string Figure, string Text)
     {
         var values = view.Values;
         var parts = values.Take(MaxValues)
-            .Select(held => Quantity.Holders(held.Holders, held.Value) + view.Names.WriterOf(held, values));
+            .Select(held => Quantity.Holders(held) + view.Names.WriterOf(held, values));
         return new(UiText.Caption.Values(values.Count),
             string.Join(", ", parts) + (values.Count > MaxValues ? ", …" : ""));
     }

@@ -40,8 +40,9 @@ public static class SceneText
         ["values"] = ListOf(scene.Values, held => new JsonObject
         {
             ["slot"] = held.Slot,
-            ["text"] = held.Value.ToString(CultureInfo.InvariantCulture),
+            ["text"] = held.Text,
         }),
+        ["siblings"] = ListOf(scene.Siblings),
         ["marks"] = ListOf(scene.Protocol?.Messages ?? [], MarkOf),
         ["gauges"] = ListOf(
             scene.Protocol?.Gauges ?? [], one => new JsonObject { ["kind"] = (int)one.Kind, ["name"] = one.Name }),

@@ -1,3 +1,4 @@
+using System.Globalization;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -43,8 +44,11 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The node whose view is shown; null for the actual state.</summary>
     public NodeId? Lens { get; init; }
 
-    /// <summary>The newest values and the color slots in which they are drawn.</summary>
-    public IReadOnlyList<(int Slot, long Value)> Values { get; init; } = [];
+    /// <summary>The color slots of the newest values, and what a message in each color carries.</summary>
+    public IReadOnlyList<(int Slot, string Text)> Values { get; init; } = [];
+
+    /// <summary>The text of each disc that holds several values, such as <c>7&amp;5</c>; else empty.</summary>
+    public IReadOnlyList<string> Siblings { get; init; } = [];
 
     /// <summary>The protocol whose own messages need symbols; null if there is none.</summary>
     public ProtocolDefinition? Protocol { get; init; }
@@ -100,7 +104,8 @@ public sealed record StageScene(int Nodes, int Epoch)
                    select (link.Key.From, link.Key.To, state.Loss, state.ExtraLatency),
             ],
             Lens = run.Lens,
-            Values = [.. run.Cluster.Census.Values.Select(held => (held.Slot, held.Value))],
+            Values = [.. run.Cluster.Census.Values.Select(held => (held.Slot, held.Name(" or ")))],
+            Siblings = SiblingsOf(run),
             Protocol = run.Options.Protocol,
             Cue = run.Cue,
             Subject = run.Narrator.Subject,
@@ -126,12 +131,38 @@ public sealed record StageScene(int Nodes, int Epoch)
         && (Subject, Generation, HasGenerations) == (other.Subject, other.Generation, other.HasGenerations)
         && (Zones ?? []).SequenceEqual(other.Zones ?? [])
         && Cuts.SequenceEqual(other.Cuts) && Values.SequenceEqual(other.Values)
+        && Siblings.SequenceEqual(other.Siblings)
         && Partitions.Count == other.Partitions.Count
         && Partitions.Zip(other.Partitions).All(pair => pair.First.Name == pair.Second.Name
             && pair.First.Side.SequenceEqual(pair.Second.Side));
 
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Nodes, Epoch, Lens, Cue);
+
+    private static string[] SiblingsOf(LabRun run)
+    {
+        if (run.Cluster.NodeCount > FrameBuilder.MaxLabelled || run.Options.Node.Value.TieBreak != TieBreak.KeepBoth)
+        {
+            return [];
+        }
+
+        return [.. Enumerable.Range(0, run.Cluster.NodeCount).Select(index => TextOf(new NodeId(index)))];
+
+        // More does not fit into a disc.
+        string TextOf(NodeId id)
+        {
+            const int MaxLength = 7;
+            var store = run.Cluster.Node(id).Store;
+            var numbers = store.OtherNumbers().Prepend(store.Current.Value).ToList();
+            var all = string.Join('&', numbers.Select(number => number.ToString(CultureInfo.InvariantCulture)));
+            return numbers.Count switch
+            {
+                1 => "",
+                _ when all.Length <= MaxLength => all,
+                var count => $"{count} kept",
+            };
+        }
+    }
 
     private static string[] RolesOf(LabRun run)
     {

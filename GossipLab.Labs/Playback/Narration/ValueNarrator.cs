@@ -182,9 +182,9 @@ internal sealed class ValueNarrator(IClusterFacts facts)
 
         _ending = values.Count > 1
             ? new StageSentence(NameCamps(values), "The generations are equal, so this stays until the next set.")
-            : new(All(running, values[0].Value), ToneOf(values[0].Slot), CostOf(at, values[0].Value, log));
+            : new(All(running, values[0].Name()), ToneOf(values[0].Slot), CostOf(at, values[0].Value, log));
         log.Add(new Remark(at, RemarkRank.Essential, _ending, Stays(facts)) { Topic = EndingTopic },
-            values.Count > 1 ? "split" : Invariant($"all have {values[0].Value}"));
+            values.Count > 1 ? "split" : $"all have {values[0].Name()}");
     }
 
     /// <summary>Returns the present state.</summary>
@@ -202,32 +202,32 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return new(new(NameCamps(values), detail), detail);
         }
 
-        var value = values[0].Value;
+        var value = values[0].Name();
         var tone = ToneOf(values[0].Slot);
         if (informed == running)
         {
-            return new(new(All(running, value), tone), Invariant($"all have {value}"));
+            return new(new(All(running, value), tone), $"all have {value}");
         }
 
-        var lead = Invariant(
-            $"{Quantity.Of(informed)} of {Quantity.Of(running)} nodes {(informed == 1 ? "has" : "have")} {value}.");
+        var verb = informed == 1 ? "has" : "have";
+        var lead = $"{Quantity.Of(informed)} of {Quantity.Of(running)} nodes {verb} {value}.";
         if (facts.Storage == ValueStorage.MemoryOfOneShard)
         {
-            return new(new(lead, tone, "Only one primary and its replicas store it."), Invariant($"shard has {value}"));
+            return new(new(lead, tone, "Only one primary and its replicas store it."), $"shard has {value}");
         }
 
         if (facts.HasPushingStopped)
         {
-            return new(new(lead, tone, "They have all stopped pushing it."), Invariant($"nobody pushes {value}"));
+            return new(new(lead, tone, "They have all stopped pushing it."), $"nobody pushes {value}");
         }
 
         if (running >= MinNodesWithTail && 4 * informed >= 3 * running)
         {
-            return new(new(lead, tone, "Most messages are redundant now."), Invariant($"most have {value}"));
+            return new(new(lead, tone, "Most messages are redundant now."), $"most have {value}");
         }
 
         var told = _learned is var (node, from) ? $"{from} told {node}." : "";
-        return new(new(lead, tone, told) { Node = _learned?.Node }, Invariant($"some have {value}"));
+        return new(new(lead, tone, told) { Node = _learned?.Node }, $"some have {value}");
     }
 
     // A request has been made, whatever becomes of it. The next one is added to its sentence, or replaces it.
@@ -238,16 +238,16 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     private static RemarkCondition Stays(IClusterFacts present)
     {
         var (newest, values, _, running) = present.Holders;
-        var camps = values.Select(held => (held.Value, held.Holders)).ToList();
+        var camps = values.Select(held => (held.Value, held.Others.Count, held.Holders)).ToList();
         return new RemarkCondition(facts => facts.Holders.Newest == newest && facts.Holders.Running == running
-            && facts.Holders.Values.Select(held => (held.Value, held.Holders)).SequenceEqual(camps));
+            && facts.Holders.Values.Select(held => (held.Value, held.Others.Count, held.Holders)).SequenceEqual(camps));
     }
 
-    private static string All(int running, long value) => running switch
+    private static string All(int running, string value) => running switch
     {
-        1 => Invariant($"The only node has {value}."),
-        2 => Invariant($"Both nodes have {value}."),
-        _ => Invariant($"All {Quantity.Of(running)} nodes have {value}."),
+        1 => $"The only node has {value}.",
+        2 => $"Both nodes have {value}.",
+        _ => $"All {Quantity.Of(running)} nodes have {value}.",
     };
 
     private static ColoredText[] NameSets(ImmutableList<SetValue> sets, string start) =>
@@ -258,10 +258,10 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             ToneOf(place + 1))),
     ];
 
-    // Nodes that keep different siblings form one camp if their clients read the same value.
+    // Nodes that keep different siblings form one camp if these have the same numbers.
     private static ColoredText[] NameCamps(IReadOnlyList<ValueCensus.HeldValue> values)
     {
-        var camps = values.OrderBy(held => held.Slot).GroupBy(held => (held.Value, held.Writer))
+        var camps = values.OrderBy(held => held.Slot).GroupBy(held => (held.Name(), held.Writer))
             .Select(same => same.First() with { Holders = same.Sum(held => held.Holders) }).ToList();
         return
         [
@@ -272,8 +272,8 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     }
 
     private static string NameCamp(ValueCensus.HeldValue held, int place) => place == 0
-        ? Quantity.Holders(held.Holders, held.Value)
-        : Invariant($"{Quantity.Of(held.Holders, "has", "have")} {held.Value}");
+        ? Quantity.Holders(held)
+        : $"{Quantity.Of(held.Holders, "has", "have")} {held.Name()}";
 
     private static string MarkAfter(int place, int camps) => (place + 1) switch
     {
@@ -333,7 +333,8 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return new($"The cluster has {Quantity.Of(facts.NodeCount, "node")}.", Tone.Plain);
         }
 
-        return new(known == running ? All(running, value) : $"{Quantity.Holders(known, value)}.", Tone.Plain);
+        var lead = known == running ? All(running, Invariant($"{value}")) : $"{Quantity.Holders(known, value)}.";
+        return new(lead, Tone.Plain);
     }
 
     private string CostOf(Instant at, long winner, RemarkLog log)

@@ -19,6 +19,7 @@ import { drawNames, drawStates, planLabels } from './node-labels.mjs';
 export function discOf(picture, index, place) {
   const { cluster } = picture;
   const label = cluster.labels[index];
+  const value = cluster.scene.siblings[index] || (label?.text ?? '');
   const hasValue = (cluster.scene.hasInitialValue && !picture.layout.isRow) || label?.generation > 0;
   return {
     ...place,
@@ -30,7 +31,7 @@ export function discOf(picture, index, place) {
     badges: cluster.badges[index],
     share: cluster.shareOfBelievers(index),
     isWitness: cluster.isWitness(index),
-    text: hasValue ? label?.text ?? '' : '',
+    text: hasValue ? value : '',
     holdsNothing: !hasValue,
     generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,
     hasArc: false,

@@ -16,6 +16,7 @@
  * @property {[number, number][]} cuts
  * @property {number | null} lens
  * @property {{ slot: number, text: string }[]} values
+ * @property {string[]} siblings     the text of each disc that holds several values; empty for the others
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
  * @property {{ kind: number, name: string }[]} gauges those that the protocol declares
  * @property {number} generation     of the values
@@ -43,7 +44,7 @@ export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
   generation: 0, hasGenerations: true, hasInitialValue: true, member: null, words: Words, pastMessages: [],
-  gauges: [], types: [], states: [],
+  gauges: [], types: [], states: [], siblings: [],
 });
 
 /**
@@ -84,6 +85,7 @@ export function toScene(raw) {
       .map(({ from, to, text, isDirect, isLost }) =>
         ({ from, to, text: String(text ?? ''), isDirect: isDirect === true, isLost: isLost === true })),
     types: list(raw.types).map(String),
+    siblings: list(raw.siblings).map(String),
     states: list(raw.states).map(String),
     cue: isNode(raw.cue) ? raw.cue : null,
     epoch: Number.isInteger(raw.epoch) ? raw.epoch : 0,

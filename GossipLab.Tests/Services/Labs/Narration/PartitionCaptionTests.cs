@@ -2,10 +2,13 @@ using GossipLab.Analysis.Detectors;
 using GossipLab.Benchmarks.Pictures;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
+using GossipLab.Views.Stage;
 
 namespace GossipLab.Tests.Services.Labs.Narration;
 
@@ -107,6 +110,20 @@ public sealed class PartitionCaptionTests
         var said = SaidBetween(hello with { Commands = [.. hello.Commands, .. commands] }, 58, 63);
 
         Assert.Equal(["14 of 15 list n3 as alive. A partition keeps that from some nodes."], said);
+    }
+
+    [Fact]
+    public async Task Nodes_that_keep_both_values_show_both_on_their_discs_in_the_legend_and_in_the_caption()
+    {
+        var sets = ScenarioLibrary.Find("simultaneous-sets")!.Scenario; // It exists.
+        var scenario = sets with { Node = sets.Node with { Value = new() { TieBreak = TieBreak.KeepBoth } } };
+
+        var said = SaidBetween(scenario, 0, 30);
+        await using var lab = await LabRig.OpenAtAsync(scenario, Instant.FromMilliseconds(30_000));
+
+        Assert.Contains(said, text => text.StartsWith("All 16 nodes have 7 and 5.", StringComparison.Ordinal));
+        Assert.Contains(LegendEntries.Of(lab.View), entry => entry.Text == "has 7 and 5");
+        Assert.Equal(["7&5"], (await lab.ReadAsync(run => StageScene.Of(run, epoch: 1))).Siblings.Distinct());
     }
 
     // The remarks of a run, and its captions if it is paused every 50 ms. Each of these must be true.
