@@ -31,6 +31,7 @@ const MinClearness = 1.5;
  *
  * @typedef {object} Appearance
  * @property {string} key  equal for the same partitions in the same layout
+ * @property {string} places  equal for the same layout
  * @property {number} since  wall-clock ms
  * @property {number | null} endedAt  wall-clock ms of the removal
  *
@@ -46,14 +47,18 @@ const MinClearness = 1.5;
  */
 export function buildPartitions(old, scene, layout, wallMs) {
   if (scene.n > MaxNodes || layout.x.length < scene.n) return [];
-  const key = JSON.stringify(scene.partitions.map(partition => [partition, layout.r, `${layout.x} ${layout.y}`]));
+  if (old.length + scene.partitions.length === 0) return [];
+  const places = `${layout.r} ${layout.x} ${layout.y}`;
+  const key = `${JSON.stringify(scene.partitions)} ${places}`;
   const before = old.filter(shape => shape.endedAt === null);
   const outlines = before[0]?.key === key ? before : outlinesOf(layout, scene.partitions);
   const standing = outlines.map(outline => {
     const since = before.find(shape => shape.name === outline.name)?.since ?? wallMs;
-    return { ...outline, key, since, endedAt: null };
+    return { ...outline, key, places, since, endedAt: null };
   });
-  const gone = old.filter(shape => !standing.some(partition => partition.name === shape.name))
+
+  // A line of another layout would fade out between other nodes.
+  const gone = old.filter(shape => shape.places === places && !standing.some(({ name }) => name === shape.name))
     .map(shape => ({ ...shape, endedAt: shape.endedAt ?? wallMs }))
     .filter(shape => wallMs - shape.endedAt < Lasts.partitionOut);
   return [...standing, ...gone];
@@ -81,10 +86,9 @@ function outlinesOf(layout, partitions) {
   const asLines = partitions.map(({ name, side }) => outline(name, 'partition', fieldOf(layout, sideOf(side))));
   if (asLines.length === 0 || areLinesTrue(layout, asLines)) return asLines;
   const groups = groupsOf(layout, asLines.map(({ field }) => field.side));
-  const isOneInCloud = groups.length === 1 && layout.name === 'cloud';
-  if (isOneInCloud || groups.length > MaxLettered) {
-    return [outline('', 'cut-off', areaOf(layout, sideOf(groups.flat())))];
-  }
+  const whole = outline('', 'cut-off', areaOf(layout, sideOf(groups.flat())));
+  const needsNoLetter = groups.length === 1 && (layout.name === 'cloud' || whole.lines.length === 1);
+  if (needsNoLetter || groups.length > MaxLettered) return [whole];
   return groups.map((members, index) => {
     const group = outline(String.fromCharCode(65 + index), 'groups', areaOf(layout, sideOf(members)));
     const areas = group.lines.slice(0, MaxLettered);
