@@ -22,7 +22,8 @@ internal static class Program
             interrupt.Cancel();
         });
         var terminal = new Terminal(Console.Out, Console.Error, IsLive: !Console.IsErrorRedirected);
-        var command = words.Length == 0 && DashboardCommand.IsIncluded ? [DashboardCommand.Name] : words;
+        var opensDashboard = words is [] or ["--port" or "--no-browser", ..] && DashboardCommand.IsIncluded;
+        var command = opensDashboard ? [DashboardCommand.Name, .. words] : words;
         return await CommandLine.RunAsync(command, terminal, interrupt.Token);
     }
 }
