@@ -134,7 +134,8 @@ steps:
           when: 2 * distinct_values
     explain: >-
       Generation {generation} wins everywhere, and the cluster looks healthy again. But 5 and 7 were both accepted from
-      clients. One of them was overwritten unseen, and no client was informed.
+      clients. The client that set 9 could have read only one of them. The other was lost unseen, and no client was
+      informed.
     claims:
       - says: Generation {generation} wins everywhere
         when: generation == 2 && holders(9) == nodes
