@@ -373,6 +373,7 @@ internal sealed class SiteLab : SiteScreen
         _lab = Open(new Scene(saved.Initial), _link.Start with { Saved = saved });
         await CloseAsync(opened);
         await _lab.SendAsync();
+        _later = LaterActions.Find(_lab.View, _lab.View.Timeline.Branch.Id);
     }
 
     private async Task ToggleWhyAsync()
@@ -391,6 +392,12 @@ internal sealed class SiteLab : SiteScreen
         if (doubt is null && !view.IsUp(node) && view.Membership.DetectsFailures && observer is { } other)
         {
             doubt = CauseQuestion.OfNotDead(other, node);
+        }
+
+        // The stage is about a member that is cleared.
+        if (doubt is null && view is { Selected: null, Subject.Member: not null } && observer is { } believer)
+        {
+            doubt = CauseQuestion.OfBelief(believer, node);
         }
 
         CauseQuestion?[] questions = view.Lens is null

@@ -2,6 +2,7 @@ using GossipLab.Benchmarks.StaticSite;
 using GossipLab.Screens.Pages;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.UserNodes;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Services.Classes;
 using GossipLab.Tests.Site;
 using GossipLab.Tests.TestKit;
@@ -111,6 +112,21 @@ public sealed class SiteJourneys(BrowserFixture browser)
 
         await Expect(visit.Find(SiteTestIds.Branch).Locator("option")).ToHaveCountAsync(2);
         Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task A_choice_in_the_story_counts_also_if_the_next_step_is_opened_at_once()
+    {
+        await using var server = await StartAsync();
+        await using var visit = await browser.VisitAsync(server.Address, VisitOptions.Phone);
+        await visit.Page.GotoAsync(server.AddressOf("/story/one-value/7"));
+        await Expect(visit.Page.Locator("body")).ToHaveAttributeAsync("data-engine", "live");
+
+        await visit.Page.EvaluateAsync(
+            "ids => ids.forEach(id => document.querySelector(`[data-testid=${id}]`).click())",
+            new[] { LessonTestIds.StoryAction, LessonTestIds.StoryNext });
+
+        await Expect(visit.Page).ToHaveURLAsync(server.AddressOf("/story/one-value/8/?chose=7"));
     }
 
     [Fact]

@@ -144,6 +144,16 @@ public sealed class SiteScreenTests
         Assert.EndsWith(WhyText.WasFalse, await site.TextAsync(WhyTestIds.Truth), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Why_is_about_the_member_of_the_caption_also_when_all_list_it_as_alive_again()
+    {
+        await using var site = await SiteRig.OpenAsync("/lab?s=stall-false-death&t=16400");
+
+        await site.PressAsync(SiteTestIds.Why);
+
+        Assert.StartsWith("Why does n0 believe this about n3?", await site.TextAsync(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("/lab?s=swim-1000&n=2000",
         "It has 2,000 nodes. With its failure detector, this site simulates at most 1,024.")]

@@ -79,9 +79,10 @@ function button(first, host) {
 function link(first, host) {
   let block = first;
   const element = el("a", {
-    click(/** @type {MouseEvent} */ event) {
+    async click(/** @type {MouseEvent} */ event) {
       if (!block.staysInPage || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
+      await host.whenAnswered(); // The address can contain what the reader has just chosen.
       host.go(block.address);
     },
   });

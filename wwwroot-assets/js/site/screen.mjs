@@ -11,6 +11,7 @@ const BusyMs = 250;
  * @typedef {object} ScreenHost
  * @property {(request: object) => Promise<unknown>} act  completes when the page shows the effect
  * @property {(address: string) => void} go
+ * @property {() => Promise<unknown>} whenAnswered  completes when the page shows the effect of the last request
  * @property {() => void} onShown  called when a stage has drawn its first frame
  * @property {() => void} onGap    called when a stage needs a snapshot
  *

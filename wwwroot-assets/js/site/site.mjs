@@ -12,6 +12,9 @@ const RunOutMs = 600;
 /** Browsers allow about a hundred changes of the address in half a minute. */
 const AddressMs = 400;
 
+/** A link waits at most this long for an earlier request, such as a long jump. */
+const MaxAnswerMs = 1_500;
+
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 const nextFrame = () => new Promise((resolve) => setTimeout(resolve, 16));
 
@@ -32,6 +35,7 @@ class Site {
   #screen = new Screen({
     act: (request) => this.#act(request),
     go: (address) => this.#go(address),
+    whenAnswered: () => Promise.race([this.#answered, new Promise((resolve) => setTimeout(resolve, MaxAnswerMs))]),
     onShown: () => this.#isLive && this.#engine.act({ action: "begin" }),
     onGap: () => this.#isLive && this.#engine.watch(!document.hidden),
   });
@@ -49,6 +53,7 @@ class Site {
   #restore = history.state?.restore;
   #addressTimer = 0;
   #openings = 0;
+  #answered = Promise.resolve();
 
   /** @returns {HistoryEntry} */
   get #entry() {
@@ -118,7 +123,10 @@ class Site {
   }
 
   #act(request) {
-    if (this.#isLive) return this.#engine.act(request);
+    if (this.#isLive) {
+      this.#answered = this.#engine.act(request);
+      return this.#answered;
+    }
     if (request.action === "toggle" && this.#preview?.isRun) return Promise.resolve(this.#preview.toggle());
     const key = JSON.stringify(request);
     if (this.#asked.some((asked) => asked.key === key)) return Promise.resolve();
