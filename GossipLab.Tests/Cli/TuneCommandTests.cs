@@ -79,6 +79,19 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Contains("until writes work again does not hold", $"{_out}", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("# cluster-enabled yes\n# cluster-node-timeout 15000\nport 6379\n", true)]
+    [InlineData("cluster-enabled no\ncluster-node-timeout 15000\n", true)]
+    [InlineData("cluster-enabled yes\nport 6379\n", false)]
+    public async Task The_answer_says_that_cluster_mode_is_off(string text, bool isOff)
+    {
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+
+        await RunAsync("--pause", "2");
+
+        Assert.Equal(isOff, $"{_out}".Contains("does not turn on cluster-enabled", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Each_timeout_of_a_file_is_judged_and_all_that_are_too_short_are_written()
     {

@@ -43,11 +43,21 @@ internal sealed partial class RedisFormat : TimeoutFormat
         + "Replication has limits of its own: check repl-timeout and min-replicas-max-lag too.";
 
     public override string RollOut(string value) =>
-        $"No restart is needed: run CONFIG SET {Key} {value} on every node. The file keeps it for the next start.";
+        $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
+        + "the value too.";
 
-    public override string? FindCaveat(string text) => NoFailover().IsMatch(text)
-        ? "The time until writes work again does not hold with cluster-replica-no-failover, which is set here: such a "
-            + "replica never takes over by itself." : null;
+    public override string? FindCaveat(string text)
+    {
+        if (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
+        {
+            return "This file does not turn on cluster-enabled. Unless that is done elsewhere, the timeout has no "
+                + "effect, no replica takes over by itself, and this answer does not hold.";
+        }
+
+        return NoFailover().IsMatch(text)
+            ? "The time until writes work again does not hold with cluster-replica-no-failover, which is set here: "
+                + "such a replica never takes over by itself." : null;
+    }
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
     public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
@@ -143,6 +153,15 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"cluster-(replica|slave)-no-failover[\s""',\\-]+yes",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex NoFailover();
+
+    // A text with a port or a primary is a whole configuration, and not only some of its lines.
+    [GeneratedRegex(@"^[ \t]*(port|replicaof|slaveof)[ \t]+\w|cluster-enabled[\s""',\\-]+no\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterOff();
+
+    [GeneratedRegex(@"cluster-enabled[\s""',\\-]+yes",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterOn();
 
     [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
