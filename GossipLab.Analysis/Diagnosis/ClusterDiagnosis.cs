@@ -102,6 +102,12 @@ public sealed record ClusterDiagnosis
         causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
         causes = Consistency.WithoutContradictions(causes);
         var state = EndState.Of(facts, causes);
+        if (isExplained && RaftPort.FindStopped(facts, state).ToList() is [_, ..] stopped)
+        {
+            causes.AddRange(stopped);
+            state = EndState.Of(facts, causes);
+        }
+
         var gap = Consistency.FindGap(facts, state, causes);
         var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];

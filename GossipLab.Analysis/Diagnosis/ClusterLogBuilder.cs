@@ -23,6 +23,9 @@ internal sealed class ClusterLogBuilder
     private static readonly SearchValues<string> SecondPoolMarks = SearchValues.Create(
         [.. ProgramCatalog.Logs.SelectMany(log => log.SecondPoolMarks)], StringComparison.Ordinal);
 
+    private static readonly SearchValues<string> EarlyStartMarks = SearchValues.Create(
+        [.. ProgramCatalog.Logs.SelectMany(log => log.EarlyStartMarks)], StringComparison.Ordinal);
+
     private readonly NameTable _names = new(ClusterLogReader.MaxMembers);
     private readonly NameTable _addresses = new(4 * ClusterLogReader.MaxMembers);
     private readonly List<LogEvent> _events = [];
@@ -85,7 +88,7 @@ internal sealed class ClusterLogBuilder
             source.Trail.AddChange(found);
         }
 
-        LearnOwnName(source, found);
+        LearnOwnName(source, found, line);
         if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
             && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host
             && !LogAddress.IsLocal(host))
@@ -127,17 +130,18 @@ internal sealed class ClusterLogBuilder
         LogEvent[] raft = [.. log.Events.Where(IsOfRaft)];
         return raft.Length == 0 ? log : log with
         {
-            Elections =
-                [.. raft.Where(found => found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected)],
+            Elections = [.. raft.Where(IsOfLeader)],
             ServerSearches =
                 [.. raft.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
             RaftRefusals = [.. raft.Where(found => found.Kind == LogEventKind.RaftRefused)],
             Events = [.. log.Events.Where(found => !IsOfRaft(found))],
         };
 
-        static bool IsOfRaft(LogEvent found) =>
-            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected or LogEventKind.RaftRefused
-                or LogEventKind.ServerMissing or LogEventKind.ServerFound;
+        static bool IsOfLeader(LogEvent found) =>
+            found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
+
+        static bool IsOfRaft(LogEvent found) => IsOfLeader(found)
+            || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }
 
     // An id alone does not tell the reader where to look.
@@ -207,7 +211,7 @@ internal sealed class ClusterLogBuilder
 
     // The first member that an agent lists after its start is the agent itself. Clients of Consul list it before they
     // report their start.
-    private void LearnOwnName(LogSource source, LogEvent found)
+    private void LearnOwnName(LogSource source, LogEvent found, ReadOnlySpan<char> line)
     {
         var isInSuccession = source.Joins.First is not null && found.At - source.Joins.Last <= StartDuration;
         if (found.Kind == LogEventKind.Started && !found.IsLateStart)
@@ -216,7 +220,7 @@ internal sealed class ClusterLogBuilder
         }
         else if (found.IsLateStart && isInSuccession && source is { OwnNames: [], Joins.First: { } first })
         {
-            source.AddOwnName(first);
+            source.LikelyName ??= first;
         }
         else if (found.Kind is LogEventKind.Identified or LogEventKind.Resumed)
         {
@@ -225,7 +229,11 @@ internal sealed class ClusterLogBuilder
         else if (found.Kind == LogEventKind.Joined)
         {
             var name = _names.Names[found.Subject];
-            source.Joins = (isInSuccession ? source.Joins.First : name, found.At);
+            if (source.OwnNames is [] && !line.ContainsAny(EarlyStartMarks))
+            {
+                source.Joins = (isInSuccession ? source.Joins.First : name, found.At);
+            }
+
             if (found.At - source.StartingSince <= StartDuration && (source.OwnNames is [] || LogName.IsRandom(name)))
             {
                 source.AddOwnName(name);

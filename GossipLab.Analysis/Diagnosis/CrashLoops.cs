@@ -13,7 +13,8 @@ internal static class CrashLoops
     public static Explanation? Find(LogFacts facts)
     {
         var loop = facts.Problems.Where(found => found.Kind == LogEventKind.Started).GroupBy(found => found.Author)
-            .SelectMany(starts => LogFacts.Split([.. starts], MaxPause)).Where(starts => IsLoop(facts, starts))
+            .SelectMany(starts => LogFacts.Split([.. starts], MaxPause))
+            .Where(starts => IsLoop(facts, starts.FindAll(IsShown)))
             .MinBy(starts => starts[0].At);
         if (loop is not [var first, .., var last])
         {
@@ -21,6 +22,8 @@ internal static class CrashLoops
         }
 
         var member = first.Author;
+        var crashes = loop.Where(IsShown).ToHashSet();
+        var earlier = IsShown(first) ? "" : $" It also started at {LogTime.Write(first.At)}, early in its log.";
         var notice = ProbesToNotice * facts.ProbeInterval;
         var outages = facts.Outages.Where(outage => outage.Member == member
             && outage.End >= first.At - notice && outage.From <= last.At + notice
@@ -32,19 +35,22 @@ internal static class CrashLoops
         var isOver = !outages.Exists(outage => outage.IsOpen) && facts.End - last.At > (last.At - first.At) / 2;
         return new Explanation(new LikelyCause(FaultKind.CrashLoop, [member])
         {
-            Title = $"{facts.NameOf(member)} started {loop.Count} times without a shutdown"
+            Title = $"{facts.NameOf(member)} started {crashes.Count} times without a shutdown"
                 + (isTooFast ? ", too fast for a failover." : ": it crashes or is killed again and again.")
+                + earlier
                 + (emptied is { } loss ? $" {Consequences.LossOf(facts, loss)}" : ""),
             Advice = StoppedProcesses.Advice,
             IsStated = true,
             Period = new IncidentPeriod(from, isOver ? last.At : null),
             For =
             [
-                facts.Cite("No shutdown comes before these starts.", loop.ToHashSet().Contains),
+                facts.Cite("No shutdown comes before these starts.", crashes.Contains),
                 .. emptied is null ? [] : new[] { facts.Cite("Its primary had no keys.", found => found == emptied) },
             ],
         }, found => found.Subject == member && found.At >= from - notice && found.At <= last.At + notice
             && found.Kind != LogEventKind.OnlyTcpAnswered);
+
+        bool IsShown(LogEvent start) => !facts.Starts.MayHideShutdown(start);
     }
 
     // A start together with several other members belongs to an incident of all of them.

@@ -38,9 +38,15 @@ internal static class InterruptionSearch
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
-        var gaps = Longest(Group(FindGaps(facts, facts.Log.Elections).Where(IsTelling), IsSameGap));
+        var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).ToList();
+        var vacancies = LeaderVacancy.Find(facts);
+        var apart = missing.Where(gap => !vacancies.Exists(vacancy => Covers(vacancy, gap)));
+        var gaps = Longest(Group(apart, IsSameGap));
+        var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
+            .OrderByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
         var serverless = Longest(Group(FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling), IsSameGap));
         var all = outages.Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same) })
+            .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
         return [.. all.OrderBy(one => one.From)];
@@ -61,7 +67,11 @@ internal static class InterruptionSearch
         FindGaps(facts, facts.Log.ServerSearches).Any(gap => gap.IsOngoing);
 
     private static IEnumerable<Report> FindGaps(LogFacts facts, IReadOnlyList<LogEvent> lines) =>
-        lines.GroupBy(found => found.Author).SelectMany(own => GapsOf(facts, own));
+        lines.Where(found => found.Kind != LogEventKind.LeadershipLost).GroupBy(found => found.Author)
+            .SelectMany(own => GapsOf(facts, own));
+
+    private static bool Covers(LeaderVacancy vacancy, Report gap) =>
+        vacancy.Covers(gap.First.At, gap.Until ?? gap.Last);
 
     private static IEnumerable<Report> RefusalsOf(LogFacts facts, int member)
     {
@@ -93,7 +103,7 @@ internal static class InterruptionSearch
         foreach (var found in own)
         {
             var isOpen = gaps is [.., { Until: null } last] && found.At - last.Last <= MaxPause;
-            if (found.Kind is LogEventKind.LeaderElected or LogEventKind.ServerFound)
+            if (found.IsElection || found.Kind == LogEventKind.ServerFound)
             {
                 elected = found.At;
                 if (isOpen)
@@ -111,18 +121,24 @@ internal static class InterruptionSearch
             }
         }
 
-        return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap));
+        return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
+            .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) });
     }
+
+    // A member that the others accept again is told of their leader, and writes no line about that.
+    private static bool HasReturned(LogFacts facts, Report gap) => facts.About(gap.First.Author, gap.Last, facts.End)
+        .Any(found => found.Kind == LogEventKind.Joined && found.Author != found.Subject);
 
     // A server that leaves is no longer told of the leader.
     private static bool IsOfLeave(LogFacts facts, Report gap) => facts
         .About(gap.First.Author, gap.Last - MaxElection, gap.Last + MaxElection)
         .Any(found => found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped);
 
-    // A process that has just started has yet to learn of the leader.
-    private static bool IsOfStart(LogFacts facts, Report gap) => facts
-        .By(gap.First.Author, (gap.Until ?? gap.Last) - MaxElection, gap.First.At)
-        .Any(found => found.Kind == LogEventKind.Started);
+    // A process that has just started has yet to learn of the leader. Its log may begin right after the start.
+    private static bool IsOfStart(LogFacts facts, Report gap) =>
+        gap.Until - facts.Log.Members[gap.First.Author].First <= Moment
+        || facts.By(gap.First.Author, (gap.Until ?? gap.Last) - MaxElection, gap.First.At)
+            .Any(found => found.Kind == LogEventKind.Started);
 
     private static List<List<Report>> Group(IEnumerable<Report> reports, Func<Report, Report, bool> isSame)
     {
@@ -204,6 +220,23 @@ internal static class InterruptionSearch
             isOngoing ? null : same.Max(report => report.Until), isOngoing);
     }
 
+    // Without an election, it takes a member that misses the leader to tell that from the end of the logs.
+    private static Interruption? Summarize(LogFacts facts, LeaderVacancy vacancy, List<Report> gaps)
+    {
+        var covered = gaps.FindAll(gap => Covers(vacancy, gap));
+        if (vacancy.Election is null && covered.Count == 0)
+        {
+            return null;
+        }
+
+        int[] members = [.. covered.Select(gap => gap.First.Author).Append(vacancy.Leader).Distinct().Order()];
+        var isOngoing = vacancy.Election is null && covered.Exists(gap => gap.IsOngoing);
+        return new Interruption(members, vacancy.End.At, vacancy.Election?.At, isOngoing)
+        {
+            Text = vacancy.Describe(facts),
+        };
+    }
+
     private static string DescribeRefusal(LogFacts facts, List<Report> same)
     {
         var all = Summarize(same);
@@ -229,7 +262,8 @@ internal static class InterruptionSearch
         }
 
         var when = LogTime.Write(until) == from ? $"at {from}" : $"from {from} to {LogTime.Write(until)}";
-        return $"{whole}{names} refused commands for {LogFacts.Seconds(until - all.From)}, {when}.{part}";
+        var before = isCertain ? "; clients of the failed primary had also waited for the timeout before that" : "";
+        return $"{whole}{names} refused commands for {LogFacts.Seconds(until - all.From)}, {when}{before}.{part}";
     }
 
     private static string DescribeGap(LogFacts facts, List<Report> same)
@@ -239,15 +273,14 @@ internal static class InterruptionSearch
         var start = $"{facts.NamesOf(all.Members)} found no leader{first} at {LogTime.Write(all.From)}";
         var last = LogTime.Write(same.Max(report => report.Last));
         var again = last == LogTime.Write(all.From) ? "" : $", and again until {last}";
-        return all switch
+        var end = all switch
         {
-            { Until: { } until } when (until - all.From).TotalSeconds < 1 => $"{start}. One was elected at once.",
-            { Until: { } until } =>
-                $"{start}. One was elected {LogFacts.Seconds(until - all.From)} later, at {LogTime.Write(until)}.",
-            { IsOngoing: true } => $"{start}{again}. No election follows, so that seems to be still going on. Writes "
-                + "fail without a leader, which needs a majority of the servers.",
-            _ => $"{start}{again}. No line tells when that ended.",
+            { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
+            { IsOngoing: true } => ". No line tells of a new one, so that seems to be still going on.",
+            _ => ". No line tells when that ended.",
         };
+        var view = all.Members.Count == 1 ? "its own view" : "their own view";
+        return $"{start}{again}{end} That is {view}, and does not tell when or whether the cluster had none.";
     }
 
     private static string DescribeServerless(LogFacts facts, List<Report> same)

@@ -52,6 +52,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the author cannot load its saved data.</summary>
     internal bool IsLoadFailure => Kind is LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable;
 
+    /// <summary>Whether the author has learned of a new leader, or has become it.</summary>
+    internal bool IsElection => Kind is LogEventKind.LeaderElected or LogEventKind.LeadershipAcquired;
+
     /// <summary>Returns whether a member is the author or the subject.</summary>
     internal bool Concerns(int member) => Author == member || Subject == member;
 }
@@ -245,7 +248,7 @@ public enum LogEventKind
     /// <summary>The author finds no leader among the servers, or has stepped down for lack of a majority.</summary>
     LeaderMissing,
 
-    /// <summary>The author has learned of a new leader, or has become it.</summary>
+    /// <summary>The author has learned of a new leader.</summary>
     LeaderElected,
 
     /// <summary>The machine of the subject refuses connections to the port of Raft.</summary>
@@ -268,4 +271,10 @@ public enum LogEventKind
 
     /// <summary>The author gives up while it starts, because it cannot load its append-only file.</summary>
     AppendFileUnreadable,
+
+    /// <summary>The author has become the leader of the servers.</summary>
+    LeadershipAcquired,
+
+    /// <summary>The author is no longer the leader of the servers.</summary>
+    LeadershipLost,
 }

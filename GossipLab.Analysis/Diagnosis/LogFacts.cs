@@ -263,7 +263,14 @@ internal sealed class LogFacts
             .Where(outage => members.Count == 0 || members.Contains(outage.Member) || outage.First.IsSecondPool)
             .ToList();
         var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
-        var minPause = cause.Problems[^1].IsSync ? MinSyncPause : MinPause;
+        var minPause = cause switch
+        {
+            { Problems: [.., { IsSync: true }] } => MinSyncPause,
+
+            // Each probe of such a member leaves a line.
+            { Kind: FaultKind.BlockedUdp } when usualPause <= ProbeInterval => MinPause / 2,
+            _ => MinPause,
+        };
         var isRecent = End - cause.To <= minPause || End - cause.To <= 3 * usualPause;
         if (outages.Exists(outage => outage.IsOpen) || (isRepeating && isRecent))
         {

@@ -31,6 +31,12 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The names under which the member started. Some programs draw a new one at each start.</summary>
     public IReadOnlyList<string> OwnNames => _ownNames;
 
+    /// <summary>
+    /// The first member that it listed before a late report of its start; null if there is none. That is another
+    /// member if the line with its own name was cut off.
+    /// </summary>
+    public string? LikelyName { get; set; }
+
     /// <summary>What shows that the lines have more than one author.</summary>
     public AuthorTrail Trail { get; } = new();
 
@@ -79,8 +85,16 @@ internal sealed class LogSource(int index, string path)
     }
 
     /// <summary>Returns whether the name under which a member starts cannot be that of this author.</summary>
-    public bool IsOfAnother(ReadOnlySpan<char> own) => own.Length > 0 && _ownNames is [var first, ..]
-        && !LogName.IsRandom(first) && LogName.WithoutSuffix(first) != LogName.WithoutSuffix(own.ToString());
+    public bool IsOfAnother(ReadOnlySpan<char> own)
+    {
+        if (own.Length == 0 || (_ownNames is [] && own.SequenceEqual(Name)))
+        {
+            return false;
+        }
+
+        return (_ownNames.FirstOrDefault() ?? LikelyName) is { } first && !LogName.IsRandom(first)
+            && LogName.WithoutSuffix(first) != LogName.WithoutSuffix(own.ToString());
+    }
 
     /// <summary>Takes over a log that continues this one, as after a rotation. That one is then empty.</summary>
     /// <returns>Whether it can have the same author.</returns>
@@ -96,6 +110,7 @@ internal sealed class LogSource(int index, string path)
         Last = later.Last;
         _silences.AddRange(later._silences.Take(MaxSilences - _silences.Count));
         later._ownNames.ForEach(AddOwnName);
+        LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
         Trail.Sign ??= later.Trail.Sign;
         IsVerbose |= later.IsVerbose;

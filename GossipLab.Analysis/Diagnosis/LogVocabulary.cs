@@ -27,6 +27,9 @@ internal sealed record LogVocabulary
     /// <summary>Texts in the lines of a second gossip pool, whose names end with the data center.</summary>
     public IReadOnlyList<string> SecondPoolMarks { get; init; } = [];
 
+    /// <summary>Parts of the lines of a process that reports its start before it lists any member.</summary>
+    public IReadOnlyList<string> EarlyStartMarks { get; init; } = [];
+
     /// <summary>Words in the names of members by which programs with these lines can be told apart.</summary>
     public IReadOnlyList<string> Products { get; init; } = [];
 }

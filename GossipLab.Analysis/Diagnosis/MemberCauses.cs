@@ -5,6 +5,7 @@ internal static class MemberCauses
 {
     private const int MinRefusals = 2;
     private const int MinEmptyConnections = 3;
+    private static readonly TimeSpan Skew = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(30);
 
     /// <summary>Finds a member that returned at a new address under its old name.</summary>
@@ -23,18 +24,27 @@ internal static class MemberCauses
         LogEvent[] lines = [.. conflicts];
 
         // The old address fails within moments. Whom the member itself misses has nothing to do with its name.
-        bool Explains(LogEvent found) => found.Subject == member && exclusion.Contains(found)
+        bool IsNear(LogEvent found) => found.Subject == member && exclusion.Contains(found)
             && EventIndex.Within(lines, found.At - 2 * Aftermath, found.At + Aftermath).Any();
 
-        var isListed = facts.Outages.Any(one => one is { IsOpen: true, FirstFailure: { } first } && Explains(first));
+        // The end of the process that had the old address is an incident of its own, if that was declared failed.
+        var start = facts.Restarts.Where(one => one.Author == member && one.At <= lines[0].At + Skew)
+            .Where(one => facts.Outages.Any(outage => outage.Member == member && outage.FirstFailure?.At < one.At
+                && (outage.IsOpen || outage.End >= one.At)))
+            .Select(one => (TimeSpan?)one.At).LastOrDefault();
+        bool Explains(LogEvent found) =>
+            IsNear(found) && (found.Kind == LogEventKind.AddressConflict || !(found.At <= start));
+
+        var isListed = facts.Outages.Any(one => one is { IsOpen: true, FirstFailure: { } first } && IsNear(first));
         return new Explanation(new LikelyCause(FaultKind.NameConflict, [member])
         {
             IsStated = true,
             Period = isListed || exclusion.AcceptedAt is not null
                 ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) : default,
             Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice.",
-            Advice = $"Let {name} leave before it moves, or give each member a name of its own. After a "
-                + "failure, the others accept a new address after 30 s at the earliest (LAN default).",
+            Advice = "After a crash or a shutdown without a leave, the others accept a new address after 30 s at the "
+                + $"earliest (LAN default). Let {name} leave before a planned move. If two members have the name, "
+                + "give each its own.",
             For =
             [
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",

@@ -138,6 +138,16 @@ internal sealed partial class MemberLinks(
                     && CanBe(only) ? only : null);
         }
 
+        // A guess takes no name that another log has.
+        var taken = authors.OfType<string>().ToHashSet();
+        foreach (var log in logs.Where(log => authors[log.Index] is null))
+        {
+            if (log.LikelyName is { } name && !accused.Contains((log.Index, name)) && !taken.Contains(MemberOf(name)))
+            {
+                authors[log.Index] = MemberOf(name);
+            }
+        }
+
         var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
         foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, id => _aliases.ContainsKey(id)))
         {

@@ -192,7 +192,7 @@ internal static class OwnLines
 
         var accepted = facts.About(member, cause.From, facts.End)
             .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At ?? cause.To;
-        var refused = RefusalsOf(facts, member).Where(found => found.At > accepted).ToList();
+        var refused = RaftPort.RefusalsOf(facts, member).Where(found => found.At > accepted).ToList();
         if (refused is not [var first, ..])
         {
             var at = LogTime.Write(accepted);
@@ -207,17 +207,6 @@ internal static class OwnLines
             Title = $"The process of {name} was frozen or hung, and had ended by {LogTime.Write(first.At)}.",
             For = [.. cause.For, new LogEvidence("Then its machine refused connections.", [.. lines])],
         };
-    }
-
-    // Raft has its own port, which tells the member only if no other one has that host.
-    private static IEnumerable<LogEvent> RefusalsOf(LogFacts facts, int member)
-    {
-        var others = Enumerable.Range(0, facts.MemberCount).Where(other => other != member).SelectMany(HostsOf);
-        var own = HostsOf(member).Except(others).ToHashSet();
-        return facts.Log.RaftRefusals.Where(found =>
-            found.Subject == member || own.Contains(LogAddress.Host(facts.AddressOf(found))));
-
-        IEnumerable<string> HostsOf(int one) => facts.Log.Members[one].Addresses.Select(LogAddress.Host);
     }
 
     private static string Describe(LogFacts facts, List<LogEvent> turns, bool isMeanwhile)

@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed class ProcessStarts
 {
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ShutdownDuration = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(5);
@@ -76,6 +77,23 @@ internal sealed class ProcessStarts
     /// <summary>Returns whether a start is at the beginning of its log, which then cannot show a shutdown.</summary>
     public bool BeginsLog(LogEvent? start) =>
         start is { } found && found.At - _facts.Log.Members[found.Author].First <= StartDuration;
+
+    /// <summary>Returns whether a log begins too late to show a shutdown before a start.</summary>
+    public bool MayHideShutdown(LogEvent? start)
+    {
+        if (start is not { } found)
+        {
+            return false;
+        }
+
+        // Only the first line of a shutdown is known as one, and the time until the start can be long.
+        var member = _facts.Log.Members[found.Author];
+        var lastLine = member.Silences.TakeWhile(silence => silence.To <= found.At)
+            .Where(silence => found.At - silence.To <= StartDuration).Select(silence => silence.From)
+            .LastOrDefault(found.At);
+        return BeginsLog(found) || (lastLine - member.First <= ShutdownDuration
+            && !_facts.By(found.Author, TimeSpan.MinValue, found.At - StartDuration).Any(OwnLines.IsStartOrStop));
+    }
 
     private void Add(LogEvent restart, LogEvent? stop)
     {

@@ -61,7 +61,7 @@ internal static class SilentMembers
     // A member that was away reports an election that the others have reported long before.
     private static bool HasMissedElection(LogFacts facts, int member, TimeSpan last)
     {
-        var elections = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderElected).ToList();
+        var elections = facts.Log.Elections.Where(found => found.IsElection).ToList();
         return elections is [.., var latest] && latest.At > last + 2 * Settling
             && elections.Exists(found => found.Author == member) && !WasSeenSince(facts, member, latest.At)
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed

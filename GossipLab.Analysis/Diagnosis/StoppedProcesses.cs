@@ -9,6 +9,9 @@ internal static class StoppedProcesses
     private const string SharedStart =
         "They were missed only when the majority was lost, and may have failed at different times.";
 
+    public const string LateLog =
+        "A log that begins with the restart, or just before, does not tell whether a crash or a shutdown came first.";
+
     private const int ManyMembers = 3;
     private const int MaxCitedEnds = 8;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
@@ -138,23 +141,14 @@ internal static class StoppedProcesses
         var together = EndGroups.AreInTurn(facts, ends) ? [members[0]] : AtOnce(ends);
         if (together.Length >= ManyMembers && 2 * together.Length > members.Length)
         {
-            var raft = !facts.Log.Program.ReportsProbes ? ""
-                : " Where servers use Raft, do not let them leave for a restart if that removes them from its peers.";
-            return new LikelyCause(FaultKind.MassRestart, members)
-            {
-                Title = $"{members.Length} members {verb} at about the same time: {facts.NamesOf(members)}.",
-                Advice = ends[0].Kind is EndKind.Stopped or EndKind.StoppedOrHung
-                    ? "Look for what they have in common: a machine, a zone, or a deployment at that time."
-                    : $"Restart members one after the other, and wait until each is listed as alive.{raft}",
-            };
+            return MassRestarts.Describe(facts, ends, members, verb);
         }
 
         var order = members.Length > 1 && together.Length == 1 ? " one after the other" : "";
         var rest = ends[0].Kind switch
         {
             EndKind.StoppedOrHung => "; these logs cannot tell which.",
-            EndKind.Restarted when ends.Exists(end => facts.Starts.BeginsLog(end.Restart)) =>
-                ". A log that begins with the restart does not tell whether a crash or a shutdown came before.",
+            EndKind.Restarted when ends.Exists(end => facts.Starts.MayHideShutdown(end.Restart)) => $". {LateLog}",
             EndKind.Restarted when members.Length == 1
                 && ends.Exists(end => end.Outage is { IsListening: true, IsFailed: true }) =>
                 " after a hang, with no shutdown in the logs: a crash or a kill.",
@@ -263,7 +257,7 @@ internal static class StoppedProcesses
             else if (restart is null && HasEnded(facts, outage, outages[outage.Member]))
             {
                 var endedAt = lost.FindEndOf(outage);
-                var isRefusing = outage.IsRefusing || endedAt is not null;
+                var isRefusing = outage.IsRefusing || endedAt is not null || RaftPort.During(facts, outage).Any();
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
                 var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
                 if (isRefusing || !MayRunInSilence(facts, outage))
@@ -395,6 +389,13 @@ internal static class StoppedProcesses
         {
             yield return facts.Cite(
                 $"{LogFacts.Count(refused, "connection")} refused: no process was listening.", IsRefused);
+        }
+
+        var ofRaft = ends.Where(end => end.Restart is null).Select(end => end.Outage).OfType<LogOutage>()
+            .Take(MaxCitedEnds).SelectMany(outage => RaftPort.During(facts, outage)).ToList();
+        if (ofRaft.Count > 0)
+        {
+            yield return RaftPort.Cite(facts, ofRaft);
         }
 
         var restarts = ends.Select(end => end.Restart).OfType<LogEvent>().ToHashSet();

@@ -19,6 +19,7 @@ internal static class ConsulLog
         ReadMember = ReadMember,
         ReadProcess = ReadProcess,
         SecondPoolMarks = [".wan: ", ".wan\""],
+        EarlyStartMarks = ["agent.server."],
         Programs =
         [
             new("Consul, LAN", ConsulFormat.Instance.DefaultsOf(),
@@ -38,6 +39,7 @@ internal static class ConsulLog
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
+            OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),
@@ -45,7 +47,8 @@ internal static class ConsulLog
             OfAuthor("No known Consul servers", LogEventKind.ServerMissing),
             OfAuthor("adding server", LogEventKind.ServerFound),
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
-            OfAuthor("cluster leadership acquired", LogEventKind.LeaderElected),
+            OfAuthor("cluster leadership acquired", LogEventKind.LeadershipAcquired),
+            OfAuthor("cluster leadership lost", LogEventKind.LeadershipLost),
 
             // The greeting has no time, or is missing. Servers, also those of Nomad, begin with Raft.
             OfAuthor("raft: initial configuration: ", LogEventKind.Started),

@@ -68,7 +68,8 @@ public sealed class ImperfectLogTests
 
     [Fact]
     public void A_log_that_begins_with_a_restart_does_not_prove_a_crash() => Assert.Equal(
-        "n1 restarted. A log that begins with the restart does not tell whether a crash or a shutdown came before.",
+        "n1 restarted. A log that begins with the restart, or just before, does not tell whether a crash or a "
+        + "shutdown came first.",
         Between("redis-13", "05:48:27", "23:59:59").Summary);
 
     [Theory]

@@ -89,7 +89,8 @@ public sealed class SequenceOfFaultsTests
 
     [Fact]
     public void One_election_ends_one_interruption() => Assert.StartsWith(
-        "c1 and c5 found no leader, the first at 09:12:41.", Assert.Single(Of("consul-no-leader").Interruptions).Text);
+        "c1 and c5 found no leader, the first at 09:12:41, and again until 09:13:03, then learned",
+        Assert.Single(Of("consul-no-leader").Interruptions).Text);
 
     [Fact]
     public void A_member_without_a_log_that_froze_and_then_ended_is_not_called_overloaded()
