@@ -76,6 +76,9 @@ public sealed class RecordedCode : IUserCode
             : TurnOutput.Failed(Beyond));
     }
 
+    // A browser has no Brotli. It runs no user code either, and passes such a scenario on to the dashboard.
+    internal static bool MayBeRecord(string text) => OperatingSystem.IsBrowser() || Read(text) is not null;
+
     internal static uint HashOf(NodeLine? line)
     {
         ulong hash = 0;

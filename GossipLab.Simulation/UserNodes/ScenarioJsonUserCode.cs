@@ -75,7 +75,7 @@ internal static class ScenarioJsonUserCode
             Write = TextOf("write", IsRequest, Request),
             Script = TextOf("script", text => text.Length <= UserNodeOptions.MaxScriptLength,
                 $"at most {UserNodeOptions.MaxScriptLength} characters long"),
-            Record = TextOf("record", text => RecordedCode.Read(text) is not null, "written by gossiplab challenge"),
+            Record = TextOf("record", RecordedCode.MayBeRecord, "written by gossiplab challenge"),
         };
         CheckRanges(json, setup);
         json.Finish();

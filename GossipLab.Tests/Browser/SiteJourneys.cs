@@ -100,7 +100,7 @@ public sealed class SiteJourneys(BrowserFixture browser)
         await Expect(visit.Find(GameTestIds.Pause)).ToHaveTextAsync(GameText.Continue);
         var board = await visit.Find(GameTestIds.Board).TextContentAsync();
 
-        await visit.Page.ReloadAsync();
+        await ReloadAsync(visit);
 
         await Expect(visit.Find(GameTestIds.Board)).ToHaveTextAsync(board ?? "");
 
@@ -108,7 +108,7 @@ public sealed class SiteJourneys(BrowserFixture browser)
         await visit.Find(SiteTestIds.StepBack).ClickAsync();
         await visit.Find(SiteTestIds.Kill).ClickAsync();
         await Expect(visit.Find(SiteTestIds.Branch).Locator("option")).ToHaveCountAsync(2);
-        await visit.Page.ReloadAsync();
+        await ReloadAsync(visit);
 
         await Expect(visit.Find(SiteTestIds.Branch).Locator("option")).ToHaveCountAsync(2);
         Faults.AssertNone(visit.Errors);
@@ -215,6 +215,13 @@ public sealed class SiteJourneys(BrowserFixture browser)
     }
 
     private static async Task<SiteServer> StartAsync() => await SiteServer.StartAsync(await PublishedSite.FindAsync());
+
+    // The history of the browser is written a moment after a change.
+    private static async Task ReloadAsync(Visit visit)
+    {
+        await Expect(visit.Page.Locator("body[data-unsaved]")).ToHaveCountAsync(0);
+        await visit.Page.ReloadAsync();
+    }
 
     private static async Task AssertSoundAsync(Visit visit)
     {

@@ -75,7 +75,6 @@ class Site {
     addEventListener("popstate", ({ state }) => state && this.#open(state));
     await this.#load(this.#entry);
     await this.#takeOver();
-    addEventListener("beforeunload", () => this.#addressTimer && this.#writeAddress());
     document.addEventListener("visibilitychange", () => this.#engine.watch(!document.hidden));
     if (document.hidden) this.#engine.watch(false);
     for (const { run } of this.#asked) await run();
@@ -114,11 +113,17 @@ class Site {
     this.#address = entry.address;
     this.#restore = entry.restore;
     this.#addressTimer ||= setTimeout(() => this.#writeAddress(), AddressMs);
+    document.body.toggleAttribute("data-unsaved", true);
+  }
+
+  #endTimer() {
+    clearTimeout(this.#addressTimer);
+    this.#addressTimer = 0;
+    document.body.toggleAttribute("data-unsaved", false);
   }
 
   #writeAddress() {
-    clearTimeout(this.#addressTimer);
-    this.#addressTimer = 0;
+    this.#endTimer();
     history.replaceState(this.#entry, "", toUrl(this.#address));
   }
 
@@ -152,8 +157,7 @@ class Site {
 
   /** @param {HistoryEntry} entry */
   async #open(entry) {
-    clearTimeout(this.#addressTimer);
-    this.#addressTimer = 0;
+    this.#endTimer();
     this.#address = entry.address;
     this.#restore = entry.restore;
     this.#openings++;
