@@ -173,7 +173,7 @@ internal static class SlideBlocks
                 TakesFocus = true,
             },
             Blocks.Group("facts-list",
-                Blocks.Fact(LessonText.ThisRun, slide.Answer) with { Id = LessonTestIds.Answer },
+                Blocks.Fact(slide.AnswerLabel, slide.Answer) with { Id = LessonTestIds.Answer },
                 attempt.Prediction is null ? null : Blocks.Fact(LessonText.You, given),
                 attempt.Band.IsSignificant && slide.Plot is null
                     ? Blocks.Fact(others, slide.OtherAnswers) with { Id = LessonTestIds.Band } : null),

@@ -82,6 +82,9 @@ public sealed record Slide(Lesson Lesson, CoursePosition Position, SlidePhase Ph
     /// <summary>The curves of a question about a curve, as far as the stage has shown them; otherwise null.</summary>
     public LessonCurvePlot? Plot { get; init; }
 
+    /// <inheritdoc cref="LessonAttempt.AnswerLabel"/>
+    public string AnswerLabel => Attempt?.AnswerLabel ?? LessonText.ThisRun;
+
     /// <summary>The answer of this run in words; empty until the step is done, and in a story.</summary>
     public string Answer { get; init; } = "";
 

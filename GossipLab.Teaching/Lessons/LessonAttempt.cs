@@ -89,6 +89,9 @@ public sealed class LessonAttempt
     /// <summary>The prediction in words.</summary>
     public string PredictionText => Prediction is null ? "–" : Question.Format(Prediction, this);
 
+    /// <summary>The words before <see cref="AnswerText"/>. Of several runs, the stage may show any.</summary>
+    public string AnswerLabel => SceneNames.Count > 1 ? LessonText.RightAnswer : LessonText.ThisRun;
+
     /// <summary>The answer of this run in words.</summary>
     public string AnswerText => Answer is null ? "–" : Question.Format(Answer, this);
 

@@ -93,7 +93,7 @@ public sealed record RecordingPart(string Title, string Text, Scene Scene)
     internal static RecordingPart Of(Slide slide)
     {
         var title = slide.SceneLabel.Length > 0 ? $"{slide.Title} · {slide.SceneLabel}" : slide.Title;
-        var answer = slide.Answer.Length > 0 ? $"{LessonText.ThisRun}: {slide.Answer.TrimEnd('.')}. " : "";
+        var answer = slide.Answer.Length > 0 ? $"{slide.AnswerLabel}: {slide.Answer.TrimEnd('.')}. " : "";
         var scene = slide.Scene!; // A simulated step that has begun has a scene.
         return new RecordingPart(title, $"{slide.Text} {slide.Question}".TrimEnd(), scene)
         {

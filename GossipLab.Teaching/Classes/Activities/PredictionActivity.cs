@@ -162,7 +162,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
     {
         var slide = Player.Slide;
         var isOver = slide.Phase == SlidePhase.Done;
-        List<LabeledText> facts = [new(LessonText.ThisRun, slide.Answer)];
+        List<LabeledText> facts = [new(slide.AnswerLabel, slide.Answer)];
         if (Attempt is { Step.HasOtherRuns: true, Band: var band })
         {
             facts.Add(new(LessonText.OtherSeeds(band.Answers.Count, band.Planned), slide.OtherAnswers));

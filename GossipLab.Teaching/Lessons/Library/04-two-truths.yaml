@@ -255,14 +255,14 @@ steps:
         - text: That is about what two different peers take.
           when: ceil(log2(nodes))
     explain: >-
-      {rounds_to(1)} rounds: a nominal fan-out of {fanout} works like 1. In all, {wasted} messages were redundant. The
-      bug is not visible in any single message; only the curve shows it.
+      {rounds_to(1)} rounds: a nominal fan-out of {fanout} works like 1. Of the messages that have arrived so far,
+      {wasted} were redundant. The bug is not visible in any single message; only the number of rounds shows it.
     claims:
       - says: works like 1
         when: abs(rounds_to(1) - {rounds_to(1)}) <= 4
         change: { dissemination: { peers: uniform, fanOut: 1 } }
         percent: 90
-      - says: messages were redundant ... only the curve shows it
+      - says: were redundant ... only the number of rounds shows it
         when: rounds_to(1) < {rounds_to(1)} && wasted < {wasted}
         change: { dissemination: { peers: uniform } }
         percent: 90
@@ -274,7 +274,7 @@ steps:
       - text: as the text says
         change: { dissemination: { peers: uniform } }
         explain: >-
-          {rounds_to(1)} rounds with two different peers, and {wasted} redundant messages.
+          {rounds_to(1)} rounds with two different peers, and {wasted} redundant messages have arrived so far.
         claims:
           - says: "{rounds_to(1)} rounds with two different peers"
             when: rounds_to(1) < {rounds_to(1)} && wasted < {wasted}
