@@ -206,6 +206,14 @@ internal sealed class SiteLab : SiteScreen
     private static object KeyOf(LabView view) => (view.Timeline.Branch.Id, view.Scenario.Commands.Count,
         view.IsPlaying ? null : (object)view.Now, view.IsPlaying ? 0 : view.Event, view.Lens, view.Selected?.Id);
 
+    // The stage is about the value, so the question is about a node that lacks it, or else about one that has it.
+    private static CauseQuestion? QuestionOfValue(LabView view)
+    {
+        var running = view.NodeRows.Where(row => row.IsUp).ToList();
+        var node = running.Find(row => !row.IsInformed) ?? running.LastOrDefault();
+        return node is null ? null : WhyQuestion.Of(view, node.Id);
+    }
+
     // The most useful question about a node is why another one does not believe it alive.
     private static CauseQuestion? FindDoubt(LabRun run, NodeId member) =>
         (from index in Enumerable.Range(0, run.Cluster.NodeCount)
@@ -386,6 +394,13 @@ internal sealed class SiteLab : SiteScreen
 
         await _lab.SendAsync(new Pause());
         var view = _lab.View;
+        if (view is { Selected: null, Subject.Member: null, Lens: null, IsWritten: true }
+            && QuestionOfValue(view) is { } ofValue)
+        {
+            await _why.AskAsync(view, ofValue);
+            return;
+        }
+
         var node = view.Selected?.Id ?? view.Subject.Member ?? _target;
         var observer = view.NodeRows.FirstOrDefault(row => row.IsUp && row.Id != node)?.Id ?? view.FirstAwake;
         var doubt = await _lab.ReadAsync(run => FindDoubt(run, node));

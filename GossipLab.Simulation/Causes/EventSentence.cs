@@ -32,7 +32,7 @@ internal static class EventSentence
             Rule.SuspectAccepted when what.From == node => $"{node} began to suspect {subject} at {at}",
             Rule.SuspectAccepted => $"{node} began to suspect {subject} at {at}, as reported by {what.From}",
             Rule.AliveClearsSuspect =>
-                $"{node} no longer suspected {subject} at {at}: it refuted with incarnation {number}",
+                $"{node} no longer suspected {subject} at {at}: {subject} refuted with incarnation {number}",
             Rule.AliveRevives => $"{node} marked {subject} as alive again at {at}, with incarnation {number}",
             Rule.MemberReaped => $"{node} removed {subject} from its member list at {at}",
             Rule.AliveJoined => $"{node} first heard of {subject} at {at}",

@@ -154,6 +154,30 @@ public sealed class SiteScreenTests
         Assert.StartsWith("Why does n0 believe this about n3?", await site.TextAsync(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Why_is_about_the_value_if_the_caption_is()
+    {
+        await using var site = await SiteRig.OpenAsync("/lab?s=hello&t=12000");
+        await site.PressAsync(SiteTestIds.Kill);
+        await site.PressAsync(SiteTestIds.Set);
+
+        await site.PressAsync(SiteTestIds.Why);
+
+        Assert.StartsWith("Why does n1 not hold the newest value", await site.TextAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_answer_of_a_step_with_several_runs_is_not_called_that_of_the_run_on_the_stage()
+    {
+        await using var site = await SiteRig.OpenAsync("/learn/two-truths/5");
+        var question = (await site.FindAsync<QuestionBlock>(LessonTestIds.Field)).Question.Key;
+        await site.Screen.ActAsync(new SiteRequest(SiteAction.Answer) { Text = question });
+
+        await site.ActAsync(SiteAction.Skip);
+
+        Assert.StartsWith("Right answer: every", await site.TextAsync(LessonTestIds.Answer), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("/lab?s=swim-1000&n=2000",
         "It has 2,000 nodes. With its failure detector, this site simulates at most 1,024.")]

@@ -95,7 +95,7 @@ internal static class EventText
         Rule.AliveClearsSuspect or Rule.AliveRevives when what.Number == 0 => // Redis has no incarnations.
             $"{node} marks {what.Subject} as alive again",
         Rule.AliveClearsSuspect =>
-            $"{node} no longer suspects {what.Subject}: it refuted with incarnation {Text(what.Number)}",
+            $"{node} no longer suspects {what.Subject}, which refuted with incarnation {Text(what.Number)}",
         Rule.AliveRevives => $"{node} marks {what.Subject} as alive again, incarnation {Text(what.Number)}",
         Rule.SuspectAccepted => $"{node} suspects {what.Subject}{SourceOf(node, what)}",
         Rule.SuspicionTimeout => $"{node} declares {what.Subject} dead: the suspicion timed out",
