@@ -33,7 +33,8 @@ internal static class DataLosses
                     break;
                 case LogEventKind.LoadedKeys or LogEventKind.Synchronized or LogEventKind.ReplicaConnected
                     or LogEventKind.PrimaryLost:
-                case LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable when !hasStart:
+                case LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable
+                    or LogEventKind.ReplicationResumed when !hasStart:
                     mayHaveKeys = true;
                     break;
                 case LogEventKind.LoadedNothing when mayHaveKeys:

@@ -97,7 +97,7 @@ internal static class FrozenProcesses
 
     private static LogSilence? SilenceAround(LogMember member, LogOutage outage)
     {
-        // A log that begins when the member returns was silent before.
+        // A log that begins when the member returns fits a freeze. LogCoverage decides whether that is enough.
         if (member.First is { } first && !outage.IsOpen && (first - outage.End).Duration() <= 2 * Moment)
         {
             return new LogSilence(outage.From, first);
@@ -135,7 +135,7 @@ internal static class FrozenProcesses
                 + $"{LogTime.Write(outage.From)} and {LogTime.Write(outage.End)}.",
                 found => found.Subject == member && outage.Contains(found.At) && found.Kind == LogEventKind.Suspicion),
         };
-        if (SilenceAround(facts.Log.Members[member], outage) is { } silence)
+        if (!LogCoverage.BeginsLate(facts, outage) && SilenceAround(facts.Log.Members[member], outage) is { } silence)
         {
             evidence.Insert(0, facts.Cite($"{name} wrote nothing to its log until {LogTime.Write(silence.To)}, and "
                 + "then continued without a restart.", found => found.Author == member && found.At >= silence.To));
@@ -159,12 +159,23 @@ internal static class FrozenProcesses
             For = evidence,
             Rivals = facts.Log.Members[member].HasFile ? [] : [FaultKind.OverloadedMember],
             IsStated = IsStated(facts, outage),
-            Against = facts.Log.Members[member].HasFile ? [] :
-            [
-                new LogEvidence($"The log of {name} is missing. If it has lines from this time, {name} was slow, not "
-                    + "frozen.",
-                    []),
-            ],
+            Against = [.. FindDoubts(facts, outage)],
         };
+    }
+
+    private static IEnumerable<LogEvidence> FindDoubts(LogFacts facts, LogOutage outage)
+    {
+        var member = facts.Log.Members[outage.Member];
+        var slow = $"If it has lines from this time, {member.Name} was slow, not frozen.";
+        if (!member.HasFile)
+        {
+            yield return new LogEvidence($"The log of {member.Name} is missing. {slow}", []);
+        }
+        else if (LogCoverage.BeginsLate(facts, outage))
+        {
+            var first = LogTime.Write(member.First.GetValueOrDefault());
+            yield return new LogEvidence($"The log of {member.Name} begins only at {first}, so it cannot show whether "
+                + $"a restart ended that. Read the earlier part. {slow}", []);
+        }
     }
 }

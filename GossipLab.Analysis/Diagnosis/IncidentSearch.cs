@@ -37,6 +37,9 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
 
         causes.AddRange(Remaining.SelectMany(Apply));
+
+        // The problems of such a cause stay removed, so that no weaker rule explains them.
+        causes.RemoveAll(cause => !LogCoverage.Supports(facts, cause));
         var isMostExplained = causes.Sum(cause => cause.Share) >= MinTotalShare;
         return
         [
@@ -122,10 +125,19 @@ internal sealed class IncidentSearch(LogFacts facts)
             _ => "",
         };
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
+        var title = $"{facts.NameOf(member)} was {what}{pool}{extent}. The logs do not tell why.";
+        var advice = OpenQuestions.NextStep(facts, [member]);
+        var first = LogTime.Write(facts.Log.Members[member].First.GetValueOrDefault());
+        if (LogCoverage.BeginsLate(facts, outages[0]) && first != LogTime.Write(outages[0].From))
+        {
+            title += $" Its own log begins only at {first}.";
+            advice = OpenQuestions.LongerLogs;
+        }
+
         return new LikelyCause(FaultKind.Unknown, [member])
         {
-            Title = $"{facts.NameOf(member)} was {what}{pool}{extent}. The logs do not tell why.",
-            Advice = OpenQuestions.NextStep(facts, [member]),
+            Title = title,
+            Advice = advice,
             From = outages[0].From,
             To = outages[^1].To,
             Period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End),

@@ -277,4 +277,10 @@ public enum LogEventKind
 
     /// <summary>The author is no longer the leader of the servers.</summary>
     LeadershipLost,
+
+    /// <summary>The author asks its primary to continue a replication that has made progress before.</summary>
+    ReplicationResumed,
+
+    /// <summary>The author asks a primary for its data, and has not replicated any before.</summary>
+    ReplicationBegun,
 }

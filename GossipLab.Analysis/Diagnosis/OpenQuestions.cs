@@ -3,6 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what logs show if they do not tell the cause, and what would help to find it.</summary>
 internal static class OpenQuestions
 {
+    public const string LongerLogs = "A longer part of the logs, from before the first problem on, may tell it.";
+
     private const int MinRepeats = 2;
 
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
@@ -227,8 +229,10 @@ internal static class OpenQuestions
             return "Add the log of another member from the same time.";
         }
 
-        return !facts.Log.Program.ReportsProbes || facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
-            ? "A longer part of the logs, from before the first problem on, may tell it."
+        var isLate = facts.AllOutages.Any(one => accused.Contains(one.Member) && LogCoverage.BeginsLate(facts, one));
+        return isLate || !facts.Log.Program.ReportsProbes
+            || facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
+            ? LongerLogs
             : "Logs at level DEBUG also have the pings without an answer, and may tell it.";
     }
 }

@@ -306,13 +306,19 @@ internal static class Partitions
                 ? [] : [FaultKind.OverloadedMember, FaultKind.PacketLoss],
             For =
             [
-                facts.Cite($"{facts.NamesOf(larger)} got no answer from the other side.",
+                facts.Cite($"{AccusersIn(larger, toSmaller: true)} got no answer from the other side.",
                     found => IsFrom(found, toSmaller: true)),
-                facts.Cite($"{facts.NamesOf(smaller)} got none either, so the processes were running.",
+                facts.Cite($"{AccusersIn(smaller, toSmaller: false)} got none either, so the processes were running.",
                     found => IsFrom(found, toSmaller: false)),
             ],
             Against = [Limits],
         };
+
+        string AccusersIn(int[] members, bool toSmaller)
+        {
+            int[] accusers = [.. members.Where(one => facts.By(one, from, to).Any(found => IsFrom(found, toSmaller)))];
+            return facts.NamesOf(accusers.Length > 0 ? accusers : members);
+        }
 
         bool IsFrom(LogEvent found, bool toSmaller) => found.Kind == LogEventKind.Suspicion && found.At >= from
             && found.At <= to && inSmaller.Contains(found.Subject) == toSmaller

@@ -58,11 +58,13 @@ internal static class SilentMembers
         return facts.Authors.All(other => restarted.Contains(other) || !(facts.Log.Members[other].Last > first.At));
     }
 
-    // A member that was away reports an election that the others have reported long before.
+    // A member that was away reports an election that the others have reported long before. Gossip can also
+    // bring an old report late, so a single line shows no election.
     private static bool HasMissedElection(LogFacts facts, int member, TimeSpan last)
     {
         var elections = facts.Log.Elections.Where(found => found.IsElection).ToList();
         return elections is [.., var latest] && latest.At > last + 2 * Settling
+            && facts.Log.Elections.Count(found => found.At > last && latest.At - found.At < CatchingUp) > 1
             && elections.Exists(found => found.Author == member) && !WasSeenSince(facts, member, latest.At)
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed
                 && outage.From < latest.At && latest.At - outage.End < CatchingUp)

@@ -29,8 +29,15 @@ internal static class UnnamedLogs
             // Nodes that failed together are told apart by the order in which they returned.
             var from = group.Min(id => id.FailedAt) + Moment;
             var taken = group[0].Candidates.OrderBy(log => FirstLineAfter(events, log, from)).ToList();
-            matches.AddRange(group.OrderBy(id => id.ReturnedAt).Select(id => id.Name).Zip(taken));
             ids.RemoveAll(group.Contains);
+
+            // The report of the failure may have been cut off.
+            if (taken.Exists(log => LogCoverage.BeginsAfter(log, group.Min(id => id.FailedAt))))
+            {
+                continue;
+            }
+
+            matches.AddRange(group.OrderBy(id => id.ReturnedAt).Select(id => id.Name).Zip(taken));
             ids.ForEach(id => id.Candidates.ExceptWith(taken));
         }
 

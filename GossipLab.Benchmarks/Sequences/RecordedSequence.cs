@@ -13,6 +13,7 @@ internal sealed record RecordedSequence(
     RecordedProgram Program, int Seed, IReadOnlyList<SequenceStep> Steps, IReadOnlyList<string[]> Logs)
 {
     private const string StepsFile = "steps.json";
+    private static readonly int[] TailLengths = [10, 15, 20, 30, 50];
 
     public string Name => $"{Program.Name}-{Seed}";
 
@@ -33,8 +34,8 @@ internal sealed record RecordedSequence(
     }
 
     /// <summary>
-    /// Returns what an operator may have: all logs up to each step, the logs from each step on, and those of only some
-    /// members.
+    /// Returns what an operator may have: all logs up to each step, the logs from each step on, those of only some
+    /// members, and the last lines of each log before each step.
     /// </summary>
     public IEnumerable<LogExcerpt> Excerpts()
     {
@@ -43,7 +44,8 @@ internal sealed record RecordedSequence(
         var early = Enumerable.Range(1, end).Select(until => new LogExcerpt(null, until, all));
         var late = Enumerable.Range(0, end).Select(from => new LogExcerpt(from, end, all));
         int[][] groups = [.. all.Select(one => all.Except([one]).ToArray()), all[..3], all[3..], [0, 4], [1]];
-        return early.Concat(late).Concat(groups.Select(group => new LogExcerpt(null, end, group)));
+        var tails = early.SelectMany(whole => TailLengths.Select(length => whole with { Tail = length }));
+        return early.Concat(late).Concat(groups.Select(group => new LogExcerpt(null, end, group))).Concat(tails);
     }
 
     /// <summary>Returns an excerpt as one text, with a heading for each log.</summary>
@@ -51,7 +53,8 @@ internal sealed record RecordedSequence(
     {
         var first = excerpt.From is { } from ? Steps[from].Lines[member] : 0;
         var end = Steps[excerpt.Until].Lines[member];
-        return Logs[member][first..end].Prepend($"==> {SequenceStep.NameOf(member)} <==");
+        return Logs[member][first..end].TakeLast(excerpt.Tail ?? end)
+            .Prepend($"==> {SequenceStep.NameOf(member)} <==");
     }).Append(""));
 
     /// <summary>Diagnoses an excerpt without the simulation, which can only withdraw a cause.</summary>
@@ -82,11 +85,23 @@ internal sealed record RecordedSequence(
 /// <param name="Members">The members whose logs it has.</param>
 internal sealed record LogExcerpt(int? From, int Until, IReadOnlyList<int> Members)
 {
+    /// <summary>The number of last lines that it has of each log; null for all.</summary>
+    public int? Tail { get; init; }
+
     /// <summary>Whether it has the logs of all members from before the first fault.</summary>
-    public bool IsComplete => From is null or 0 && Members.Count == SequencePlan.Members;
+    public bool IsComplete => From is null or 0 && Tail is null && Members.Count == SequencePlan.Members;
+
+    /// <summary>The kind of logs under which its answer is counted.</summary>
+    public string Kind => this switch
+    {
+        { Tail: not null } => "tails of",
+        { IsComplete: true } => "complete",
+        _ => "incomplete",
+    };
 
     public override string ToString() => this switch
     {
+        { Tail: { } tail } => $"tail-{tail}-at-{Until}",
         { From: { } from } => $"from-{from}",
         { IsComplete: true } => $"until-{Until}",
         _ => $"only-{string.Concat(Members.Select(SequenceStep.NameOf))}",

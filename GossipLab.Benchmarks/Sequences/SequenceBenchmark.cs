@@ -38,7 +38,7 @@ public static class SequenceBenchmark
     /// <returns>Whether no answer is wrong.</returns>
     public static bool Judge(string folder, TextWriter output)
     {
-        var answers = new List<(bool IsComplete, bool IsWrong)>();
+        var answers = new List<(string Kind, bool IsWrong)>();
         var faults = new List<bool>();
         foreach (var sequence in RecordedSequence.In(folder))
         {
@@ -46,7 +46,7 @@ public static class SequenceBenchmark
             {
                 var judge = new SequenceJudge(sequence, excerpt);
                 var wrong = judge.FindWrong();
-                answers.Add((excerpt.IsComplete, wrong.Count > 0));
+                answers.Add((excerpt.Kind, wrong.Count > 0));
                 wrong.ForEach(text => output.WriteLine($"{sequence.Name} {excerpt} | {text}"));
                 if (excerpt.From is null && excerpt.IsComplete && excerpt.Until == sequence.Steps.Count - 1)
                 {
@@ -56,9 +56,9 @@ public static class SequenceBenchmark
         }
 
         output.WriteLine($"{faults.Count(isNamed => isNamed)} of {faults.Count} faults have their cause.");
-        foreach (var same in answers.GroupBy(answer => answer.IsComplete))
+        foreach (var same in answers.GroupBy(answer => answer.Kind))
         {
-            var logs = same.Key ? "complete" : "incomplete";
+            var logs = same.Key;
             output.WriteLine($"{same.Count(one => one.IsWrong)} of {same.Count()} answers to {logs} logs are wrong.");
         }
 

@@ -104,6 +104,7 @@ internal static class RedisLog
             OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
             OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with { Read = ReadReplicaLost },
             OfAuthor(" asks for synchronization", LogEventKind.ReplicaConnected) with { Read = ReadAddressBefore },
+            OfAuthor("Trying a partial resynchronization", LogEventKind.ReplicationResumed) with { Read = ReadOffset },
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
@@ -220,6 +221,11 @@ internal static class RedisLog
     private static LogMessage ReadReplicaLost(
         LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         after.StartsWith("(rdbchannel)") ? message with { Kind = LogEventKind.ReplicaConnected } : message;
+
+    // A node that has neither got nor made any change asks for the offset 1.
+    private static LogMessage ReadOffset(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        after.Contains(":1)", StringComparison.Ordinal)
+            ? message with { Kind = LogEventKind.ReplicationBegun } : message;
 
     private static ReadOnlySpan<char> LastIdOf(ReadOnlySpan<char> text)
     {

@@ -81,7 +81,8 @@ public sealed class IncidentTests
             reader.Append(File.ReadAllText(file));
         }
 
-        Assert.Equal("r2-fb180bde stood still, and continued.", ClusterDiagnosis.Of(reader.Finish()).Summary);
+        var incident = Assert.Single(ClusterDiagnosis.Of(reader.Finish()).Incidents);
+        Assert.Matches("^r2-fb180bde was flagged as failed for .* Its own log begins only at ", incident.Title);
     }
 
     [Theory]
