@@ -32,6 +32,7 @@ internal static class PackedLogs
     }
 
     /// <summary>Returns whether an error of the library means that it cannot read the file.</summary>
+    /// <remarks>Not all of its errors for such files have its own type.</remarks>
     public static bool IsDamage(Exception error) =>
         error is SharpCompressException or NotImplementedException or IndexOutOfRangeException;
 
