@@ -29,6 +29,7 @@ internal sealed class DownloadCheck(NewComputer computer, IBrowser browser, stri
         var files = ListFiles();
         await StepAsync("dashboard: browser, second start, story on real processes, /build, end", UseDashboardAsync);
         await StepAsync("dashboard: port 5080 is taken; it ends with a killed command", UseOtherPortAsync);
+        await StepAsync("dashboard: --port without a command", ChoosePortAsync);
         await StepAsync("challenge", JudgeScriptAsync);
         await StepAsync("diagnose", DiagnoseAsync);
         await StepAsync("node", RunNodeAsync);
@@ -151,6 +152,15 @@ internal sealed class DownloadCheck(NewComputer computer, IBrowser browser, stri
         var processes = DescendantsOf(dashboard.Id);
         await dashboard.SignalAsync("KILL");
         await WaitUntilAsync(() => !processes.Exists(ProcessFamily.IsRunning), "the dashboard is left");
+    }
+
+    private async Task ChoosePortAsync()
+    {
+        var port = FormattableString.Invariant($"{ChildNode.FreePort()}");
+        using var dashboard = computer.Start("--port", port);
+        RequireText(await dashboard.UntilAsync(NewComputer.Running), $"http://localhost:{port}");
+        await dashboard.SignalAsync("TERM");
+        await dashboard.EndAsync(ExitCode.Done);
     }
 
     private async Task JudgeScriptAsync()

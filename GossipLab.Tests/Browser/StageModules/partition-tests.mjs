@@ -167,3 +167,13 @@ export function A_partition_line_keeps_its_distance_from_nodes() {
     }
   }
 }
+
+export function The_line_of_a_healed_partition_fades_out_only_in_the_layout_that_it_was_drawn_for() {
+  const { shapes } = drawn(16, [range(0, 8)], Laptop);
+  const healed = { n: 16, partitions: [] };
+
+  const same = buildPartitions(shapes, healed, layOut('auto', 16, Laptop, null), 1);
+  const other = buildPartitions(shapes, healed, layOut('auto', 16, Phone, null), 1);
+
+  equal([same.length, other.length], [1, 0]);
+}

@@ -267,7 +267,7 @@ class Stage {
 
   #resize() {
     Object.assign(this.#picture, { size: this.#surface.size, dpr: this.#surface.dpr });
-    if (this.#hasFrame && this.#surface.isVisible) {
+    if (this.#hasFrame && !this.#awaitsRun && this.#surface.isVisible) {
       // A new size clears the canvases. Waiting for the next frame would show an empty stage once.
       this.#renderer.invalidate();
       this.#renderer.draw({ isMoving: false });
