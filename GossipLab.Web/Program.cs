@@ -38,10 +38,7 @@ if (ServerConfiguration.TryRead(builder.Configuration, args, out var options) is
     return ServerConfiguration.WrongSetting;
 }
 
-// Reading the lessons takes as long as all the rest of the start, so another processor does it meanwhile.
-var ownLessons = LessonFolder.Read(builder.Configuration["lessons"]);
-var lessons = new Lazy<LessonCatalog>(() => new LessonCatalog(ownLessons));
-Task.Run(() => lessons.Value).Observe();
+Task.Run(WarmUp.PlayHomeAsync).Observe();
 
 builder.WebHost.UseStaticWebAssets(); // Otherwise only a published build finds its files outside Development.
 builder.WebHost.UseConfiguredAddresses(builder.Configuration);
@@ -63,7 +60,8 @@ builder.Services.AddScoped<ContentSecurity>();
 builder.Services.AddSingleton<AssetBundles>();
 builder.Services.AddSingleton(TimeProvider.System);
 builder.Services.AddSingleton<LabDirectory>();
-builder.Services.AddSingleton(_ => lessons.Value);
+builder.Services.AddSingleton(new LessonCatalog(LessonFolder.Read(builder.Configuration["lessons"])));
+builder.Services.AddHostedService<WarmUp>();
 builder.Services.AddTransient(services => services.GetRequiredService<VisitorRuns>().CreateWatch());
 builder.Services.AddScoped<LessonProgress>();
 builder.Services.AddScoped<LessonFiles>();

@@ -14,38 +14,27 @@ public sealed class LessonCatalog
 {
     private const string Library = "GossipLab.Teaching.Lessons.Library.";
 
-    /// <summary>Reads all lessons.</summary>
+    private readonly Lazy<Contents> _contents;
+
+    /// <summary>
+    /// Creates the catalog. The lessons are read at their first use, because that takes as long as the rest of the
+    /// start of the dashboard.
+    /// </summary>
     /// <param name="own">Additional lessons, which the host has read.</param>
     public LessonCatalog(params IEnumerable<LessonFile> own)
     {
-        var lessons = new List<Lesson>();
-        var assembly = typeof(LessonCatalog).Assembly;
-        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith(Library)).Order())
-        {
-            // The name comes from the assembly itself.
-            using var file = new StreamReader(assembly.GetManifestResourceStream(name)!);
-            Add(lessons, name, file.ReadToEnd(), isOwn: false);
-        }
-
-        foreach (var file in own)
-        {
-            AddOwn(lessons, file);
-        }
-
-        All = [.. lessons.Where(lesson => lesson.Story is null).OrderBy(lesson => lesson.Number)];
-        Stories = [.. lessons.Where(lesson => lesson.Story is not null)];
+        LessonFile[] files = [.. own];
+        _contents = new Lazy<Contents>(() => ReadAll(files));
     }
 
     /// <summary>The valid lessons with questions, built in or from the folder, in order.</summary>
-    public IReadOnlyList<Lesson> All { get; }
+    public IReadOnlyList<Lesson> All => _contents.Value.Lessons;
 
     /// <summary>The valid stories: the built-in one, then those from the folder.</summary>
-    public IReadOnlyList<Lesson> Stories { get; }
+    public IReadOnlyList<Lesson> Stories => _contents.Value.Stories;
 
     /// <summary>The errors of the files that could not be used.</summary>
-    public IReadOnlyList<(string File, LessonError Error)> Errors => _errors;
-
-    private readonly List<(string File, LessonError Error)> _errors = [];
+    public IReadOnlyList<(string File, LessonError Error)> Errors => _contents.Value.Errors;
 
     // Keyed by object identity: steps may share a scenario, and lessons may be garbage-collected.
     private readonly ConditionalWeakTable<
@@ -91,30 +80,49 @@ public sealed class LessonCatalog
         return errors;
     }
 
-    // Errors are shown on the lessons page. They do not prevent the use of the other lessons.
-    private void AddOwn(List<Lesson> lessons, LessonFile file)
+    private static Contents ReadAll(LessonFile[] own)
     {
-        var error = file.ReadError ?? ParserGuard.FindError(() => Add(lessons, file.Name, file.Text, isOwn: true));
-        if (error is not null)
+        var lessons = new List<Lesson>();
+        var errors = new List<(string, LessonError)>();
+        var assembly = typeof(LessonCatalog).Assembly;
+        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith(Library)).Order())
         {
-            _errors.Add((file.Name, new LessonError(1, error)));
+            // The name comes from the assembly itself.
+            using var file = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            Add(lessons, errors, new LessonFile(name, file.ReadToEnd()), isOwn: false);
         }
+
+        // Errors are shown on the lessons page. They do not prevent the use of the other lessons.
+        foreach (var file in own)
+        {
+            if ((file.ReadError ?? ParserGuard.FindError(() => Add(lessons, errors, file, isOwn: true))) is { } error)
+            {
+                errors.Add((file.Name, new LessonError(1, error)));
+            }
+        }
+
+        return new Contents(
+            [.. lessons.Where(lesson => lesson.Story is null).OrderBy(lesson => lesson.Number)],
+            [.. lessons.Where(lesson => lesson.Story is not null)], errors);
     }
 
     // Built-in lessons are played by the tests. Playing them here would add a second to every start.
-    private void Add(List<Lesson> lessons, string file, string text, bool isOwn)
+    private static void Add(List<Lesson> lessons, List<(string, LessonError)> errors, LessonFile file, bool isOwn)
     {
-        var errors = isOwn ? Check(text, out var lesson) : LessonReader.Read(text, out lesson);
-        _errors.AddRange(errors.Select(error => (file, error)));
+        var found = isOwn ? Check(file.Text, out var lesson) : LessonReader.Read(file.Text, out lesson);
+        errors.AddRange(found.Select(error => (file.Name, error)));
         if (lesson is not null && lessons.Exists(other => other.Slug == lesson.Slug))
         {
-            _errors.Add((file, new LessonError(1, $"a lesson \"{lesson.Slug}\" already exists")));
+            errors.Add((file.Name, new LessonError(1, $"a lesson \"{lesson.Slug}\" already exists")));
         }
         else if (lesson is not null)
         {
             lessons.Add(lesson);
         }
     }
+
+    private sealed record Contents(
+        IReadOnlyList<Lesson> Lessons, IReadOnlyList<Lesson> Stories, IReadOnlyList<(string, LessonError)> Errors);
 }
 
 /// <summary>A lesson file as the host has read it.</summary>
