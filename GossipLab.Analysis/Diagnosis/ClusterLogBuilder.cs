@@ -111,10 +111,11 @@ internal sealed class ClusterLogBuilder
     {
         var assumptions = NumberedFiles.Unite(sources, _names.Names);
         JoinRotated(sources);
-        var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build() with
+        var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build();
+        log = log with
         {
             Listed = Listed,
-            Assumptions = assumptions,
+            Assumptions = [.. assumptions, .. log.Assumptions],
             Texts = _texts,
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,

@@ -15,6 +15,9 @@ public enum Absence
     /// <summary>It was suspected in the last seconds of the logs.</summary>
     Suspected,
 
+    /// <summary>Some have declared it failed without a confirmation, although it had answered again.</summary>
+    Disputed,
+
     /// <summary>It has left, or was shut down on request.</summary>
     Left,
 
@@ -141,6 +144,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.SecondPool } => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when outage.IsOpen && facts.By(outage.Member).LastOrDefault().IsLoadFailure => Absence.Down,
+            not { Kind: FaultKind.Partition } when LoneVerdicts.IsOutdated(facts, outage) => Absence.Disputed,
 
             // The smaller side of a partition lists the larger one as failed. That counts only if its own side agrees.
             { Kind: FaultKind.Partition, Period.Until: null } when !cause.Members.Contains(outage.Member)
@@ -170,6 +174,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
+        if (kind == Absence.Down && shutdown is null && LoneVerdicts.IsDoubtful(facts, outage))
+        {
+            kind = Absence.ListedAsFailed;
+        }
+
+        if (kind == Absence.ListedAsFailed && Removals.FindForced(facts, outage) is { } removal)
+        {
+            return new AbsentMember(outage.Member, Absence.Removed, removal.At);
+        }
+
         if (kind == Absence.ListedAsFailed && IsOnlyInferred(facts, outage))
         {
             return member.Last > outage.From ? null
@@ -243,7 +257,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
         {
             [] => Absence.GoneFromSecondPool,
-            var own when own.TrueForAll(found => found.IsForced) => Absence.Removed,
+            var own when own.TrueForAll(found => found.IsForced || LoneVerdicts.IsResultOfVerdict(facts, found)) =>
+                Absence.Removed,
             _ => Absence.Left,
         };
         if (leaves is [.., var first])
@@ -314,9 +329,20 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var isWhole = Enumerable.Range(0, facts.MemberCount).Where(member => facts.Log.Members[member].HasFile)
             .All(member => facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Started, TimeSpan.MinValue)));
         var word = facts.Log.Program.FailedWord;
-        return isWhole && !facts.Restarts.Any(restart => facts.Starts.BeginsLog(restart)) ? $"no member is {word}"
-            : $"no line shows a member that is {word}. Logs without their start cannot show one that failed earlier";
+        var noLine = $"no line shows a member that is {word}";
+        if (!isWhole || facts.Restarts.Any(restart => facts.Starts.BeginsLog(restart)))
+        {
+            return $"{noLine}. Logs without their start cannot show one that failed earlier";
+        }
+
+        return facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member))
+            ? $"{noLine}. A member that restarts does not learn of those that failed while it was down"
+            : $"no member is {word}";
     }
+
+    // A process that has to refute at its start was a member before.
+    private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)
+        || facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Refutation, TimeSpan.MinValue));
 
     private static string Describe(LogFacts facts, List<AbsentMember> same)
     {
@@ -326,6 +352,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             var last = LogTime.Write(same.Max(absent => absent.Since));
             return $"{names} {(isOne ? "has" : "have")} written nothing since {last}, and may be down";
+        }
+
+        if (same[0].Kind == Absence.Disputed)
+        {
+            var listers = facts.AllOutages.Where(outage => same.Exists(absent => absent.Member == outage.Member))
+                .Where(outage => LoneVerdicts.IsOutdated(facts, outage)).SelectMany(outage => outage.Listers);
+            return $"{names} had answered again, but {facts.NamesOf([.. listers.Distinct().Order()])} still took "
+                + $"{(isOne ? "it" : "them")} for failed, which no other member confirmed";
         }
 
         var word = facts.Log.Program.FailedWord;

@@ -134,6 +134,11 @@ internal sealed class IncidentSearch(LogFacts facts)
             advice = OpenQuestions.LongerLogs;
         }
 
+        if (Removals.FindForced(facts, outages[^1]) is { } removal)
+        {
+            title += $" It was removed at {LogTime.Write(removal.At)}, by force-leave or automatically.";
+        }
+
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = title,

@@ -26,6 +26,9 @@ internal static class InterruptionSearch
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(30);
 
+    // A server that starts waits for up to 10 s until its first election.
+    private static readonly TimeSpan FirstElection = TimeSpan.FromSeconds(15);
+
     /// <summary>Returns the interruptions in the order of their start; of very many, the longest.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="state">Who is missing at its end.</param>
@@ -117,7 +120,8 @@ internal static class InterruptionSearch
             }
             else if (!(found.At - elected <= SameEnd)) // A leader that wakes up writes its lines in any order.
             {
-                gaps.Add(new Report(found, found.At, Until: null, facts.End - found.At <= MaxPause));
+                var isOngoing = facts.End - found.At <= MaxPause;
+                gaps.Add(new Report(found, found.At, Until: null, isOngoing) { LastFound = elected });
             }
         }
 
@@ -135,10 +139,13 @@ internal static class InterruptionSearch
         .Any(found => found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped);
 
     // A process that has just started has yet to learn of the leader. Its log may begin right after the start.
-    private static bool IsOfStart(LogFacts facts, Report gap) =>
-        gap.Until - facts.Log.Members[gap.First.Author].First <= Moment
-        || facts.By(gap.First.Author, (gap.Until ?? gap.Last) - MaxElection, gap.First.At)
-            .Any(found => found.Kind == LogEventKind.Started);
+    private static bool IsOfStart(LogFacts facts, Report gap)
+    {
+        var earliest = gap.Until - MaxElection ?? gap.Last - FirstElection;
+        return gap.Until - facts.Log.Members[gap.First.Author].First <= Moment
+            || facts.By(gap.First.Author, earliest, gap.First.At)
+                .Any(found => found.Kind == LogEventKind.Started && !(gap.LastFound > found.At + Moment));
+    }
 
     private static List<List<Report>> Group(IEnumerable<Report> reports, Func<Report, Report, bool> isSame)
     {
@@ -299,5 +306,9 @@ internal static class InterruptionSearch
     }
 
     /// <summary>What one member reports: its first and last sign, and the line that ends it.</summary>
-    private sealed record Report(LogEvent First, TimeSpan Last, TimeSpan? Until, bool IsOngoing);
+    private sealed record Report(LogEvent First, TimeSpan Last, TimeSpan? Until, bool IsOngoing)
+    {
+        /// <summary>Time at which the member had last found what it misses; null if no line tells.</summary>
+        public TimeSpan? LastFound { get; init; }
+    }
 }

@@ -262,6 +262,11 @@ internal sealed class LogFacts
         var outages = telling ?? cause.Outages
             .Where(outage => members.Count == 0 || members.Contains(outage.Member) || outage.First.IsSecondPool)
             .ToList();
+        if (cause.Kind == FaultKind.FrozenProcess && outages.Exists(outage => !outage.IsOpen))
+        {
+            outages.RemoveAll(outage => LoneVerdicts.IsDoubtful(this, outage));
+        }
+
         var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
         var minPause = cause switch
         {

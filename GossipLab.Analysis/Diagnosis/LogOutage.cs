@@ -144,6 +144,7 @@ public sealed class LogOutage
 
         var joins = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Joined);
         var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
+        var conflicts = new EventIndex(log, one => one.Subject, one => one.Kind == LogEventKind.AddressConflict);
         foreach (var outage in returned)
         {
             var latest = outage.End + NewFault;
@@ -151,7 +152,9 @@ public sealed class LogOutage
                 .Where(found => found.IsSecondPool == outage.First.IsSecondPool)
                 .Where(found => outage._listers.Contains(found.Author))
                 .Select(found => (TimeSpan?)found.At).FirstOrDefault();
-            var isMissedLater = outage._listers.Any(lister => log.Members[lister].Last > latest);
+            var isMissedLater = outage._listers.Any(lister => log.Members[lister].Last > latest)
+                || conflicts.Of(outage.Member, outage.End - Moment, latest)
+                    .Any(found => outage._listers.Contains(found.Author));
             if (!(join <= latest) && (isMissedLater || (outage._hasRunOn && IsFoundByNewcomer(outage))))
             {
                 outage.ReturnedAt = join;

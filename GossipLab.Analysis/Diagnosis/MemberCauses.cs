@@ -110,6 +110,8 @@ internal static class MemberCauses
         var reason = (kind, named) switch
         {
             (LogEventKind.SameId, []) => "it has the node id of another member",
+            (LogEventKind.SameId, [var only]) when only == member =>
+                "it runs under a new name, with the node id of the old one",
             (LogEventKind.SameId, _) => $"it has the node id of {facts.NamesOf(named)}",
             _ when others.Length == 0 => "it is of another data center",
             _ => $"it is of another data center than {facts.NamesOf(others)}",

@@ -20,6 +20,7 @@ internal sealed partial class MemberLinks(
     private readonly Dictionary<string, string> _aliases = []; // The member for a name that changes with each start.
     private readonly HashSet<string> _anonymous = [];
     private readonly HashSet<string> _inferred = [];
+    private readonly List<(string Log, string Member)> _guesses = [];
     private readonly ILookup<string, string> _byStem =
         names.Where(name => LogName.WithoutSuffix(name) != name).ToLookup(LogName.WithoutSuffix);
 
@@ -64,6 +65,7 @@ internal sealed partial class MemberLinks(
                 .. others.Select(name => new LogMember(name) { IsAddress = true }),
             ],
             Addresses = addresses,
+            Assumptions = [.. DescribeGuesses()],
             Events = LogClocks.InOrder(WithoutCopies(ofSource).Select(found => found with
             {
                 Author = ofSource[found.Author],
@@ -75,6 +77,16 @@ internal sealed partial class MemberLinks(
                 },
             })),
         };
+    }
+
+    private IEnumerable<string> DescribeGuesses()
+    {
+        if (_guesses.Count > 0)
+        {
+            var guesses = LogFacts.List([.. _guesses.Select(guess => $"{guess.Member} for \"{guess.Log}\"")]);
+            yield return $"The first member that a log lists was taken for its author: {guesses}. That is wrong if "
+                + "the log begins in the middle of a start; then name the file after its member.";
+        }
     }
 
     // A log can be given twice, or as two copies of different length.
@@ -145,6 +157,7 @@ internal sealed partial class MemberLinks(
             if (log.LikelyName is { } name && !accused.Contains((log.Index, name)) && !taken.Contains(MemberOf(name)))
             {
                 authors[log.Index] = MemberOf(name);
+                _guesses.Add((LabelOf(log), MemberOf(name)));
             }
         }
 

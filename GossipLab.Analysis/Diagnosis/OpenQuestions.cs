@@ -195,7 +195,6 @@ internal static class OpenQuestions
     /// <summary>Returns what would help. A log under another name may be the one that seems to be missing.</summary>
     public static string NextStep(LogFacts facts, List<int> accused)
     {
-        int[] anonymous = [.. facts.Authors.Where(member => facts.Log.Members[member].IsAnonymous)];
         int[] missing = [.. accused.Where(member => !facts.Log.Members[member].HasFile).Take(1)];
         var isOnlyPings = facts.Problems.Count > 0
             && facts.Problems.All(found => found.Kind == LogEventKind.FailedPing);
@@ -214,14 +213,9 @@ internal static class OpenQuestions
             return "Add the log of a third member from the same time.";
         }
 
-        if (missing.Length > 0 && anonymous.Length > 0 && facts.OnlyAuthor < 0)
+        if (missing is [var wanted])
         {
-            return $"No line tells which member wrote {facts.NamesOf(anonymous)}: name each file after its member.";
-        }
-
-        if (missing.Length > 0)
-        {
-            return $"Add the log of {facts.NamesOf(missing)} from the same time.";
+            return AskForLog(facts, wanted);
         }
 
         if (facts.OnlyAuthor >= 0)
@@ -234,5 +228,24 @@ internal static class OpenQuestions
             || facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
             ? LongerLogs
             : "Logs at level DEBUG also have the pings without an answer, and may tell it.";
+    }
+
+    // No member accuses itself. And a file server1.log beside a member server2 is named after its member.
+    private static string AskForLog(LogFacts facts, int member)
+    {
+        var name = facts.NameOf(member);
+        var accusers = facts.About(member).Where(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)
+            .Select(found => found.Author);
+        var stems = facts.Log.Members.Where(one => !one.IsAnonymous && !one.IsAddress).Select(StemOf).ToHashSet();
+        int[] candidates =
+        [
+            .. facts.Authors.Except(accusers).Where(author =>
+                facts.Log.Members[author] is { IsAnonymous: true } log && !stems.Contains(StemOf(log))),
+        ];
+        var request = $"Add the log of {name} from the same time.";
+        return candidates.Length == 0 || facts.OnlyAuthor >= 0 ? request
+            : $"{request} No line tells who wrote {facts.NamesOf(candidates)}: if {name} did, name the file after it.";
+
+        static string StemOf(LogMember one) => one.Name.AsSpan().TrimEnd("0123456789").ToString();
     }
 }

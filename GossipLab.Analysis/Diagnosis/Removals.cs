@@ -1,6 +1,9 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Alertmanager and Docker have one message for a member that left and one that failed.</summary>
+/// <summary>
+/// Finds out why a member is no longer listed. Alertmanager and Docker have one message for a member that left and one
+/// that failed.
+/// </summary>
 internal static class Removals
 {
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(10);
@@ -37,5 +40,19 @@ internal static class Removals
         }
 
         return log with { Events = events };
+    }
+
+    /// <summary>Returns the first line of a forced leave after which nobody lists the member; null for none.</summary>
+    public static LogEvent? FindForced(LogFacts facts, LogOutage outage)
+    {
+        if (outage is not { IsOpen: true, First.IsSecondPool: false } || !facts.HasLeft(outage.Member))
+        {
+            return null;
+        }
+
+        return facts.About(outage.Member, outage.From, TimeSpan.MaxValue)
+            .Where(found => !found.IsSecondPool && found.Author != found.Subject).Reverse()
+            .TakeWhile(found => found.Kind is not (LogEventKind.Failed or LogEventKind.Joined))
+            .LastOf(found => found.IsForced);
     }
 }

@@ -20,7 +20,7 @@ public sealed class OverlappingFaultTests
 
     [Fact]
     public void A_frozen_member_without_a_log_is_not_called_down() => Assert.Equal(
-        Absence.ListedAsFailed, Assert.Single(Of("wakes-without-its-log").State!.Absent).Kind);
+        Absence.Removed, Assert.Single(Of("wakes-without-its-log").State!.Absent).Kind);
 
     [Fact]
     public void A_member_that_falls_silent_while_it_is_cut_off_is_not_said_to_run() =>

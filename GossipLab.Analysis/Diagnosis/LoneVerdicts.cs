@@ -1,0 +1,69 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Weighs the verdict that a member has failed against the other lines. A member that gets no gossip misses the
+/// refutation, and its timer runs out while all others list the accused as alive.
+/// </summary>
+internal static class LoneVerdicts
+{
+    private const int MinPeers = 2;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(60);
+
+    /// <summary>Returns whether the verdicts of an outage cannot show that its member is down.</summary>
+    public static bool IsDoubtful(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes && outage.IsOpen
+        && (IsOutdated(facts, outage) || HasLaterContact(facts, outage) || HasOnlyImpairedWitnesses(facts, outage));
+
+    /// <summary>Returns whether the verdicts have no confirmation, and follow an answer of the accused.</summary>
+    public static bool IsOutdated(LogFacts facts, LogOutage outage)
+    {
+        if (outage is not { IsOpen: true, Accusers.Count: 0, First.IsSecondPool: false })
+        {
+            return false;
+        }
+
+        var lines = facts.About(outage.Member, outage.From - MaxSuspicion, TimeSpan.MaxValue)
+            .Where(found => !found.IsSecondPool).ToList();
+        if (lines.Where(found => found.At < outage.From).LastOf(IsAnswer) is not { } answer)
+        {
+            return false;
+        }
+
+        var earlier = lines.FindAll(found => found.At < answer.At);
+        var later = lines.FindAll(found => found.At >= answer.At);
+        return outage.Listers.All(HasOwnTimeout) && !later.Exists(IsNewSign);
+
+        bool HasOwnTimeout(int lister) =>
+            earlier.Exists(found => found.Kind == LogEventKind.Suspicion && found.Author == lister)
+            && later.Exists(one => one is { Kind: LogEventKind.DeclaredFailed, Number: 0 } && one.Author == lister);
+
+        bool IsNewSign(LogEvent found) => found.Kind is LogEventKind.Suspicion or LogEventKind.Stopped
+            || (found.Kind == LogEventKind.Left && !IsResultOfVerdict(facts, found));
+    }
+
+    /// <summary>
+    /// Returns whether a leave is the result of its author's verdict. Serf writes that if somebody has asked to remove
+    /// the member before.
+    /// </summary>
+    public static bool IsResultOfVerdict(LogFacts facts, LogEvent leave) => facts
+        .By(leave.Author, leave.At - Moment, leave.At)
+        .Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == leave.Subject);
+
+    private static bool IsAnswer(LogEvent found) => found.Author != found.Subject
+        && found.Kind is LogEventKind.Joined or LogEventKind.OnlyTcpAnswered;
+
+    private static bool HasLaterContact(LogFacts facts, LogOutage outage) =>
+        facts.By(outage.Member, outage.To + MaxSkew, TimeSpan.MaxValue).Any(IsAnswer);
+
+    // A refused connection shows the end of a process, whatever else is wrong with the witness.
+    private static bool HasOnlyImpairedWitnesses(LogFacts facts, LogOutage outage) => !outage.IsRefusing
+        && outage.Listers.Union(outage.Accusers).All(witness => IsImpaired(facts, witness, outage));
+
+    private static bool IsImpaired(LogFacts facts, int witness, LogOutage outage)
+    {
+        var own = facts.By(witness, outage.From - MaxSkew, outage.To + MaxSkew).ToList();
+        var withoutUdp = own.Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).DistinctBy(one => one.Subject);
+        return withoutUdp.Count() >= MinPeers || own.Exists(found => found.Kind == LogEventKind.SendRefused);
+    }
+}
