@@ -66,6 +66,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>The sentence in which this member says that the cluster does not work; null if it works.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>Whether it knows no other node and serves nothing, as a new or wiped node of Redis.</summary>
+    public bool IsInNoCluster { get; init; }
+
     /// <summary>Whether it is a replica without a link to its primary.</summary>
     public bool IsLinkDown { get; init; }
 

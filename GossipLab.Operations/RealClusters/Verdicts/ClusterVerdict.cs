@@ -25,6 +25,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 {
     private const int MaxNames = 8;
 
+    private const string OutOfSight = "The node that answers is no member of any cluster: it knows no other node and "
+        + "has no slots. The state of the cluster is unknown from here. Ask another node.";
+
     /// <summary>The verdict before the first answer.</summary>
     public static ClusterVerdict None { get; } = new(VerdictKind.Unknown, "No member has answered yet.");
 
@@ -87,6 +90,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var (kind, headline) = verdict switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
+            _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
             _ when facts is { MissingServers: > 0, Failed.Count: > 0 } =>
                 (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or missing."),
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
@@ -127,6 +131,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             return $"The cluster lists {facts.MissingServers:N0} fewer servers than its bootstrap_expect.{overlap}";
         }
 
-        return missing == 0 ? null : $"The cluster lists {missing:N0} fewer members than expected.";
+        return missing == 0 || facts.IsOutOfSight
+            ? null : $"The cluster lists {missing:N0} fewer members than expected.";
     }
 }

@@ -76,6 +76,9 @@ public sealed record ClusterFacts
     /// <summary>The name of the member that was entered, if the others have forgotten it; otherwise null.</summary>
     public string? Outsider { get; init; }
 
+    /// <summary>Whether all answers come from nodes that are in no cluster, so that they tell nothing.</summary>
+    public bool IsOutOfSight { get; init; }
+
     /// <summary>A sentence that says why the evidence is incomplete; null if it is complete.</summary>
     public string? Doubt { get; init; }
 }

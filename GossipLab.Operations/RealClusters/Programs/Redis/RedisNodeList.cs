@@ -54,6 +54,7 @@ internal sealed class RedisNodeList(string address)
         var program = isGarnet ? "Garnet" : redisOrValkey;
         var version = Fact($"{program.ToLowerInvariant()}_version");
         var members = nodes.Select(node => MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null });
+        var isAlone = nodes is [{ Slots: 0 }];
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
         {
             Program = $"{program} Cluster",
@@ -61,7 +62,8 @@ internal sealed class RedisNodeList(string address)
             DetectsFailures = !isGarnet,
             RemembersFailures = true,
             FailingIds = [.. nodes.Where(node => StateOf(node.Flags) != MemberState.Alive).Select(node => node.Id)],
-            Outage = OutageOf(nodes, self),
+            IsInNoCluster = isAlone,
+            Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
         };
     }

@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Programs.Redis;
 using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -142,6 +143,23 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { Outage = "No slots." };
 
         Assert.Equal("Down: The cluster is down. No slots.", TextOf(Round([])));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(6)]
+    public void A_wiped_node_of_Redis_tells_nothing_about_the_cluster(int expected)
+    {
+        _assessor = new MemberAssessor(_cluster) { Expected = expected };
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = "cluster_state:fail" }
+            .Read($"{new string('1', 40)} :6379@16379 myself,master - 0 0 0 connected\n");
+        _cluster.Add(answer.Members);
+        _cluster.OnAnswered(0, answer, _now);
+
+        Assert.Equal(
+            "Unknown: The node that answers is no member of any cluster: it knows no other node and has no slots. "
+                + "The state of the cluster is unknown from here. Ask another node.",
+            TextOf(Read()));
     }
 
     [Fact]
