@@ -29,7 +29,7 @@ internal static class Consequences
             {
                 yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over at "
                     + $"{LogTime.Write(won.At)}, {LogFacts.Seconds(won.At - from)} after the failure was noticed. "
-                    + "Clients also waited for the timeout before that.", found => found == won);
+                    + "Clients also waited until it was noticed.", found => found == won);
             }
 
             if (!HasOtherPrimaryFailed(facts, members, from, ok?.At ?? facts.End))

@@ -20,6 +20,11 @@ internal static class Consistency
                 + "their logs are complete.";
         }
 
+        if ((SwappedAddresses.FindDoubt(facts, causes) ?? OwnReports.FindDoubt(facts, causes)) is { } doubt)
+        {
+            return doubt;
+        }
+
         var lasting = causes.Where(cause => cause.Period.Until is null);
         if (lasting.Any(cause => !IsEnd(cause) && cause.Kind != FaultKind.FrozenProcess))
         {

@@ -45,6 +45,7 @@ internal static class CrashLoops
             For =
             [
                 facts.Cite("No shutdown comes before these starts.", crashes.Contains),
+                .. OwnReports.CiteCrashes(facts, member, from - notice, last.At),
                 .. emptied is null ? [] : new[] { facts.Cite("Its primary had no keys.", found => found == emptied) },
             ],
         }, found => found.Subject == member && found.At >= from - notice && found.At <= last.At + notice

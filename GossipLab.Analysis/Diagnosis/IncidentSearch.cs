@@ -15,11 +15,12 @@ internal sealed class IncidentSearch(LogFacts facts)
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
         MemberCauses.SingleInstance, MergedClusters.Find, WrongAddresses.Find, ReplicaCauses.WrongAnnouncement,
-        ReplicaCauses.OldAddresses, ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked,
+        ReplicaCauses.OldAddresses, SwappedAddresses.Find, ReplicaCauses.ReplicationBroken,
+        ReplicaCauses.FailoverBlocked, OwnReports.SlowScript,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
-        SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, StoppedProcesses.Find,
-        LoadFailures.Find, FrozenProcesses.FindStated, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen,
-        NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
+        SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
+        StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, Partitions.Find, FrozenProcesses.Find,
+        MissedMembers.Frozen, NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
     ];
 
     // These rest on the figures of all that remains.
@@ -86,6 +87,12 @@ internal sealed class IncidentSearch(LogFacts facts)
                 + "a member only after it was added. A later failure of it can appear as part of the first.";
         }
 
+        if (facts.Log.Program.UnseenRemoval is { } removal && facts.AllOutages.Any(outage =>
+            outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard } && !replaced.Contains(outage.Member)))
+        {
+            yield return removal;
+        }
+
         int[] inferred = [.. Enumerable.Range(0, facts.MemberCount).Where(one => facts.Log.Members[one].IsInferred)];
         if (inferred.Length > 0)
         {
@@ -108,8 +115,11 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
     }
 
-    private LikelyCause WithOwnWords(LikelyCause cause) =>
-        cause with { Advice = facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice) };
+    private LikelyCause WithOwnWords(LikelyCause cause) => cause with
+    {
+        Advice = ReplicaCauses.IsShutdownOfReplicas(facts, cause)
+            ? ReplicaCauses.ShutdownAdvice : facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice),
+    };
 
     private LikelyCause Describe(LogOutage[] outages)
     {

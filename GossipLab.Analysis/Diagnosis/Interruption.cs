@@ -262,7 +262,7 @@ internal static class InterruptionSearch
         }
 
         var when = LogTime.Write(until) == from ? $"at {from}" : $"from {from} to {LogTime.Write(until)}";
-        var before = isCertain ? "; clients of the failed primary had also waited for the timeout before that" : "";
+        var before = isCertain ? "; clients of the failed primary had also waited until it was missed" : "";
         return $"{whole}{names} refused commands for {LogFacts.Seconds(until - all.From)}, {when}{before}.{part}";
     }
 

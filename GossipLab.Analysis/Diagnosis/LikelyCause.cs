@@ -90,6 +90,9 @@ public enum FaultKind
     /// <summary>A replica gets no data from its primary, although both run.</summary>
     ReplicationBroken,
 
+    /// <summary>A script keeps a node from serving its clients.</summary>
+    SlowScript,
+
     /// <summary>A member was taken for failed, and the logs do not tell why.</summary>
     Unknown,
 }

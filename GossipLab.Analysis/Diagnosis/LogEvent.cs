@@ -283,4 +283,13 @@ public enum LogEventKind
 
     /// <summary>The author asks a primary for its data, and has not replicated any before.</summary>
     ReplicationBegun,
+
+    /// <summary>The author's process ends with a crash report.</summary>
+    Crashed,
+
+    /// <summary>A child process of the author ends with a crash report. The author can run on.</summary>
+    ChildCrashed,
+
+    /// <summary>A script has kept the author from serving its clients for seconds, and still runs.</summary>
+    SlowScript,
 }

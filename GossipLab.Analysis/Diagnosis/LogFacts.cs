@@ -246,6 +246,8 @@ internal sealed class LogFacts
             or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost or LogEventKind.PrimaryUnreachable
             or LogEventKind.ReplicationRefused => true,
         LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable => true,
+        LogEventKind.Crashed or LogEventKind.SlowScript => true,
+        LogEventKind.AddressChanged => SwappedAddresses.IsLasting(this, found),
         LogEventKind.Paused => !Starts.IsStarting(found),
         LogEventKind.Started => Starts.IsAfterCrash(found),
         LogEventKind.ConnectionTimeout or LogEventKind.ConnectionSilent when found.IsSync => true,

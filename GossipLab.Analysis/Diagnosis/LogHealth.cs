@@ -127,7 +127,7 @@ internal static class LogHealth
     {
         if (HasWarnings(facts.Log))
         {
-            return "No member was suspected, but the logs have warnings that need attention.";
+            return "No line shows a suspicion, but the logs have warnings that need attention.";
         }
 
         if (InterruptionSearch.HasLongGap(facts))
@@ -143,7 +143,7 @@ internal static class LogHealth
 
         if (DataLosses.Find(facts).Any())
         {
-            return "No member was suspected, but a node has replaced its data by an empty copy.";
+            return "No line shows a suspicion, but a node has replaced its data by an empty copy.";
         }
 
         return facts.Log.Listed.Any(row => row.Trouble is not null)
@@ -159,8 +159,9 @@ internal static class LogHealth
         }
 
         var needsMajority = facts.Log.Events.Any(found => found.Kind == LogEventKind.Available);
-        var link = needsMajority ? " A cut link between just two nodes can leave no line at all, and so can a replica "
-            + "that announces a wrong address, or a failure of all nodes at once." : "";
+        var link = needsMajority ? " A cut link between just two nodes can leave no line at all, and so can a pause "
+            + "or a blocked port on which no majority agrees, a replica that announces a wrong address, or a failure "
+            + "of all nodes at once." : "";
 
         // Without probes, the lines do not even tell how many nodes there are.
         return facts.Authors.Count == facts.MemberCount && facts.Log.Program.ReportsProbes ? ""

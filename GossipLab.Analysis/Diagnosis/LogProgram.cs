@@ -54,6 +54,12 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>What to do if a node is known only by its id; null if it has no such ids.</summary>
     internal string? UnknownNode { get; init; }
 
+    /// <summary>The note for a member that stays failed, if its removal would not be seen; otherwise null.</summary>
+    internal string? UnseenRemoval { get; init; }
+
+    /// <summary>Tells whether a line was written by a replica; null if its lines have no role.</summary>
+    internal Func<string, bool>? IsOfReplica { get; init; }
+
     /// <summary>Its words for a member that others take for failed, as in "n1 was listed as failed".</summary>
     internal string FailedWord { get; init; } = "listed as failed";
 

@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds what goes wrong between primaries and replicas, and failovers that somebody asked for.</summary>
 internal static class ReplicaCauses
 {
+    public const string ShutdownAdvice = "A replica serves no slots, so no failover was needed. If you planned the "
+        + "shutdown, nothing is wrong, but a primary cannot be replaced while it has no replica.";
+
     private const int MinAttempts = 2;
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
@@ -153,6 +156,13 @@ internal static class ReplicaCauses
             For = [facts.Cite("The failover was requested.", requests.ToHashSet().Contains)],
         };
     }
+
+    /// <summary>Returns whether an incident is a shutdown, and all of its members were replicas then.</summary>
+    public static bool IsShutdownOfReplicas(LogFacts facts, LikelyCause cause) =>
+        cause.Kind == FaultKind.Shutdown && facts.Log.Program.IsOfReplica is { } isOfReplica
+        && cause.Members.All(member => facts.By(member, cause.Period.From, cause.Period.Until ?? facts.End)
+            .Where(found => found.Kind == LogEventKind.Stopped).ToList() is [_, ..] stops
+            && stops.TrueForAll(stop => stop.Line >= 0 && isOfReplica(facts.Log.Texts[stop.Line])));
 
     /// <summary>Returns why logs with primaries and replicas do not prove health; null if nothing is open.</summary>
     public static string? FindDoubt(LogFacts facts)

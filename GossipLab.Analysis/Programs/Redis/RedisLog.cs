@@ -29,6 +29,15 @@ internal static class RedisLog
     private static readonly string[] AppendFileErrors =
         ["reading the append only file", "Error reading the RDB base file", "Reading the manifest file, at line"];
 
+    private static readonly string[] Crashes = [" crashed by signal: ", "=== ASSERTION FAILED", "# Guru Meditation: "];
+
+    // The first and the last line of a crash report stand for these.
+    private static readonly PhraseSearch CrashDetails = new(
+    [
+        "# Accessing address: ", "# Killed by PID: ", "# Crashed running the instruction", "# (0000",
+        "# Bio worker thread #", "# dump of function",
+    ]);
+
     // Lines with the level "warning" that every cluster writes. Redis 7.0 gives that level to most lines.
     private static readonly PhraseSearch Routine = new(
     [
@@ -59,6 +68,9 @@ internal static class RedisLog
                 UnknownNode = "Redis writes its id only when it starts: add the logs of all nodes, or put the first 8 "
                     + "letters of the id into the name of that node's file. "
                     + "CLUSTER NODES lists the address of each id.",
+                UnseenRemoval = "A node that was removed with CLUSTER FORGET after its failure still counts as failed "
+                    + "here. CLUSTER NODES shows whether it is listed.",
+                IsOfReplica = line => RoleOf(line) == 'S',
                 Advice = Advice,
             },
             new("Redis or Valkey without a cluster", MembershipOptions.Lan, [" is starting oO0O", "REPLICA sync"])
@@ -73,6 +85,8 @@ internal static class RedisLog
         [
             OfAuthor(" is starting oO0O", LogEventKind.Started),
             OfAuthor("User requested shutdown", LogEventKind.Stopped),
+            .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with { Read = ReadCrash }),
+            OfAuthor("Slow script detected: ", LogEventKind.SlowScript),
             OfAuthor("Failed listening on port", LogEventKind.StartFailed),
             OfAuthor("corrupted cluster config file", LogEventKind.StartFailed),
             OfAuthor("is already used by a different", LogEventKind.StartFailed),
@@ -84,6 +98,7 @@ internal static class RedisLog
             OfId("Failover auth granted to", LogEventKind.Mentioned),
             OfId("myself as a replica of", LogEventKind.Mentioned),
             OfId(" possibly failing", LogEventKind.Mentioned),
+            OfId("mismatching sender ID. About node", LogEventKind.Mentioned),
             new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
             OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
             OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
@@ -130,10 +145,11 @@ internal static class RedisLog
             + "cluster-node-timeout before it restarts.",
         [FaultKind.WrongAddress] = "Check cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port of "
             + "that node. All nodes and clients must reach them.",
-        [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. Run CLUSTER MEET on one node with the "
-            + "new address of each other one.",
+        [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. CLUSTER NODES on a node that "
+            + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those.",
         [FaultKind.FailoverBlocked] = "Bring the primary back if you can. Otherwise run CLUSTER FAILOVER FORCE on the "
-            + "replica, or TAKEOVER without a majority; what it has not replicated is lost.",
+            + "replica, or TAKEOVER without a majority; what it has not replicated is lost. Check its DBSIZE first: "
+            + "after a restart it can be empty.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it cannot take over.",
         [FaultKind.PlannedFailover] =
@@ -175,13 +191,40 @@ internal static class RedisLog
         new(Source, "Address updated for node <id>", Harmless,
             "That node announces a new address. If nobody can reach it there, it may still count as healthy, because "
             + "its own connections to the others work."),
+        new(Source, "=== <program> BUG REPORT <start or end>", ActOnIt,
+            "A process has crashed. The lines between START and END have the reason and a stack trace."),
+        new(Source, "<program> crashed by signal: <number>", ActOnIt,
+            "The process ends. If \"Killed by PID\" follows, the signal may have come from that process. Otherwise "
+            + "look for a bug in the server or in a module, or for faulty memory."),
+        new(Source, "Slow script detected: <details>", ActOnIt,
+            "A script has run for longer than busy-reply-threshold. The node answers its clients with BUSY until the "
+            + "script ends. It still answers the other nodes, so no replica takes over."),
     ];
 
     private static LogPhrase OfId(string text, LogEventKind kind) => new(text, kind) { Read = ReadId };
 
     // "12:00:00.000 # text"
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
-        && line[mark - 4] == '.' && line[mark - 7] == ':' && !Routine.IsIn(line[mark..]);
+        && line[mark - 4] == '.' && line[mark - 7] == ':' && !line[(mark + 2)..].IsWhiteSpace()
+        && !Routine.IsIn(line[mark..]) && !CrashDetails.IsIn(line[mark..]);
+
+    // "1234:M 02 Jan", also after the prefix of a collector.
+    private static char? RoleOf(ReadOnlySpan<char> line)
+    {
+        for (var place = 0; place < line.Length; place++)
+        {
+            if (line[place..] is [>= '0' and <= '9', ':', 'M' or 'S' or 'C', ' ', ..])
+            {
+                return line[place + 2];
+            }
+        }
+
+        return null;
+    }
+
+    // A child that saves the data writes the same report.
+    private static LogMessage ReadCrash(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        RoleOf(before) == 'C' ? message with { Kind = LogEventKind.ChildCrashed } : message;
 
     // "1234:M 02 Jan": the id of the process, and M for a primary or S for a replica. Children write C.
     private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line) =>

@@ -12,7 +12,7 @@ public sealed class InterruptionTests
     public void Each_outage_between_restarts_is_reported_with_its_times() => Assert.Equal(
         [
             "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 refused commands for 0.7 s, from 06:59:42 "
-                + "to 06:59:43; clients of the failed primary had also waited for the timeout before that.",
+                + "to 06:59:43; clients of the failed primary had also waited until it was missed.",
             "The cluster was unavailable, if these are the logs of all nodes: 7411, 7414, 7415 and "
                 + "7416 refused commands for 9.5 s, from 06:59:55 to 07:00:05.",
         ],

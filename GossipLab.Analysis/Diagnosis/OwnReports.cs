@@ -1,0 +1,86 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds faults that a node reports itself: a crash, and a script that blocks it.</summary>
+internal static class OwnReports
+{
+    // A verdict that was under way can still arrive after the restart.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(10);
+
+    /// <summary>Returns the first crash report, with the failure and the restart that followed.</summary>
+    public static Explanation? Crash(LogFacts facts)
+    {
+        if (facts.Problems.FirstOf(IsCrash) is not { Author: var member } crash)
+        {
+            return null;
+        }
+
+        var restart = facts.Next(member, LogEventKind.Started, crash.At);
+        var until = restart?.At ?? facts.End;
+        var verdict = facts.About(member, crash.At, until).FirstOf(found => found.IsFailure);
+        var end = restart is null ? "" : $", and was started again at {LogTime.Write(until)}";
+        var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
+        {
+            Title = $"{facts.NameOf(member)} crashed at {LogTime.Write(crash.At)}{end}. Its log has a crash report.",
+            Advice = "Read the report from that line on, and keep it. It has a stack trace, and names the process "
+                + "that sent the signal if there was one.",
+            IsStated = true,
+            Period = new IncidentPeriod(crash.At, restart?.At),
+            Downtimes = [(member, crash.At, restart?.At)],
+            For =
+            [
+                .. CiteCrashes(facts, member, crash.At, until),
+                .. Consequences.Of(facts, [member], verdict?.At ?? until),
+            ],
+        };
+        return new Explanation(cause, found => found == restart || (found.Subject == member && found.At >= crash.At
+            && ((IsCrash(found) && found.At <= until) || (found.IsFailure && found.At <= until + Moment))));
+    }
+
+    /// <summary>Returns the crash reports of a member in a period as an observation; empty if there is none.</summary>
+    public static IEnumerable<LogEvidence> CiteCrashes(LogFacts facts, int member, TimeSpan from, TimeSpan to)
+    {
+        var lines = facts.By(member, from, to).Where(IsCrash).ToHashSet();
+        return lines.Count == 0 ? [] : [facts.Cite("It reports a crash itself.", lines.Contains)];
+    }
+
+    /// <summary>Returns the first node that reports slow scripts.</summary>
+    public static Explanation? SlowScript(LogFacts facts)
+    {
+        var all = facts.Problems.FindAll(found => found.Kind == LogEventKind.SlowScript);
+        if (all is not [{ Author: var member }, ..])
+        {
+            return null;
+        }
+
+        var lines = LogFacts.Split(all.Where(found => found.Author == member), MaxPause)[0];
+        var what = lines.Count == 1 ? "a slow script" : $"{lines.Count} slow scripts";
+        var cause = new LikelyCause(FaultKind.SlowScript, [member])
+        {
+            Title = $"{facts.NameOf(member)} was blocked by {what}. It answers its clients with BUSY until a script "
+                + "ends, which can be long after this time.",
+            Advice = "If it still answers BUSY, run SCRIPT KILL or FUNCTION KILL. A script that has written can only "
+                + "be ended with SHUTDOWN NOSAVE. The quoted line names the script.",
+            IsStated = true,
+            Period = new IncidentPeriod(lines[0].At, lines[^1].At),
+            For = [facts.Cite("It says so itself.", lines.ToHashSet().Contains)],
+        };
+        return new Explanation(cause, lines.ToHashSet().Contains);
+    }
+
+    /// <summary>Returns a warning if a script may still run at the end of the logs; otherwise null.</summary>
+    public static string? FindDoubt(LogFacts facts, List<LikelyCause> causes)
+    {
+        int[] blocked =
+        [
+            .. causes.Where(cause => cause.Kind == FaultKind.SlowScript)
+                .Where(cause => !facts.By(cause.Members[0], cause.To, facts.End)
+                    .Any(found => OwnLines.IsStartOrStop(found) || IsCrash(found)))
+                .Select(cause => cause.Members[0]).Distinct().Order(),
+        ];
+        return blocked.Length == 0 ? null
+            : $"A script may still block {facts.NamesOf(blocked)}: a script that ends by itself leaves no line.";
+    }
+
+    private static bool IsCrash(LogEvent found) => found.Kind == LogEventKind.Crashed;
+}

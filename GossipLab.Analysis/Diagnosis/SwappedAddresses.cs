@@ -1,0 +1,114 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds nodes that restart at an address which they had saved for another node. Such a node pings itself, reports a
+/// new address for its own id, and drops the address of the other one. If that one has moved too, they may never meet.
+/// </summary>
+internal static class SwappedAddresses
+{
+    private const string Check = "Look for noaddr in CLUSTER NODES on these nodes.";
+    private const int MinMoved = 2;
+    private static readonly TimeSpan Together = MajorityLosses.Together;
+    private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
+
+    /// <summary>Returns whether a node has reached itself, and has found none of the others that moved.</summary>
+    public static bool IsLasting(LogFacts facts, LogEvent change) => HasReachedItself(facts, change)
+        && FindMet(facts, change).Count == 0 && FindMoved(facts, change).Any();
+
+    /// <summary>Returns all nodes to which that has happened.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var lines = facts.Problems.FindAll(found => found.Kind == LogEventKind.AddressChanged);
+        if (lines is not [var first, ..])
+        {
+            return null;
+        }
+
+        int[] members = [.. lines.Select(found => found.Author).Distinct().Order()];
+        var moves = lines.SelectMany(line => FindMoved(facts, line)).ToHashSet();
+        var what = members.Length == 1
+            ? "restarted at an address that it had saved for another node, and no line shows that it has"
+            : "restarted at addresses that they had saved for other nodes, and no line shows that they have";
+        var cause = new LikelyCause(FaultKind.OldAddresses, members)
+        {
+            Title = $"{facts.NamesOf(members)} {what} learned the new addresses of the others. Until then such a node "
+                + "cannot send clients to the node that it has lost (noaddr), although its state can be \"ok\".",
+            Advice = Check,
+            IsStated = true,
+            Period = new IncidentPeriod(first.At, Until: null),
+            For =
+            [
+                facts.Cite("A node that reports a new address for its own id has reached itself.", lines.Contains),
+                facts.Cite("More than one node has moved.", found => moves.Contains(found) && !lines.Contains(found)),
+            ],
+            Against = [new LogEvidence("That it lasts rests on missing lines, which a later copy can have.", [])],
+        };
+        cause = cause with { For = [.. cause.For.Where(one => one.Lines.Count > 0)] };
+        return new Explanation(cause, lines.Contains);
+    }
+
+    /// <summary>Returns a warning if nodes have moved and may not have found each other; otherwise null.</summary>
+    public static string? FindDoubt(LogFacts facts, List<LikelyCause> causes)
+    {
+        if (facts.Log.Program.ReportsProbes || causes.Exists(cause => cause.Kind == FaultKind.OldAddresses))
+        {
+            return null;
+        }
+
+        var changes = facts.Log.Events.Where(found => found.Kind == LogEventKind.AddressChanged).ToList();
+        int[] lost =
+        [
+            .. changes.Where(change => HasReachedItself(facts, change) && MayMissOne(facts, change))
+                .Select(change => change.Author).Distinct().Order(),
+        ];
+        if (lost.Length > 0)
+        {
+            return $"{facts.NamesOf(lost)} restarted at an address that had been saved for another node, and may not "
+                + $"have found that node since. {Check}";
+        }
+
+        var unseen = changes.Where(change =>
+            facts.Next(change.Subject, LogEventKind.Resumed, change.At - MaxDowntime) is null);
+        return LogFacts.Split(unseen, Together)
+            .Select(together => together.Select(change => change.Subject).Distinct().Order().ToList())
+            .Where(moved => moved.Count >= MinMoved)
+            .Select(moved => $"{facts.NamesOf(moved)} got new addresses at about the same time. Only their own logs, "
+                + $"from the restart on, show whether they have found each other. {Check}")
+            .LastOrDefault();
+    }
+
+    // The loss is saved, so it outlasts a restart under the same id.
+    private static bool HasReachedItself(LogFacts facts, LogEvent change) => change.Subject == change.Author
+        && StartOf(facts, change) is not null
+        && facts.By(change.Author, change.At, facts.End).LastOf(found => found.Kind is LogEventKind.Resumed
+            or LogEventKind.Identified or LogEventKind.Stopped or LogEventKind.Crashed)?.Kind
+            is null or LogEventKind.Resumed;
+
+    private static LogEvent? StartOf(LogFacts facts, LogEvent change) =>
+        facts.By(change.Author, change.At - Together, change.At).LastOf(found => found.Kind == LogEventKind.Resumed);
+
+    // A verdict counts too: the fault is then reported as a failure.
+    private static HashSet<int> FindMet(LogFacts facts, LogEvent change) =>
+    [
+        .. facts.By(change.Author, StartOf(facts, change)?.At ?? change.At, facts.End)
+            .Where(found => found.Kind is LogEventKind.AddressChanged or LogEventKind.Joined || found.IsFailure)
+            .Select(found => found.Subject).Where(subject => subject != change.Author),
+    ];
+
+    // A move that the node had reported before its restart is in its saved state.
+    private static IEnumerable<LogEvent> FindMoved(LogFacts facts, LogEvent change)
+    {
+        var known = facts.By(change.Author, change.At - MaxDowntime, change.At)
+            .Where(found => found.Kind == LogEventKind.AddressChanged).Select(found => (found.Subject, found.Address))
+            .ToHashSet();
+        return facts.Within(change.At - MaxDowntime, change.At + MaxDowntime).Where(found =>
+            found.Kind == LogEventKind.AddressChanged && found.Subject != change.Author
+            && !known.Contains((found.Subject, found.Address)));
+    }
+
+    private static bool MayMissOne(LogFacts facts, LogEvent change)
+    {
+        var met = FindMet(facts, change);
+        return met.Count == 0 || FindMoved(facts, change).Any(move => !met.Contains(move.Subject));
+    }
+}
