@@ -22,8 +22,12 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         var newest = _cluster.Census.Newest;
         if (_cluster.Node(_node).Store.Current.Generation >= newest)
         {
-            return new WhyNotAnswer(newest == Generation.Zero
-                ? "No value has been set yet." : $"{_node} holds the newest generation, {newest}.");
+            return new WhyNotAnswer((newest == Generation.Zero, _cluster.Condition(_node).IsUp) switch
+            {
+                (true, _) => "No running node holds a value that a client has set.",
+                (_, true) => $"{_node} holds the newest generation, {newest}.",
+                _ => $"{_node} is down. It held the newest generation, {newest}, while it ran.",
+            });
         }
 
         var isUserNode = inquiry.Scenario.UserCode is not null;

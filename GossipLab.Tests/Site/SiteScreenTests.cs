@@ -155,6 +155,19 @@ public sealed class SiteScreenTests
     }
 
     [Fact]
+    public async Task Why_offers_no_question_about_the_value_of_a_node_that_was_killed()
+    {
+        await using var site = await SiteRig.OpenAsync("/lab?s=hello&t=12000&sel=n5");
+        await site.PressAsync(SiteTestIds.Kill);
+
+        await site.PressAsync(SiteTestIds.Why);
+
+        var buttons = (await site.PageAsync()).ListBlocks().OfType<ButtonBlock>().Select(button => button.Label).ToList();
+        Assert.Contains(WhyText.Belief("n0", "n5"), buttons);
+        Assert.DoesNotContain(WhyText.NotInformed("n5"), buttons);
+    }
+
+    [Fact]
     public async Task Why_is_about_the_value_if_the_caption_is()
     {
         await using var site = await SiteRig.OpenAsync("/lab?s=hello&t=12000");

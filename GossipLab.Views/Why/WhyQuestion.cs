@@ -30,6 +30,12 @@ internal static class WhyQuestion
             return CauseQuestion.OfBelief(lens, node);
         }
 
+        // A process that has ended holds no value.
+        if (!view.IsUp(node) && view.Membership.DetectsFailures && view.FirstAwake is { } observer)
+        {
+            return CauseQuestion.OfBelief(observer, node);
+        }
+
         return ProblemOf(view, node)
             ?? (IsInformed(view, node) ? CauseQuestion.OfValue(node) : CauseQuestion.OfNotInformed(node));
     }

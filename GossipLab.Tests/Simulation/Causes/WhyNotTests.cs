@@ -63,6 +63,18 @@ public sealed class WhyNotTests
     }
 
     [Fact]
+    public void A_node_that_was_killed_is_not_said_to_hold_a_value()
+    {
+        var hello = Find("hello");
+        var kill = new TimedCommand(Instant.FromMilliseconds(3_000), new KillNode(new NodeId(0)));
+
+        var answer = Ask(
+            hello with { Commands = [.. hello.Commands, kill] }, CauseQuestion.OfNotInformed(new NodeId(0)), 3_500);
+
+        Assert.StartsWith("n0 is down.", answer.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_suspect_is_not_dead_yet_as_it_has_time_to_refute()
     {
         var answer = Ask(Find("stall-false-death"), CauseQuestion.OfNotDead(N7, N3), 8_000);
