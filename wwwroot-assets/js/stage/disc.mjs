@@ -12,6 +12,8 @@ import {
 
 /** From this radius on, a disc has room for two lines. */
 const MinRadiusWithLines = 19;
+/** From this radius on, a disc has room for a short second line. */
+const MinRadiusWithGeneration = 17;
 /** From this radius on, a disc has room for a word. */
 export const MinRadiusWithWord = 15;
 const MinRadiusWithText = 10;
@@ -224,7 +226,8 @@ function drawTexts(ctx, palette, disc) {
   } else if (disc.holdsNothing) {
     write(ctx, palette, 'up', wordStyle);
   } else if (disc.text !== '') {
-    drawValue(ctx, palette, disc, r >= MinRadiusWithLines ? secondLineOf(disc) : '');
+    const needed = disc.gauge ? MinRadiusWithLines : MinRadiusWithGeneration;
+    drawValue(ctx, palette, disc, r >= needed ? secondLineOf(disc) : '');
   }
 }
 
@@ -236,7 +239,7 @@ function secondLineOf({ gauge, generation }) {
 
 /** @param {string} below a second line, or '' */
 function drawValue(ctx, palette, { x, y, r, text }, below) {
-  const size = r * (TextShare[r >= MinRadiusWithLines ? 0 : 1][text.length] ?? 0.36);
+  const size = r * (TextShare[r >= MinRadiusWithLines || below !== '' ? 0 : 1][text.length] ?? 0.36);
   write(ctx, palette, text, { x, y: y - (below === '' ? 0 : r * 0.16), size, weight: 700 });
   if (below === '') return;
   write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500, maxWidth: r * 1.5 });
