@@ -46,13 +46,11 @@ internal static class LessonText
     public const string TryAgain = "Try again";
     public const string TryAgainHint = "The same question for a run with other random choices";
     public const string AsBefore = "original run";
-    public const string SameInAll = "always the same";
     public const string NumberWanted = "Enter a number, for example 8, or choose \"I don't know\".";
     public const string CurveWanted = "Draw your curve, or choose \"I don't know\".";
     public const string AnswerWanted = "Choose an answer, or choose \"I don't know\".";
     public const string NoIdeaVerdict = "Here is what happened.";
     public const string Exact = "Correct.";
-    public const string Within = "Correct: close enough to this run.";
     public const string Surprised = "Not this time. Look at what happened.";
     public const string Waiting = "Not in this run. Other runs are being simulated.";
     public const string Progress = "Steps answered";
@@ -75,6 +73,11 @@ internal static class LessonText
     public static string PresenterIfSomebodySays(string number) => $"If someone answers {number}";
 
     public static string PresenterPlace(int step, int steps) => $"Step {step} of {steps}";
+
+    public static string Within(string tolerance) => $"Correct: within {tolerance} of this run.";
+
+    public static string WrongOrder(string first, string second) =>
+        $"Not this time: \"{first}\" comes before \"{second}\".";
 
     // A verdict says of other runs only what was counted.
     public static string InBand(string others) => $"Good estimate: this run differed, but {others}.";
@@ -142,8 +145,12 @@ internal static class LessonText
 
     public static string SceneLabel(string name) => $"Run: {name}";
 
-    public static string SameIn(double percent) =>
-        FormattableString.Invariant($"the same in {percent:0.#} % of runs");
+    /// <summary>Names what the other runs agree with, because the learner's answer can stand between the two.</summary>
+    public static string Agreeing(double share, bool hasSeveralRuns)
+    {
+        var part = share == 1 ? "all" : FormattableString.Invariant($"{100 * share:0.#} %");
+        return $"{part} agree with {(hasSeveralRuns ? "the right answer" : "this run")}";
+    }
 
     public static string Meta(int minutes, int steps, int done) =>
         done >= steps ? $"{minutes} min · all {StepsOf(steps)} done"

@@ -167,10 +167,10 @@ steps:
       tolerance: "1"
       unit: rounds
     explain: >-
-      {rounds_to(1)} rounds: it grows like push at first, nearly threefold per round, and ends like pull. It took
-      {value_messages} value messages, including answers.
+      {rounds_to(1)} rounds: at first an informed node tells one and is asked by about one, so their number nearly
+      triples per round. The end is as fast as with pull. It took {value_messages} value messages, including answers.
     claims:
-      - says: it grows like push at first ... ends like pull
+      - says: at first an informed node ... as fast as with pull
         when: informed_after(3) >= 8 && rounds_to(1) - rounds_to(0.9) <= 3
         percent: 95
       - says: It took {value_messages} value messages

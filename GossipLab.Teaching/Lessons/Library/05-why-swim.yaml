@@ -188,13 +188,13 @@ steps:
       answer: first_about('Swim.Probe.Failed', n3) - 5
       tolerance: "5"
       unit: seconds
-      timeline: { since: crash, seconds: 60 }
+      timeline: { since: link breaks, seconds: 60 }
       models:
         - text: That is the time if many nodes send pings. Here only one does.
           when: probe_interval
     explain: >-
       {first_about('Swim.Probe.Failed', n3) - 5} seconds. A single node is slow, and that is why the work is shared. But
-      a fixed order has a bound: two pings of the same node are never more than {2 * nodes - 3} seconds apart.
+      pinging in turn has a bound: two pings of the same node are never more than {2 * nodes - 3} seconds apart.
     claims:
       - says: A single node is slow
         when: first_about('Swim.Probe.Failed', n3) - 5 > 6 * probe_interval

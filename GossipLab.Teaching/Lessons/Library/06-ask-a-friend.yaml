@@ -84,7 +84,7 @@ steps:
       kind: number
       text: How many false verdicts are left in a minute?
       answer: count('Swim.Probe.Failed')
-      tolerance: 2 + nodes / 16
+      tolerance: 2
       unit: verdicts
       models:
         - text: >-

@@ -116,7 +116,7 @@ steps:
       kind: number
       text: How many seconds after the end of the partition is every belief true again?
       answer: now - 30
-      tolerance: 4
+      tolerance: 1
       unit: seconds
       timeline: { since: partition ends, seconds: 60 }
       models:
@@ -210,7 +210,7 @@ steps:
       kind: number
       text: How many seconds after the end of the partition are nine of ten beliefs true again?
       answer: now - 70
-      tolerance: 5
+      tolerance: 1
       unit: seconds
       timeline: { since: partition ends, seconds: 60 }
       models:

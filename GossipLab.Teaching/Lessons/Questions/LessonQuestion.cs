@@ -112,7 +112,7 @@ public abstract class LessonQuestion
     {
         ArgumentNullException.ThrowIfNull(attempt);
         var share = attempt.Answer is { } answer ? attempt.Band.ShareOf(answer) : 0;
-        return share == 1 ? LessonText.SameInAll : LessonText.SameIn(share * 100);
+        return LessonText.Agreeing(share, attempt.SceneNames.Count > 1);
     }
 
     /// <summary>Returns the curves of an attempt; null for a question that is not about a curve.</summary>

@@ -67,7 +67,7 @@ public sealed class NumberQuestion : LessonQuestion
         var tolerance = attempt.Tolerance;
         if (attempt.Answer is { } answer && Math.Abs(given - answer.Value) <= tolerance)
         {
-            return new LessonVerdict("right", LessonText.Within);
+            return new LessonVerdict("right", LessonText.Within(Phrase.FormatNumber(tolerance)));
         }
 
         if (!attempt.Band.IsSignificant)
@@ -75,7 +75,8 @@ public sealed class NumberQuestion : LessonQuestion
             return JudgeWithoutBand(attempt);
         }
 
-        // A close number is off by at most the width of the band, and by at most half of the band's nearer end.
+        // A close number is near to that of some run. It is off by at most the width of the band, and by at most half
+        // of the band's nearer end.
         var (low, _, high) = attempt.Band.Range;
         var distance = Math.Max(low - given, given - high);
         var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
@@ -89,7 +90,7 @@ public sealed class NumberQuestion : LessonQuestion
 
         var nearest = given < low ? low : high;
         var isLow = given < (attempt.Answer?.Value ?? nearest);
-        return distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
+        return count > 0 && distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
             ? new LessonVerdict("close", LessonText.Close(isLow, others))
             : base.JudgeDifference(prediction, attempt);
     }

@@ -23,4 +23,19 @@ public sealed class OrderQuestion : LessonQuestion
 
     private protected override LessonAnswer Compute(LessonRun run) => new([.. Options.Index()
         .OrderBy(option => run.Answer(option.Item).Number).Select(option => (double)option.Index)]);
+
+    // Two long lists are hard to compare, so the verdict names the first place at which they differ.
+    private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt)
+    {
+        foreach (var (right, given) in (attempt.Answer?.Values ?? []).Zip(prediction.Values))
+        {
+            if (right != given)
+            {
+                var text = LessonText.WrongOrder(attempt.OptionText((int)right), attempt.OptionText((int)given));
+                return new LessonVerdict("surprised", text);
+            }
+        }
+
+        return base.JudgeDifference(prediction, attempt);
+    }
 }

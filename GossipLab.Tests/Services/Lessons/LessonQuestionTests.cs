@@ -1,5 +1,6 @@
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Questions;
+using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.Lessons;
 
@@ -12,9 +13,10 @@ public sealed class LessonQuestionTests
     [InlineData(56, "right")]
     [InlineData(45, "right")]
     [InlineData(90, "close")]
-    [InlineData(30, "close")]
+    [InlineData(35, "close")]
+    [InlineData(30, "surprised")]
     [InlineData(8, "surprised")]
-    [InlineData(100, "close")]
+    [InlineData(100, "surprised")]
     [InlineData(200, "surprised")]
     public void A_number_is_compared_with_the_run_and_with_other_seeds(double prediction, string mark)
     {
@@ -43,8 +45,10 @@ public sealed class LessonQuestionTests
     [Theory]
     [InlineData(1, 9, "right",
         "Good estimate: this run differed, but 5 of 40 other runs came within 1 of your answer.")]
-    [InlineData(1, 11, "close", "Close, but too high: 0 of 40 other runs came within 1 of your answer.")]
-    [InlineData(1, 4, "close", "Close, but too low: 0 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 10, "close", "Close, but too high: 5 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 5, "close", "Close, but too low: 35 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 11, "surprised", "Not this time. Look at what happened.")]
+    [InlineData(1, 4, "surprised", "Not this time. Look at what happened.")]
     [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]
     [InlineData(3, 0, "surprised", "It was another node in this run; 0 of 40 other runs gave n0.")]
     public void A_verdict_counts_the_runs_that_agree(int step, double prediction, string mark, string text)
@@ -54,6 +58,38 @@ public sealed class LessonQuestionTests
         attempt.Band = new([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(run < 5 ? 9 : 6))], 40);
 
         Assert.Equal(new LessonVerdict(mark, text), attempt.Verdict);
+    }
+
+    [Fact]
+    public void A_wrong_order_is_told_its_first_mistake()
+    {
+        var attempt = Answered("refutation", 3, new LessonAnswer(1, 0, 3, 2));
+
+        Assert.Equal(
+            "Not this time: \"suspect, incarnation 1\" comes before \"dead, incarnation 1\".", attempt.Verdict.Text);
+    }
+
+    [Fact]
+    public void Other_runs_are_compared_with_this_run_and_not_with_the_learner()
+    {
+        var attempt = Answered("two-crowns", 1, new LessonAnswer(2));
+
+        attempt.Band = new([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(run < 4 ? 2 : 0))], 40);
+
+        Assert.Equal("90 % agree with this run", attempt.BandText);
+    }
+
+    [Fact]
+    public void No_built_in_question_accepts_twice_its_answer_unless_that_is_off_by_at_most_one()
+    {
+        var generous = from lesson in Catalog.All
+                       from index in Enumerable.Range(0, lesson.Steps.Count)
+                       where lesson.Steps[index].Question is NumberQuestion
+                       let attempt = Answered(lesson.Slug, index, null)
+                       where attempt.Tolerance > 1 && attempt.Tolerance >= attempt.Answer?.Value
+                       select $"{lesson.Slug} {index + 1}: {attempt.AnswerText} ± {attempt.Tolerance}";
+
+        Faults.AssertNone(generous);
     }
 
     [Fact]
