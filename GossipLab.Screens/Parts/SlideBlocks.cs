@@ -172,14 +172,14 @@ internal static class SlideBlocks
                 Style = $"callout semibold {verdict.Mark}",
                 TakesFocus = true,
             },
-            Blocks.Group("facts-list",
+            slide.Plot is { } plot ? new CurveBlock(plot) { Id = LessonTestIds.Curve } : null,
+            Blocks.Group(slide.Plot is null ? "facts-list" : "spoken",
                 Blocks.Fact(slide.AnswerLabel, slide.Answer) with { Id = LessonTestIds.Answer },
                 attempt.Prediction is null ? null : Blocks.Fact(LessonText.You, given),
                 attempt.Band.IsSignificant && slide.Plot is null
                     ? Blocks.Fact(others, slide.OtherAnswers) with { Id = LessonTestIds.Band } : null),
             Blocks.Words(slide.Result, hasLinks: true) with { Id = LessonTestIds.Reason },
             Blocks.Text(attempt.Misconception, "muted"),
-            slide.Plot is { } plot ? new CurveBlock(plot) { Id = LessonTestIds.Curve } : null,
             KeyPoint(slide));
     }
 }

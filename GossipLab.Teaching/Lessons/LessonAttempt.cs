@@ -89,8 +89,16 @@ public sealed class LessonAttempt
     /// <summary>The prediction in words.</summary>
     public string PredictionText => Prediction is null ? "–" : Question.Format(Prediction, this);
 
-    /// <summary>The words before <see cref="AnswerText"/>. Of several runs, the stage may show any.</summary>
-    public string AnswerLabel => SceneNames.Count > 1 ? LessonText.RightAnswer : LessonText.ThisRun;
+    /// <summary>
+    /// The words before <see cref="AnswerText"/>. Of several runs, the stage may show any. Their numbers are not the
+    /// right answer, because other seeds give others.
+    /// </summary>
+    public string AnswerLabel => (SceneNames.Count > 1, Question.HasFixedAnswer) switch
+    {
+        (false, _) => LessonText.ThisRun,
+        (true, true) => LessonText.RightAnswer,
+        (true, false) => LessonText.TheseRuns,
+    };
 
     /// <summary>The answer of this run in words.</summary>
     public string AnswerText => Answer is null ? "–" : Question.Format(Answer, this);

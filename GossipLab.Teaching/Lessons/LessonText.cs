@@ -37,6 +37,7 @@ internal static class LessonText
     public const string You = "You";
     public const string Same = "the same";
     public const string ThisRun = "This run";
+    public const string TheseRuns = "These runs";
     public const string RightAnswer = "Right answer";
     public const string Band = "90 % of other runs";
     public const string OtherRunsTitle = "Other runs";

@@ -62,7 +62,7 @@ steps:
   - title: Increasing loss
     text: >-
       The same cluster on six networks, from one without loss to one that loses nine of ten messages.
-    change: { network: { loss: 0.9 } }
+    change: { seed: 22, network: { loss: 0.9 } }
     show:
       count:
         Round: round

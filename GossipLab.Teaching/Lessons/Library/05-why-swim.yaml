@@ -44,7 +44,7 @@ steps:
       - says: because each of {nodes} nodes sends
         when: abs(messages / now - nodes * (nodes - 1)) < 0.1 * nodes * (nodes - 1)
       - says: That is one per node. But ... to all others
-        when: messages / now / nodes > 0.9 * (nodes - 1)
+        when: messages / floor(now) / nodes > 0.9 * (nodes - 1)
   - title: Larger clusters
     text: >-
       The same heartbeats in four clusters, from 16 to 64 nodes.
@@ -54,7 +54,7 @@ steps:
       panel: traffic
       count:
         Nodes: nodes
-        Messages per second: rounded(messages / now)
+        Messages: messages
     until: now >= 4
     at_most: 60
     ask:
@@ -65,12 +65,12 @@ steps:
       unit: messages
       tolerance: nodes * nodes / 20
       options:
-        - { text: "16", when: messages / now, change: { nodes: 16 } }
-        - { text: "32", when: messages / now, change: { nodes: 32 } }
-        - { text: "48", when: messages / now, change: { nodes: 48 } }
-        - { text: "64", when: messages / now }
+        - { text: "16", when: messages / floor(now), change: { nodes: 16 } }
+        - { text: "32", when: messages / floor(now), change: { nodes: 32 } }
+        - { text: "48", when: messages / floor(now), change: { nodes: 48 } }
+        - { text: "64", when: messages / floor(now) }
     explain: >-
-      Twice the nodes send four times the messages, {rounded(messages / now)} per second with {nodes} nodes. The number
+      Twice the nodes send four times the messages, {messages / floor(now)} per second with {nodes} nodes. The number
       of heartbeats grows with the square of the number of nodes. That is why they suit ten nodes, but not a thousand.
     claims:
       - says: Twice the nodes ... not a thousand

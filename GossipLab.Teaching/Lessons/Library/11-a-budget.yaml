@@ -59,7 +59,7 @@ steps:
     text: >-
       New runs with the same five fan-outs. In each round every informed node sends as many messages as its fan-out,
       until all nodes know the value.
-    change: { seed: 49, dissemination: { fanOut: 4 } }
+    change: { seed: 85, dissemination: { fanOut: 4 } }
     show:
       count:
         Round: round
@@ -93,7 +93,7 @@ steps:
     text: >-
       There is another way to be faster than with a fan-out of {fanout} every second: not more peers per round, but the
       same {fanout} twice as often, every {interval} seconds.
-    change: { dissemination: { fanOut: 2, intervalMs: 500 } }
+    change: { seed: 49, dissemination: { fanOut: 2, intervalMs: 500 } }
     show:
       count:
         Seconds: now - 0.1
@@ -234,6 +234,7 @@ steps:
       n9 pauses, is suspected, and refutes. Here each node sends one copy of an update per digit of the cluster size.
       Whoever misses the refutation will declare n9 dead.
     change:
+      seed: 53
       nodes: 99
       membership: { kind: swim, preset: lan, retransmitMultiplier: 1 }
       commands: [ { atMs: 100, do: pause-node, node: 9, durationMs: 5000 } ]

@@ -9,6 +9,7 @@ namespace GossipLab.Teaching.Lessons.Questions;
 public sealed class NumberQuestion : LessonQuestion
 {
     private const int MaxSeconds = 3_600;
+    private const double MinCloseShare = 0.05;
 
     private readonly Expression _answer;
 
@@ -75,7 +76,7 @@ public sealed class NumberQuestion : LessonQuestion
             return JudgeWithoutBand(attempt);
         }
 
-        // A close number is near to that of some run. It is off by at most the width of the band, and by at most half
+        // A close number is near to that of some runs. It is off by at most the width of the band, and by at most half
         // of the band's nearer end.
         var (low, _, high) = attempt.Band.Range;
         var distance = Math.Max(low - given, given - high);
@@ -90,7 +91,8 @@ public sealed class NumberQuestion : LessonQuestion
 
         var nearest = given < low ? low : high;
         var isLow = given < (attempt.Answer?.Value ?? nearest);
-        return count > 0 && distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
+        var isNearSome = count >= MinCloseShare * attempt.Band.Answers.Count;
+        return isNearSome && distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
             ? new LessonVerdict("close", LessonText.Close(isLow, others))
             : base.JudgeDifference(prediction, attempt);
     }

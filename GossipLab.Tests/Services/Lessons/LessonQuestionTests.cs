@@ -61,6 +61,10 @@ public sealed class LessonQuestionTests
     }
 
     [Fact]
+    public void The_numbers_of_several_random_runs_are_not_called_the_right_answer() =>
+        Assert.Equal("These runs", Answered("a-budget", 1, null).AnswerLabel);
+
+    [Fact]
     public void A_wrong_order_is_told_its_first_mistake()
     {
         var attempt = Answered("refutation", 3, new LessonAnswer(1, 0, 3, 2));
