@@ -74,6 +74,8 @@ internal static class DiagnoseCommand
         members = cause.Members.Select(member => log.Members[member].Name),
         from = IncidentPeriod.Write(cause.Period.From),
         until = cause.Period.Until is { } end ? IncidentPeriod.Write(end) : null,
+        status = NameOf(cause.Period.Status),
+        lastSeen = cause.Period.LastSeen is { } last ? IncidentPeriod.Write(last) : null,
         mayEndEarlier = cause.Period.MayEndEarlier,
         explainedShare = Math.Round(cause.Share, 3),
         title = cause.Title,

@@ -88,6 +88,7 @@ public sealed record ClusterDiagnosis
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
         var search = new IncidentSearch(facts);
         var causes = isQuiet ? [] : search.FindCauses();
+        causes.AddRange(RaftPort.FindBlocked(facts));
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
             return WithoutEvents(log);

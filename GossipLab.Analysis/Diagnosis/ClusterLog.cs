@@ -22,6 +22,9 @@ public sealed record ClusterLog
     /// <summary>The refused connections to the port of Raft. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftRefusals { get; init; } = [];
 
+    /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
+
     /// <summary>Texts of lines. Events refer to them by index.</summary>
     public IReadOnlyList<string> Texts { get; init; } = [];
 

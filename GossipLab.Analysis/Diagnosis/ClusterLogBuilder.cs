@@ -135,13 +135,14 @@ internal sealed class ClusterLogBuilder
             ServerSearches =
                 [.. raft.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
             RaftRefusals = [.. raft.Where(found => found.Kind == LogEventKind.RaftRefused)],
+            RaftTimeouts = [.. raft.Where(found => found.Kind == LogEventKind.RaftTimeout)],
             Events = [.. log.Events.Where(found => !IsOfRaft(found))],
         };
 
         static bool IsOfLeader(LogEvent found) =>
             found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
 
-        static bool IsOfRaft(LogEvent found) => IsOfLeader(found)
+        static bool IsOfRaft(LogEvent found) => IsOfLeader(found) || found.Kind == LogEventKind.RaftTimeout
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }
 

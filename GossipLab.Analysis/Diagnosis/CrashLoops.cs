@@ -41,7 +41,10 @@ internal static class CrashLoops
                 + (emptied is { } loss ? $" {Consequences.LossOf(facts, loss)}" : ""),
             Advice = StoppedProcesses.Advice,
             IsStated = true,
-            Period = new IncidentPeriod(from, isOver ? last.At : null),
+            Period = new IncidentPeriod(from, isOver ? last.At : null)
+            {
+                LastSeen = outages.Exists(outage => outage.IsOpen) ? null : last.At,
+            },
             For =
             [
                 facts.Cite("No shutdown comes before these starts.", crashes.Contains),

@@ -81,7 +81,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         // A contact that refuses connections is known only from the failed attempts to reach it.
         absent.AddRange(
             from cause in causes
-            where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Until: null }
+            where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, cause.Period.From));
         absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));

@@ -11,6 +11,7 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
 {
     // The others miss a member from the start of the restart that changes its settings.
     private static readonly TimeSpan Restart = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Start = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the time of some lines about a member.</summary>
     /// <param name="facts">The log.</param>
@@ -21,8 +22,13 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         // A member at a new address lists the others, although they do not list it.
         var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
         var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
-            && found.Author != found.Subject && (found.Subject == member || (isMutual && found.Author == member)));
+            && found.Author != found.Subject
+            && (isMutual ? found.Concerns(member) : found.Subject == member && !IsOfNewcomer(found)));
         return new Exclusion(member, lines[0].At, join?.At);
+
+        // A process that starts lists the name, also while two members have it.
+        bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
+            .Any(own => own.Kind == LogEventKind.Started);
     }
 
     /// <summary>Returns whether a problem concerns the member in this time.</summary>

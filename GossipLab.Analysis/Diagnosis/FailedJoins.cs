@@ -106,10 +106,11 @@ internal sealed class FailedJoins
         var kinds = named.Select(one => one.Last.Kind).Distinct().Order().Take(MaxReasons).ToList();
         var contacts =
             LogFacts.List([.. named.Select(one => facts.AddressOf(one.Last)).Distinct().Order(StringComparer.Ordinal)]);
+        var who = authors.Length == 1 ? facts.AuthorOf(named[0].Last) : facts.NamesOf(authors);
+        var reasons = string.Join(", or ", kinds.Select(Reason));
         return new Explanation(new LikelyCause(FaultKind.NeverJoined, authors)
         {
-            Title = (authors.Length == 1 ? facts.AuthorOf(named[0].Last) : facts.NamesOf(authors))
-                + $" cannot join {contacts}: {string.Join(", or ", kinds.Select(Reason))}.",
+            Title = $"{who} cannot join {contacts}: {reasons}.",
             Advice = string.Join(' ', kinds.Select(Advice)),
             For =
             [
@@ -117,7 +118,10 @@ internal sealed class FailedJoins
                     + $"{LogTime.Write(named.Max(one => one.Last.At))}, and no line reports a later success.", IsNamed),
             ],
             Against = FindCounterEvidence(),
-        }, IsNamed) { IsRepeating = true };
+        }, IsNamed)
+        {
+            Recurrence = new(Recovery.Join, $"{who} could not join {contacts}. The last error: {reasons}."),
+        };
 
         bool IsNamed(LogEvent found) => found.IsJoin && pairs.Contains((found.Author, found.Subject));
 
@@ -165,7 +169,11 @@ internal sealed class FailedJoins
                     found => found.Subject == contact && found.Kind == LogEventKind.ConnectionRefused),
             ],
             Against = [new LogEvidence("A firewall that rejects connections causes the same lines.", [])],
-        }, found => found.Subject == contact) { IsRepeating = true };
+        }, found => found.Subject == contact)
+        {
+            Recurrence = new(Recovery.Join,
+                $"{facts.NameOf(member)} stopped: nothing listened at {facts.AddressOf(refused.Last)} any more."),
+        };
     }
 
     /// <summary>Returns whether an event is one of the attempts after which no success is known.</summary>

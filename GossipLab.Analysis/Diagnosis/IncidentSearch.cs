@@ -78,6 +78,12 @@ internal sealed class IncidentSearch(LogFacts facts)
             yield return FormattableString.Invariant($"No cause explains {100 * rest:0} % of the reported problems.");
         }
 
+        if (causes.Exists(cause => cause.Period.Status == IncidentStatus.Unknown && !cause.IsHarmless))
+        {
+            yield return "A fault can end without a line, so the logs do not tell whether one that was \"last seen\" "
+                + "lasts. Look whether new lines like the quoted ones still appear.";
+        }
+
         int[] replaced =
             [.. facts.AllOutages.Where(one => EndState.HasNewId(facts, one)).Select(one => one.Member).Distinct()];
         if (replaced.Length > 0)

@@ -69,6 +69,9 @@ public enum FaultKind
     /// <summary>A firewall lets UDP through, but not TCP.</summary>
     BlockedTcp,
 
+    /// <summary>Servers reach each other by gossip, but not at the port of Raft.</summary>
+    BlockedRaft,
+
     /// <summary>Small packets arrive, and large ones do not.</summary>
     LargePackets,
 
@@ -148,13 +151,37 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     internal IReadOnlyList<LogOutage> Outages { get; init; } = [];
 }
 
+/// <summary>What the logs tell about an incident at their end.</summary>
+public enum IncidentStatus
+{
+    /// <summary>It is still going on.</summary>
+    Ongoing,
+
+    /// <summary>The logs show its end.</summary>
+    Over,
+
+    /// <summary>The logs show neither.</summary>
+    Unknown,
+}
+
 /// <summary>The time of an incident.</summary>
 /// <param name="From">Time of its first sign, since the start of year 1.</param>
-/// <param name="Until">Time of its end; null if it is still going on at the end of the logs.</param>
+/// <param name="Until">Time of its end; null if the logs show none. See <see cref="Status"/>.</param>
 public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
 {
     /// <summary>Whether the fault can have ended long before <see cref="Until"/>, when members met again.</summary>
     public bool MayEndEarlier { get; init; }
+
+    /// <summary>Time of its last sign, if the logs show neither its end nor that it lasts; otherwise null.</summary>
+    public TimeSpan? LastSeen { get => Until is null ? field : null; init; }
+
+    /// <summary>Whether it lasts at the end of the logs.</summary>
+    public IncidentStatus Status => (Until, LastSeen) switch
+    {
+        (not null, _) => IncidentStatus.Over,
+        (_, not null) => IncidentStatus.Unknown,
+        _ => IncidentStatus.Ongoing,
+    };
 
     private string Bound => MayEndEarlier ? " at the latest" : "";
 
@@ -166,6 +193,8 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
     /// <summary>Returns the times of day, such as "16:23:45 to 16:24:24, now over".</summary>
     public override string ToString() => Until switch
     {
+        null when LastSeen is { } last =>
+            $"since {LogTime.Write(From)}, last seen at {LogTime.Write(last)}, not known to be over",
         null => $"since {LogTime.Write(From)}, still going on",
         { } end when LogTime.Write(end) == LogTime.Write(From) => $"at {LogTime.Write(From)}",
         { } end when end.Days != From.Days =>

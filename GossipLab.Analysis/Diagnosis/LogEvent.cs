@@ -254,6 +254,9 @@ public enum LogEventKind
     /// <summary>The machine of the subject refuses connections to the port of Raft.</summary>
     RaftRefused,
 
+    /// <summary>No connection to the port of Raft of the subject could be made in time.</summary>
+    RaftTimeout,
+
     /// <summary>The author was told to forget its cluster.</summary>
     Reset,
 

@@ -7,8 +7,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Explains">Whether the cause explains a problem.</param>
 internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Explains)
 {
-    /// <summary>Whether the cause is reported again and again while it lasts, and no line tells its end.</summary>
-    public bool IsRepeating { get; init; }
+    /// <summary>How a cause ends that is reported again and again while it lasts; null for other causes.</summary>
+    public Recurrence? Recurrence { get; init; }
 }
 
 /// <summary>
@@ -19,11 +19,6 @@ internal sealed class LogFacts
 {
     private const int MaxCited = 3;
     private static readonly TimeSpan LeaveDuration = TimeSpan.FromSeconds(10);
-
-    private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
-
-    // A member exchanges its list every 30 s, with one that it draws.
-    private static readonly TimeSpan MinSyncPause = TimeSpan.FromMinutes(2);
 
     private readonly int _total;
     private readonly bool _isLocalCluster; // No log shows a member that announces more than a loopback address.
@@ -201,7 +196,7 @@ internal sealed class LogFacts
             Problems = explained,
             Outages = [.. outages[true]],
         };
-        return cause.Period == default ? cause with { Period = PeriodOf(cause, explanation.IsRepeating) } : cause;
+        return WithPeriod(cause, explanation.Recurrence);
 
         bool IsExplained(LogOutage outage) => explanation.Explains(outage.FirstFailure ?? outage.First);
     }
@@ -257,7 +252,7 @@ internal sealed class LogFacts
         _ => Joins.IsLasting(found),
     };
 
-    private IncidentPeriod PeriodOf(LikelyCause cause, bool isRepeating)
+    private LikelyCause WithPeriod(LikelyCause cause, Recurrence? recurrence)
     {
         var members = cause.Members.ToHashSet();
         var telling = cause.Kind == FaultKind.Partition ? PartitionEnds.FindTelling(this, cause) : null;
@@ -269,23 +264,19 @@ internal sealed class LogFacts
             outages.RemoveAll(outage => LoneVerdicts.IsDoubtful(this, outage));
         }
 
-        var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
-        var minPause = cause switch
+        if (recurrence is not null)
         {
-            { Problems: [.., { IsSync: true }] } => MinSyncPause,
-
-            // Each probe of such a member leaves a line.
-            { Kind: FaultKind.BlockedUdp } when usualPause <= ProbeInterval => MinPause / 2,
-            _ => MinPause,
-        };
-        var isRecent = End - cause.To <= minPause || End - cause.To <= 3 * usualPause;
-        if (outages.Exists(outage => outage.IsOpen) || (isRepeating && isRecent))
-        {
-            return new IncidentPeriod(cause.From, Until: null);
+            return recurrence.Apply(this, cause, outages);
         }
 
-        var end = isRepeating || outages.Count == 0 ? cause.To : outages.Max(outage => outage.End);
-        return new IncidentPeriod(cause.From, end);
+        if (cause.Period != default)
+        {
+            return cause;
+        }
+
+        var end = outages.Count == 0 ? cause.To : outages.Max(outage => outage.End);
+        var isOpen = outages.Exists(outage => outage.IsOpen);
+        return cause with { Period = new IncidentPeriod(cause.From, isOpen ? null : end) };
     }
 }
 

@@ -156,7 +156,8 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         LogEventKind.FailedPing when Form == SubjectForm.Address && Refusals.IsIn(text) =>
             LogEventKind.SendRefused,
         LogEventKind.SendRefused => Refusals.IsIn(text) ? Kind : null,
-        LogEventKind.RaftRefused => Refused.IsIn(text) ? Kind : null,
+        LogEventKind.RaftRefused when Refused.IsIn(text) => Kind,
+        LogEventKind.RaftRefused => Dialing.IsIn(text) && TimedOut.IsIn(text) ? LogEventKind.RaftTimeout : null,
         LogEventKind.HttpRequest => IsHttpMethod(text) ? Kind : null,
         _ => Kind,
     };

@@ -50,7 +50,11 @@ internal static class MemberCauses
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
                     found => found.Kind == LogEventKind.AddressConflict && found.Subject == member),
             ],
-        }, Explains) { IsRepeating = true };
+        }, Explains)
+        {
+            Recurrence = new(Recovery.Join,
+                $"Two addresses claimed the name {name}: it returned at a new address, or the name was used twice."),
+        };
     }
 
     /// <summary>Finds members whose encryption key or label differs.</summary>
@@ -67,12 +71,12 @@ internal static class MemberCauses
             .Distinct().ToLookup(pair => pair.Item1, pair => pair.Item2);
         var member = pairs.MaxBy(others => others.Count())!.Key; // There are messages.
         var peers = pairs[member].ToHashSet();
+        var others = facts.NamesOf([.. peers.Order()]);
         var isRefused = refused.Exists(found => found.Subject == member);
         var exclusion = Exclusion.Of(facts, member, refused.FindAll(Concerns));
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
-            Title = $"{facts.NameOf(member)} has another encryption key or label than "
-                + $"{facts.NamesOf([.. peers.Order()])}.",
+            Title = $"{facts.NameOf(member)} has another encryption key or label than {others}.",
             Advice = "Compare the keys (encrypt, keyring file) and labels of these members; one side may have none. If "
                 + "an address is not a member's, another cluster or a port scanner sends to the gossip port.",
             For =
@@ -81,7 +85,11 @@ internal static class MemberCauses
                     + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
                     found => IsMismatch(found) && Concerns(found)),
             ],
-        }, found => Concerns(found) && exclusion.Contains(found)) { IsRepeating = true };
+        }, found => Concerns(found) && exclusion.Contains(found))
+        {
+            Recurrence = new(Recovery.Join,
+                $"{facts.NameOf(member)} had another encryption key or label than {others}."),
+        };
 
         // Other problems of a member that only received such packets have another cause.
         bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
@@ -107,25 +115,29 @@ internal static class MemberCauses
         var own = lines.FindAll(found => found.Concerns(member));
         int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except([member]).Order()];
         int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
-        var reason = (kind, named) switch
+        string Reason(string has, string runs, string @is) => (kind, named) switch
         {
-            (LogEventKind.SameId, []) => "it has the node id of another member",
+            (LogEventKind.SameId, []) => $"it {has} the node id of another member",
             (LogEventKind.SameId, [var only]) when only == member =>
-                "it runs under a new name, with the node id of the old one",
-            (LogEventKind.SameId, _) => $"it has the node id of {facts.NamesOf(named)}",
-            _ when others.Length == 0 => "it is of another data center",
-            _ => $"it is of another data center than {facts.NamesOf(others)}",
+                $"it {runs} under a new name, with the node id of the old one",
+            (LogEventKind.SameId, _) => $"it {has} the node id of {facts.NamesOf(named)}",
+            _ when others.Length == 0 => $"it {@is} of another data center",
+            _ => $"it {@is} of another data center than {facts.NamesOf(others)}",
         };
         return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
         {
-            Title = $"{facts.NameOf(member)} is rejected: {reason}.",
+            Title = $"{facts.NameOf(member)} is rejected: {Reason("has", "runs", "is")}.",
             Advice = kind == LogEventKind.SameId
                 ? "Give it an id of its own: delete the file node-id in its data folder, and in the image that it was "
                     + "copied from."
                 : "Give it the data center of the cluster, or the contacts of its own data center.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
-        }, Exclusion.Of(facts, member, own).Contains) { IsRepeating = true };
+        }, Exclusion.Of(facts, member, own).Contains)
+        {
+            Recurrence = new(Recovery.Join,
+                $"{facts.NameOf(member)} was rejected: {Reason("had", "ran", "was")}."),
+        };
     }
 
     /// <summary>Finds an instance that stays in the ring. For a moment that is normal during a restart.</summary>
@@ -140,7 +152,11 @@ internal static class MemberCauses
                 + "not remove it from the ring. If it runs, check that it is in the same gossip cluster.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(lines.Count(), "line")} say so.", lines.ToHashSet().Contains)],
-        }, lines.ToHashSet().Contains) { IsRepeating = true };
+        }, lines.ToHashSet().Contains)
+        {
+            Recurrence = new(Recovery.Silence,
+                $"{facts.NameOf(lines.Key)} was unhealthy in the ring: it was still listed, but no longer reported."),
+        };
     }
 
     /// <summary>Finds a member that has no peers and looks for none, so that its updates pile up.</summary>
@@ -163,7 +179,11 @@ internal static class MemberCauses
                 facts.Cite("It lists only itself, and reports no failed join.", IsAlone),
                 facts.Cite("It drops the messages that wait.", IsDropped),
             ],
-        }, IsDropped) { IsRepeating = true };
+        }, IsDropped)
+        {
+            Recurrence = new(Recovery.Silence,
+                "This was a single instance without peers, so nobody took its gossip messages. That is harmless."),
+        };
 
         static bool IsDropped(LogEvent found) => found.Kind == LogEventKind.BroadcastsDropped;
 
@@ -194,7 +214,11 @@ internal static class MemberCauses
                 facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",
                     found => found.Kind == LogEventKind.SendRefused),
             ],
-        }, found => IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At)) { IsRepeating = true };
+        }, found => IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At))
+        {
+            Recurrence = new(Recovery.ReturnOrSilence,
+                $"The operating system of {facts.NamesOf(members)} refused to send packets."),
+        };
 
         bool IsDuring(int member, TimeSpan at) => times.TryGetValue(member, out var time) && at >= time.From
             && at <= time.To;
@@ -210,7 +234,11 @@ internal static class MemberCauses
             Advice = "Look for members that join and leave in a loop, for mass removals, and for old leaves that "
                 + "circulate (\"messageLeaveType\" at level DEBUG). Members that miss a leave list it as a failure.",
             For = [facts.Cite("The queue is above its limit, and messages are dropped.", IsDropped)],
-        }, IsDropped) { IsRepeating = true };
+        }, IsDropped)
+        {
+            Recurrence = new(Recovery.Silence,
+                $"Serf's queue of joins and leaves overflowed on {facts.NamesOf(members)}."),
+        };
 
         static bool IsDropped(LogEvent found) => found.Kind == LogEventKind.IntentsDropped;
     }

@@ -60,6 +60,7 @@ internal static class MergedClusters
         {
             Title = $"Two clusters merged: {facts.NameOf(join.Subject)} of another cluster got the address of "
                 + $"{facts.NameOf(failed)}, {facts.AddressOf(join)}.",
+            Period = new IncidentPeriod(join.At, Until: null) { LastSeen = joins[^1].At }, // No line reports a split.
             Advice = Advice,
             For =
             [
@@ -90,6 +91,7 @@ internal static class MergedClusters
         return new Explanation(new LikelyCause(FaultKind.MergedClusters, mixed)
         {
             Title = $"Clusters of different programs merged: {facts.NamesOf(mixed)} are in one list of members.",
+            Period = new IncidentPeriod(probes[0].At, Until: null) { LastSeen = probes[^1].At },
             Advice = Advice,
             For = [facts.Cite("One member probes members of another program.", probes.ToHashSet().Contains)],
         }, found => products[found.Subject] is not null);

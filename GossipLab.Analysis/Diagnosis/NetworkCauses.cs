@@ -78,18 +78,7 @@ internal static class NetworkCauses
             && found.At <= answers[0].At && answers[0].At - found.At <= AfterRestart);
         var cause = new LikelyCause(FaultKind.BlockedUdp, members)
         {
-            Title = members switch
-            {
-                [] => "UDP is blocked between the members, while TCP is open.",
-                [_] when isRestart =>
-                    $"Since its restart, {facts.NamesOf(members)} answers over TCP only: UDP is lost.",
-                [var only] when only == facts.OnlyAuthor =>
-                    $"UDP is blocked at {facts.NamesOf(members)}, or between all members, while TCP is open.",
-                [_] => $"UDP between {facts.NamesOf(members)} and the others is blocked, while TCP is open.",
-                _ when facts.OnlyAuthor >= 0 => $"{facts.NameOf(answers[0].Subject)} answers over TCP only: UDP "
-                    + "between it and the author of this log is blocked.",
-                _ => $"UDP between {facts.NamesOf(members)} is blocked, while TCP is open.",
-            },
+            Title = Title("is", "answers"),
             Advice = isRestart ? $"{Conntrack.TrimStart()} {OpenUdp}" : OpenUdp + Conntrack,
             Rivals = pings == 0 ? [FaultKind.PacketLoss] : [], // With loss, other members would answer some pings.
             IsStated = isRestart,
@@ -100,7 +89,23 @@ internal static class NetworkCauses
             ],
             Against = DoubtsOfBlock(facts, members),
         };
-        return new Explanation(cause, found => IsOfBlock(found) && !found.IsSync) { IsRepeating = true };
+        return new Explanation(cause, found => IsOfBlock(found) && !found.IsSync)
+        {
+            Recurrence = new(Recovery.Silence, Title("was", "answered")),
+        };
+
+        string Title(string @is, string replies) => members switch
+        {
+            [] => $"UDP {@is} blocked between the members, while TCP {@is} open.",
+            [_] when isRestart =>
+                $"Since its restart, {facts.NamesOf(members)} {replies} over TCP only: UDP {@is} lost.",
+            [var only] when only == facts.OnlyAuthor =>
+                $"UDP {@is} blocked at {facts.NamesOf(members)}, or between all members, while TCP {@is} open.",
+            [_] => $"UDP between {facts.NamesOf(members)} and the others {@is} blocked, while TCP {@is} open.",
+            _ when facts.OnlyAuthor >= 0 => $"{facts.NameOf(answers[0].Subject)} {replies} over TCP only: UDP "
+                + $"between it and the author of this log {@is} blocked.",
+            _ => $"UDP between {facts.NamesOf(members)} {@is} blocked, while TCP {@is} open.",
+        };
 
         bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns))
             && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;
@@ -148,7 +153,10 @@ internal static class NetworkCauses
                 facts.Cite($"{worst.Count()} of {pings.Count} pings without an answer are between these two. Other "
                     + "members reached both, so nobody was suspected.", IsBetween),
             ],
-        }, IsBetween) { IsRepeating = true };
+        }, IsBetween)
+        {
+            Recurrence = new(Recovery.Silence, $"The connection between {a} and {b} was faulty."),
+        };
 
         bool IsBetween(LogEvent found) => PairOf(found) == (left, right);
     }

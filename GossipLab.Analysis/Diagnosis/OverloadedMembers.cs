@@ -141,7 +141,10 @@ internal static class OverloadedMembers
                 _ => [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
             },
         };
-        return new Explanation(cause, found => Concerns(found, members)) { IsRepeating = true };
+        return new Explanation(cause, found => Concerns(found, members))
+        {
+            Recurrence = new(Recovery.Silence, $"{names} {was} overloaded, and handled probes too late."),
+        };
     }
 
     // If the log of the accuser is missing, the refutation of the accused one tells.

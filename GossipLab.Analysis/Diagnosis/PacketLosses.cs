@@ -59,7 +59,11 @@ internal static class PacketLosses
                 rescued,
             ],
             Rivals = [FaultKind.BlockedUdp],
-        }, found => !found.IsJoin) { IsRepeating = true };
+        }, found => !found.IsJoin)
+        {
+            Recurrence = new(Recovery.Silence,
+                $"The network lost packets between all members, about {100 * loss:0} % of them."),
+        };
     }
 
     private static Explanation OfMember(LogFacts facts, int member, double loss, LogEvidence rescued)
@@ -78,7 +82,11 @@ internal static class PacketLosses
                     + "each other.", IsFailedPing),
                 rescued,
             ],
-        }, found => found.Concerns(member)) { IsRepeating = true };
+        }, found => found.Concerns(member))
+        {
+            Recurrence = new(Recovery.Silence,
+                $"The network connection of {name} lost packets, about {100 * loss:0} % of them."),
+        };
 
         bool IsFailedPing(LogEvent found) =>
             found.Kind == LogEventKind.FailedPing && found.Concerns(member);

@@ -1,9 +1,11 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>What refused connections to the port of Raft tell about a server: no process listens there.</summary>
+/// <summary>What failed connections to the port of Raft tell about a server: it has stopped, or is blocked.</summary>
 internal static class RaftPort
 {
     private const int MaxCited = 2;
+    private const int MinTimeouts = 2;
+    private const int MaxTimeouts = 200;
 
     // A leader tries a server again after 10 s at the latest.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
@@ -54,13 +56,69 @@ internal static class RaftPort
         }
     }
 
+    /// <summary>Returns the server with which connections time out while gossip reaches it; empty if none.</summary>
+    public static IEnumerable<LikelyCause> FindBlocked(LogFacts facts)
+    {
+        var timeouts = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsInGossip(facts, one)).ToList();
+        if (timeouts.Count < MinTimeouts)
+        {
+            yield break;
+        }
+
+        int[] ends = [timeouts[0].Author, timeouts[0].Subject];
+        int[] members = [.. ends.Where(end => timeouts.TrueForAll(found => found.Concerns(end))).Order()];
+        if (members.Length == 0)
+        {
+            yield break;
+        }
+
+        var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
+        yield return new LikelyCause(FaultKind.BlockedRaft, members)
+        {
+            Title = $"Connections to the port of Raft timed out between {between}, while gossip worked.",
+            Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
+                + "network policies. A server that is cut off there cannot vote, and requests to it fail.",
+            IsStated = true,
+            From = timeouts[0].At,
+            To = timeouts[^1].At,
+            Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },
+            For =
+            [
+                new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no suspicion came with "
+                    + "them.", LinesOf(facts, timeouts)),
+            ],
+        };
+    }
+
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
-        [
-            .. refusals.Where(found => found.Line >= 0).Take(MaxCited)
-                .Select(found => $"{facts.NameOf(found.Author)}: {facts.Log.Texts[found.Line]}"),
-        ]);
+        LinesOf(facts, refusals));
+
+    private static string[] LinesOf(LogFacts facts, List<LogEvent> events) =>
+    [
+        .. events.Where(found => found.Line >= 0).Take(MaxCited)
+            .Select(found => $"{facts.NameOf(found.Author)}: {facts.Log.Texts[found.Line]}"),
+    ];
+
+    // The author's log has to show the join: without it, the member can have failed before that log begins.
+    private static bool IsInGossip(LogFacts facts, LogEvent timeout)
+    {
+        var from = timeout.At - MaxPause;
+        var to = timeout.At + MaxPause;
+        var last = facts.About(timeout.Subject, TimeSpan.MinValue, to).LastOf(found => found.Author == timeout.Author
+            && found is { IsAnnouncement: true, IsSecondPool: false });
+        var isMissed = facts.About(timeout.Subject, from, to).Concat(facts.About(timeout.Author, from, to))
+            .Any(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
+        if (last is not { Kind: LogEventKind.Joined } join || join.At >= from || timeout.Author == timeout.Subject)
+        {
+            return false;
+        }
+
+        // A process that starts while it is cut off lists nobody, so it suspects nobody.
+        return !isMissed && !facts.By(timeout.Author, join.At, timeout.At)
+            .Any(found => found is { Kind: LogEventKind.Started, IsLateStart: false } && found.At > join.At);
+    }
 
     private static IEnumerable<LogEvent> AfterLog(LogFacts facts, int member) =>
         RefusalsOf(facts, member).Where(found => !(found.At <= facts.Log.Members[member].Last));

@@ -125,6 +125,10 @@ internal static class SecondPool
             Advice = "Open the port of the WAN pool between the servers, for TCP and UDP.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(problems.Count, "problem")} in the WAN pool.", explained.Contains)],
-        }, explained.Contains) { IsRepeating = true };
+        }, explained.Contains)
+        {
+            Recurrence = new(Recovery.ReturnOrSilence,
+                $"Only the WAN pool failed, between {between}. The LAN pool reported no such problem.{doubt}"),
+        };
     }
 }

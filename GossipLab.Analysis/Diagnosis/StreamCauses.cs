@@ -16,7 +16,8 @@ internal static class StreamCauses
         }
 
         var direction = failures.TrueForAll(found => found.Author == member) ? "from" : "to";
-        return Describe(facts, failures, new LikelyCause(FaultKind.BlockedTcp, [member])
+        var past = $"TCP connections {direction} {facts.NameOf(member)} timed out, while it answered pings.";
+        return Describe(facts, failures, past, new LikelyCause(FaultKind.BlockedTcp, [member])
         {
             Title = $"TCP connections {direction} {facts.NameOf(member)} time out, while it answers pings.",
             Advice = "Open the gossip port for TCP too, in both directions: in firewalls, security groups and network "
@@ -32,7 +33,9 @@ internal static class StreamCauses
             return null;
         }
 
-        return Describe(facts, failures, new LikelyCause(FaultKind.LargePackets, [member])
+        var past = $"Large packets from or to {facts.NameOf(member)} seem to have been lost: it answered pings and "
+            + "made connections, but the exchange of member lists stalled.";
+        return Describe(facts, failures, past, new LikelyCause(FaultKind.LargePackets, [member])
         {
             Title = $"Large packets from or to {facts.NameOf(member)} seem to be lost: it answers pings and makes "
                 + "connections, but the exchange of member lists stalls.",
@@ -63,21 +66,17 @@ internal static class StreamCauses
         .Any(found => found.Author == failure.Author && !found.IsSecondPool
             && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
 
-    private static Explanation Describe(LogFacts facts, List<LogEvent> failures, LikelyCause cause)
+    private static Explanation Describe(LogFacts facts, List<LogEvent> failures, string pastTitle, LikelyCause cause)
     {
         var lines = failures.ToHashSet();
         var text = $"{LogFacts.Count(failures.Count, "exchange")} over TCP failed, and no suspicion came with them.";
         cause = cause with { IsStated = true, For = [facts.Cite(text, lines.Contains)] };
         var ends = failures.SelectMany(found => new[] { found.Author, found.Subject }).Except(cause.Members).ToList();
-        if (ends is [var other])
+        var doubt = ends is [var other]
+            ? $" The other end was always {facts.NameOf(other)}, so the fault can also be there." : "";
+        return new Explanation(cause with { Title = cause.Title + doubt }, lines.Contains)
         {
-            cause = cause with
-            {
-                Title = $"{cause.Title} The other end was always {facts.NameOf(other)}, so the fault can also be "
-                    + "there.",
-            };
-        }
-
-        return new Explanation(cause, lines.Contains) { IsRepeating = true };
+            Recurrence = new(Recovery.Silence, pastTitle + doubt),
+        };
     }
 }

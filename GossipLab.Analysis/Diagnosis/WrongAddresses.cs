@@ -224,6 +224,10 @@ internal static class WrongAddresses
             Title = title,
             Advice = advice,
             For = [.. evidence.Where(one => one.Lines.Count > 0)],
-        }, found => named.Contains(found.Subject) || named.Contains(found.Author)) { IsRepeating = true };
+        }, found => named.Contains(found.Subject) || named.Contains(found.Author))
+        {
+            Recurrence = new(Recovery.NewAddress,
+                $"{facts.NamesOf(members)} announced an address at which the others got no answer."),
+        };
     }
 }

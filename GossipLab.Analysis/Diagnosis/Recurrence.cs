@@ -1,0 +1,151 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What can show that a fault has ended.</summary>
+internal enum Recovery
+{
+    /// <summary>No line does. Only logs that go on for long without a report of the fault show it.</summary>
+    Silence,
+
+    /// <summary>Members that it kept out return, or else the logs go on for long without a report.</summary>
+    ReturnOrSilence,
+
+    /// <summary>Its members join. Silence shows nothing, because a member can give up or try seldom.</summary>
+    Join,
+
+    /// <summary>Its members join at another address. At the old one they come and go while it lasts.</summary>
+    NewAddress,
+}
+
+/// <summary>
+/// Decides whether a fault that is reported again and again lasts. "Still going on" needs a recent report and a
+/// member that is still out, and "over" needs a recovery. All else is "last seen": a healthy cluster writes nothing, so
+/// logs can end with the last report of a fault that was repaired long before they were read.
+/// </summary>
+/// <param name="Recovery">What shows the end of the fault.</param>
+/// <param name="PastTitle">The title in the past tense, for a fault that the end of the logs does not show.</param>
+internal sealed record Recurrence(Recovery Recovery, string PastTitle)
+{
+    private const int UsualPauses = 3;
+    private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
+
+    // A member exchanges its list every 30 s, with one that it draws.
+    private static readonly TimeSpan MinSyncPause = TimeSpan.FromMinutes(2);
+
+    // Consul tries to join every 30 s, and waits 10 s for a connection.
+    private static readonly TimeSpan MinJoinPause = TimeSpan.FromSeconds(45);
+
+    // Probes that were under way still fail after a repair.
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the cause with its period, unless it has one, and with the title that fits it.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="cause">The cause, with the problems that it explains.</param>
+    /// <param name="outages">The outages of its members.</param>
+    public LikelyCause Apply(LogFacts facts, LikelyCause cause, List<LogOutage> outages)
+    {
+        var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause);
+        var period = cause.Period == default ? PeriodOf(facts, cause, outages, isRecent) : cause.Period;
+        var isPast = period.Status == IncidentStatus.Over || (period.Status == IncidentStatus.Unknown && !isRecent);
+        return cause with { Period = period, Title = isPast ? PastTitle : cause.Title };
+    }
+
+    // Servers that have lost each other in the second pool only write their attempts to reconnect.
+    private static TimeSpan LastSignOf(LogFacts facts, LikelyCause cause)
+    {
+        if (cause.Kind != FaultKind.SecondPool)
+        {
+            return cause.To;
+        }
+
+        var lost = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member).ToHashSet();
+        return facts.Within(cause.To, facts.End)
+            .LastOf(found => found is { IsReconnect: true, IsSecondPool: true } && lost.Contains(found.Subject))?.At
+            ?? cause.To;
+    }
+
+    private static TimeSpan MaxPauseOf(LogFacts facts, LikelyCause cause)
+    {
+        var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
+        var minPause = cause switch
+        {
+            { Problems: [.., { IsSync: true }] } => MinSyncPause,
+            { Kind: FaultKind.Rejected or FaultKind.NeverJoined or FaultKind.KeyMismatch } => MinJoinPause,
+
+            // Its members are probed every 5 s, and tried every 30 s after they have failed.
+            { Kind: FaultKind.SecondPool } => MinJoinPause,
+
+            // Each probe of such a member leaves a line.
+            { Kind: FaultKind.BlockedUdp } when usualPause <= facts.ProbeInterval => MinPause / 2,
+            _ => MinPause,
+        };
+        return minPause > UsualPauses * usualPause ? minPause : UsualPauses * usualPause;
+    }
+
+    private IncidentPeriod PeriodOf(LogFacts facts, LikelyCause cause, List<LogOutage> outages, bool isRecent)
+    {
+        var lasting = new IncidentPeriod(cause.From, Until: null);
+        var unknown = lasting with { LastSeen = LastSignOf(facts, cause) };
+        var isOut = outages.Exists(outage => outage.IsOpen);
+        if (!isOut && FindRecovery(facts, cause, outages) is { } end)
+        {
+            return new IncidentPeriod(cause.From, end) { MayEndEarlier = true };
+        }
+
+        if (isOut || Recovery is Recovery.Join or Recovery.NewAddress)
+        {
+            var hasEnded = cause.Members.Count > 0
+                && cause.Members.All(member => OwnLines.FindFinalShutdown(facts, member) is not null);
+            return isRecent && !hasEnded ? lasting : unknown;
+        }
+
+        return isRecent ? unknown : new IncidentPeriod(cause.From, cause.To);
+    }
+
+    // Returns the time at which the last member was back; null if one is not.
+    private TimeSpan? FindRecovery(LogFacts facts, LikelyCause cause, List<LogOutage> outages)
+    {
+        // A name that is used twice is listed at one of its addresses all the time.
+        if (Recovery == Recovery.Silence || cause.Members.Count == 0 || cause.Kind == FaultKind.NameConflict
+            || (Recovery == Recovery.ReturnOrSilence && !outages.Exists(outage => outage.IsFailed)))
+        {
+            return null;
+        }
+
+        var joins = cause.Members.Select(member => FindJoin(facts, cause, member)).ToList();
+        return joins.Contains(null) ? null : joins.Max(join => join?.At);
+    }
+
+    private LogEvent? FindJoin(LogFacts facts, LikelyCause cause, int member)
+    {
+        var reports = cause.Problems.Where(found => found.Concerns(member)).DefaultIfEmpty(cause.Problems[^1]).ToList();
+        var last = reports[^1];
+        var stated = reports.LastOf(found => !IsOfProbe(found))?.At ?? TimeSpan.MinValue;
+        var since = stated > last.At - Aftermath ? stated : last.At - Aftermath;
+        if (Recovery == Recovery.NewAddress)
+        {
+            return FindMove(facts, member, since);
+        }
+
+        // A member that comes and goes is missed again after its join.
+        var missed = reports.LastOf(found => found.IsFailure)?.At ?? TimeSpan.MinValue;
+        return facts.Within(since, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
+            && found.At >= missed && found.IsSecondPool == (cause.Kind == FaultKind.SecondPool)
+            && found.Author != found.Subject && found.Concerns(member));
+    }
+
+    private static LogEvent? FindMove(LogFacts facts, int member, TimeSpan since)
+    {
+        var lines = facts.About(member)
+            .Where(found => found is { IsAnnouncement: true, IsSecondPool: false } && found.Author != member).ToList();
+        if (lines.LastOf(found => found.Kind == LogEventKind.Failed) is not { } failure)
+        {
+            return null;
+        }
+
+        return lines.FirstOf(found => found.Kind == LogEventKind.Joined && found.At >= since && found.At >= failure.At
+            && LogAddress.Host(facts.AddressOf(found)) != LogAddress.Host(facts.AddressOf(failure)));
+    }
+
+    private static bool IsOfProbe(LogEvent found) =>
+        found.IsFailure || found.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing;
+}
