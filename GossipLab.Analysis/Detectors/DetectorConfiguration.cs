@@ -119,7 +119,7 @@ public sealed partial class DetectorConfiguration
 
         var unset = $"{Key} is not set, so it has its default, {ValueOf(Node)}. To set it, add";
         return found.Syntax == ConfigurationSyntax.Flags ? $"{unset} this to the command line: --{LineOf(node)}"
-            : $"{unset} this line to {found.Section ?? _format.FileName}: {LineOf(node)}";
+            : $"{unset} this line to {found.Section ?? _format.FileTitle}: {LineOf(node)}";
     }
 
     /// <summary>Returns how a running cluster gets the timeout of some settings.</summary>

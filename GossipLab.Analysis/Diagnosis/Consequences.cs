@@ -27,8 +27,10 @@ internal static class Consequences
             if (later.Find(found => found.Kind == LogEventKind.Promoted) is { Kind: LogEventKind.Promoted } won
                 && !(won.At > ok?.At + Moment) && !HasOtherPrimaryFailed(facts, members, from, won.At))
             {
+                var noticed = facts.Within(from, down.At)
+                    .FirstOf(found => IsVerdict(found) && ReasonsOf(facts, down).Contains(found.Subject))?.At ?? from;
                 yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over at "
-                    + $"{LogTime.Write(won.At)}, {LogFacts.Seconds(won.At - from)} after the failure was noticed. "
+                    + $"{LogTime.Write(won.At)}, {LogFacts.Seconds(won.At - noticed)} after the failure was noticed. "
                     + "Clients also waited until it was noticed.", found => found == won);
             }
 
@@ -38,6 +40,12 @@ internal static class Consequences
                 yield return facts.Cite($"At {LogTime.Write(down.At)}, {facts.NameOf(down.Author)} refused commands "
                     + $"{duration}.", found => found == down);
             }
+        }
+
+        var restarts = facts.Restarts.Where(one => one.At == from && members.Contains(one.Author));
+        foreach (var evidence in restarts.SelectMany(restart => OfUnnoticedRestart(facts, restart)))
+        {
+            yield return evidence;
         }
 
         if (FindEmptied(facts, members, from, from) is { } emptied)
@@ -61,6 +69,48 @@ internal static class Consequences
     /// <summary>Returns the sentence for the result of <see cref="FindEmptied"/>.</summary>
     public static string LossOf(LogFacts facts, LogEvent emptied) =>
         $"The replica {facts.NameOf(emptied.Author)} then flushed its data and loaded 0 keys.";
+
+    // A primary can be away for longer than a timeout before a majority agrees. Then only its replica shows the time.
+    private static IEnumerable<LogEvidence> OfUnnoticedRestart(LogFacts facts, LogEvent restart)
+    {
+        var name = facts.NameOf(restart.Author);
+        if (FindLossByReplica(facts, restart) is { } loss && restart.At - loss.At > Soon / 2)
+        {
+            yield return facts.Cite($"Its replica {facts.NameOf(loss.Author)} had lost {name} at "
+                + $"{LogTime.Write(loss.At)}, {LogFacts.Seconds(restart.At - loss.At)} before the start, and did not "
+                + "take over meanwhile.", found => found == loss);
+        }
+
+        if (facts.About(restart.Author, restart.At, restart.At + Soon)
+            .FirstOf(found => found.Kind == LogEventKind.AddressChanged) is { } change)
+        {
+            yield return facts.Cite(
+                $"{name} returned at a new address, {facts.AddressOf(change)}.", found => found == change);
+        }
+    }
+
+    // The lines do not name the primary. But this one alone has just started, and both ends report the same request.
+    private static LogEvent? FindLossByReplica(LogFacts facts, LogEvent restart)
+    {
+        var served = facts.By(restart.Author, restart.At, restart.At + Soon / 2)
+            .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected);
+        if (served is not { At: var at }
+            || facts.Restarts.Any(other => other != restart && (other.At - restart.At).Duration() < Soon))
+        {
+            return null;
+        }
+
+        var requests = facts.Within(at - Moment, at + Moment)
+            .Where(found => found.Kind is LogEventKind.ReplicationResumed or LogEventKind.ReplicationBegun).ToList();
+        if (requests is not [var request])
+        {
+            return null;
+        }
+
+        var last = facts.By(request.Author, TimeSpan.MinValue, restart.At).LastOf(found => found.Kind
+            is LogEventKind.PrimaryLost or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started);
+        return last?.Kind == LogEventKind.PrimaryLost ? last : null;
+    }
 
     private static bool IsVerdict(LogEvent found) => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed;
 

@@ -14,6 +14,12 @@ internal static class Consistency
     public static string? FindGap(LogFacts facts, EndState state, List<LikelyCause> causes)
     {
         int[] silent = [.. state.Absent.Where(one => one.Kind == Absence.Silent).Select(one => one.Member)];
+        if (Recoveries.HaveRestoredMajority(facts, silent))
+        {
+            return $"No line tells whether each of {facts.NamesOf(silent)} runs again: a node that wakes up often "
+                + "writes none. CLUSTER NODES shows it.";
+        }
+
         if (silent.Length > 0)
         {
             return $"The logs do not tell what became of {facts.NamesOf(silent)}. Look at the processes, and whether "
@@ -31,11 +37,16 @@ internal static class Consistency
             return null;
         }
 
-        var refusals = facts.Authors.Except(state.Absent.Select(one => one.Member))
-            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
-            .Select(member => facts.By(member).Last(MajorityLosses.IsRefusal).Kind).ToList();
+        var refusing = facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)).ToList();
+        if (Recoveries.DescribeWait(facts, refusing, state.Absent) is not null)
+        {
+            return null;
+        }
+
+        var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal).Kind);
         var needed = refusals.Contains(LogEventKind.Unavailable) ? 1 : MinMissingOfMajority;
-        return refusals.Count > 0 && state.Absent.Count < needed
+        return state.Absent.Count < needed
             ? "Nodes still refuse commands, and the members that are known to be missing do not explain that." : null;
     }
 

@@ -21,6 +21,16 @@ internal static class DataLosses
                 + "and copied a primary that had none, so the primary has lost them too."
                 + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
         }
+
+        int[] unsure = [.. facts.Authors.Except(loads.Select(load => load.Author)).Where(BeginsWithEmptyCopy)];
+        if (unsure.Length > 0)
+        {
+            yield return $"{facts.NamesOf(unsure)} copied a primary that had no keys. The log begins too late to tell "
+                + "whether the shard had any before. If it had, they are lost: check DBSIZE.";
+        }
+
+        bool BeginsWithEmptyCopy(int member) => facts.By(member).Take(2).ToList()
+            is [{ Kind: LogEventKind.LoadedNothing }, { Kind: LogEventKind.Synchronized }];
     }
 
     // The line does not name the primary. So names are given only if there are as many candidates as losses.

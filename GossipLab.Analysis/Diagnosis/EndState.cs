@@ -41,6 +41,9 @@ public enum Absence
 
     /// <summary>It has left and was started again, and no line shows it together with another member since.</summary>
     NotRejoined,
+
+    /// <summary>It runs, but some have yet to clear their verdict on it.</summary>
+    StillFlagged,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -86,11 +89,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             select new AbsentMember(member, Absence.Down, cause.Period.From));
         absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
+        var flagged = Recoveries.FindStillFlagged(facts, absent);
+        absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
+        absent.AddRange(flagged);
         var sentences = absent.GroupBy(one => one.Kind).OrderBy(same => same.Key)
             .Select(same => Describe(facts, [.. same])).DefaultIfEmpty(DescribeNobody(facts));
+        var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
-            .. facts.Authors.Except(absent.Where(one => one.Kind != Absence.Replaced).Select(one => one.Member))
+            .. facts.Authors.Except(away.Select(one => one.Member))
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
@@ -99,6 +106,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         if (refusing.Length == 0)
         {
             return new EndState(facts.End, absent, text);
+        }
+
+        if (Recoveries.DescribeWait(facts, refusing, absent) is { } wait)
+        {
+            return new EndState(facts.End, absent, $"{text} {facts.NamesOf(refusing)} {refusal}. {wait}");
         }
 
         // Without a majority nobody is declared failed, and a node that refuses commands does not report its loss.
@@ -348,6 +360,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     {
         var isOne = same.Count == 1;
         var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
+        if (same[0].Kind == Absence.Silent
+            && Recoveries.HaveRestoredMajority(facts, [.. same.Select(absent => absent.Member)]))
+        {
+            return $"the majority is back, so at least one of {names} runs again, if these are the logs of all nodes";
+        }
+
         if (same[0].Kind == Absence.Silent)
         {
             var last = LogTime.Write(same.Max(absent => absent.Since));
@@ -370,6 +388,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 ("is not reached", "are not reached"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}", $"are {word}"),
+            Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined =>
                 ("was started again, but has not rejoined", "were started again, but have not rejoined"),

@@ -9,6 +9,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     private const int Passes = 2;
     private const double MinShare = 0.1;
     private const double MinTotalShare = 0.3;
+    private static readonly TimeSpan MinTimeToRemove = TimeSpan.FromMinutes(2);
 
     // In the order of their evidence: each sees only the problems that those before it do not explain.
     private static readonly Func<LogFacts, Explanation?>[] Specific =
@@ -73,9 +74,14 @@ internal sealed class IncidentSearch(LogFacts facts)
     public IEnumerable<string> Notes(List<LikelyCause> causes)
     {
         var rest = 1 - causes.Sum(cause => cause.Share);
-        if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare)
+        if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare && !AreOnlyRefusalsLeft(causes))
         {
             yield return FormattableString.Invariant($"No cause explains {100 * rest:0} % of the reported problems.");
+        }
+
+        foreach (var note in ReplicaCauses.DescribeIdle(facts))
+        {
+            yield return note;
         }
 
         int[] replaced =
@@ -87,8 +93,10 @@ internal sealed class IncidentSearch(LogFacts facts)
                 + "a member only after it was added. A later failure of it can appear as part of the first.";
         }
 
+        // Nobody removes a node within moments of its failure, and its log is then usually gone with it.
         if (facts.Log.Program.UnseenRemoval is { } removal && facts.AllOutages.Any(outage =>
-            outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard } && !replaced.Contains(outage.Member)))
+            outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard } && !replaced.Contains(outage.Member)
+            && (!facts.Log.Members[outage.Member].HasFile || facts.End - outage.From > MinTimeToRemove)))
         {
             yield return removal;
         }
@@ -99,6 +107,15 @@ internal sealed class IncidentSearch(LogFacts facts)
             yield return $"No line has the id of {facts.NamesOf(inferred)}. A failed node was matched with the only "
                 + "log that does not report its failure, which is right if these are the logs of all nodes.";
         }
+    }
+
+    // The others lose the majority because these members are missing.
+    private bool AreOnlyRefusalsLeft(List<LikelyCause> causes)
+    {
+        var unheard = causes.SelectMany(cause => cause.Outages)
+            .Where(outage => outage.First.Kind == LogEventKind.Unheard).ToList();
+        return facts.Problems.Count > 0 && facts.Problems.TrueForAll(found =>
+            found.Kind == LogEventKind.LostMajority && unheard.Exists(outage => outage.Contains(found.At)));
     }
 
     private IEnumerable<LikelyCause> Apply(Func<LogFacts, Explanation?> finder)
@@ -142,6 +159,14 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             title += $" Its own log begins only at {first}.";
             advice = OpenQuestions.LongerLogs;
+        }
+
+        if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)
+        {
+            title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {facts.NameOf(loss.Author)}, which "
+                + $"reported that first, had lost the majority at {LogTime.Write(loss.At)}. When a cut of the network "
+                + "ends, nodes can flag healthy ones because of old suspicions.";
+            advice = $"Check the network between the primaries at {LogTime.Write(loss.At)}, and just before.";
         }
 
         if (Removals.FindForced(facts, outages[^1]) is { } removal)

@@ -35,6 +35,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a loss of the majority that no other log confirms.</summary>
     internal bool IsUnconfirmed { get; init; }
 
+    /// <summary>Whether it is a return that the author has not reported, and only the subject's log shows.</summary>
+    internal bool IsInferred { get; init; }
+
     /// <summary>Whether the address is the one that the subject announces.</summary>
     internal bool IsAnnouncement => Address >= 0 && Kind is LogEventKind.Joined or LogEventKind.Failed
         or LogEventKind.Left or LogEventKind.Removed or LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
@@ -292,4 +295,10 @@ public enum LogEventKind
 
     /// <summary>A script has kept the author from serving its clients for seconds, and still runs.</summary>
     SlowScript,
+
+    /// <summary>Somebody has ended the script that blocked the author.</summary>
+    ScriptKilled,
+
+    /// <summary>The author has not heard from the subject for a timeout. No majority has agreed yet.</summary>
+    PossiblyFailing,
 }

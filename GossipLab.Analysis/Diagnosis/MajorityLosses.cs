@@ -19,7 +19,8 @@ internal static class MajorityLosses
             return log;
         }
 
-        var classified = new LoneRefusals(log with { Events = Classify(log) }).Mark();
+        var current = Recoveries.WithoutLateVerdicts(log with { Events = Classify(log) });
+        var classified = new LoneRefusals(current).Mark();
         LogEvent[] inferred = [.. new UnheardNodes(classified).Find(), .. FindUnreportedReturns(classified)];
         return classified with { Events = LogClocks.InOrder([.. classified.Events, .. inferred]) };
     }
@@ -72,10 +73,19 @@ internal static class MajorityLosses
         {
             var states = written.Of(outage.Member, outage.From - Together, TimeSpan.MaxValue)
                 .Where(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority).ToList();
-            if (states is [.., { Kind: LogEventKind.LostMajority }, { Kind: LogEventKind.Available } back]
-                && back.At > outage.To + Moment && outage.Listers.All(lister => log.Members[lister].Last < back.At))
+            if (states is not [.., { Kind: LogEventKind.LostMajority } loss, { Kind: LogEventKind.Available } back]
+                || back.At <= outage.To + Moment)
             {
-                yield return back with { Kind = LogEventKind.Joined, Author = outage.First.Author };
+                continue;
+            }
+
+            // The others keep the flag of a primary for a while, also if they reach it.
+            var last = outage.Listers.Max(lister => log.Members[lister].Last);
+            var mayBeHeld = last < outage.From + Recoveries.MaxHold
+                && !written.Of(outage.Member, loss.At, back.At).Any(found => found.Kind == LogEventKind.Started);
+            if (last < back.At || mayBeHeld)
+            {
+                yield return back with { Kind = LogEventKind.Joined, Author = outage.First.Author, IsInferred = true };
             }
         }
     }

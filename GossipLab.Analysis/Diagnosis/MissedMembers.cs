@@ -220,6 +220,11 @@ internal static class MissedMembers
         var what = outage.First.Kind == LogEventKind.Unheard ? "The others lost the majority, so they named nobody,"
             : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
         var end = outage.IsOpen ? "and that never ended" : $"for {LogFacts.Seconds(outage.End - outage.From)}";
+        if (Recoveries.IsUncleared(facts, outage))
+        {
+            end = $"and no line clears that. It served again at {LogTime.Write(outage.End)}";
+        }
+
         return facts.Cite($"{what} at {LogTime.Write(outage.From)}, {end}.",
             found => found.Subject == outage.Member && found.IsFailure && outage.Contains(found.At));
     }

@@ -83,6 +83,18 @@ internal static class OpenQuestions
                 + (isTold ? "" : $"{LoneRefusals.Describe(facts, last)} ");
         }
 
+        int[] suspects =
+        [
+            .. losses.Take(1).SelectMany(loss => facts.Within(loss.At - MajorityLosses.Together, facts.End))
+                .Where(found => found.Kind == LogEventKind.PossiblyFailing)
+                .Select(found => found.Subject).Distinct().Order(),
+        ];
+        if (suspects.Length > 0)
+        {
+            return "Nodes refused commands, because they could not reach a majority of the primaries. They called "
+                + $"{facts.NamesOf(suspects)} \"possibly failing\", which a cut of the network causes too. ";
+        }
+
         if (losses.Count > 0)
         {
             return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "
@@ -116,13 +128,14 @@ internal static class OpenQuestions
         if (!facts.Log.Program.ReportsProbes)
         {
             var node = LogName.IsNodeId(name) ? $"Node {name}" : name;
+            var isFlagged = facts.About(member).Any(found => found.IsFailure && found.Kind != LogEventKind.Unheard);
+            var what = isFlagged ? facts.Log.Program.FailedWord : "missing while there was no majority";
             if (facts.Log.Members[member].HasLog)
             {
-                return $"{node} was {facts.Log.Program.FailedWord}, and its own log does not show why. ";
+                return $"{node} was {what}, and its own log does not show why. ";
             }
 
-            return $"{node} was {facts.Log.Program.FailedWord}, but only its own log tells whether it crashed, stood "
-                + "still or was cut off. ";
+            return $"{node} was {what}, but only its own log tells whether it crashed, stood still or was cut off. ";
         }
 
         var about = facts.About(member).Where(found => found.Author != member).ToList();

@@ -55,14 +55,19 @@ internal static class OwnReports
 
         var lines = LogFacts.Split(all.Where(found => found.Author == member), MaxPause)[0];
         var what = lines.Count == 1 ? "a slow script" : $"{lines.Count} slow scripts";
+        var kill = facts.By(member, lines[^1].At, facts.End).Where(found => found != lines[^1])
+            .TakeWhile(found => found.Kind is not (LogEventKind.SlowScript or LogEventKind.Started))
+            .FirstOf(found => found.Kind == LogEventKind.ScriptKilled);
+        var end = kill is { } killed
+            ? $"It answered its clients with BUSY until a script was killed at {LogTime.Write(killed.At)}."
+            : "It answers its clients with BUSY until a script ends, which can be long after this time.";
         var cause = new LikelyCause(FaultKind.SlowScript, [member])
         {
-            Title = $"{facts.NameOf(member)} was blocked by {what}. It answers its clients with BUSY until a script "
-                + "ends, which can be long after this time.",
+            Title = $"{facts.NameOf(member)} was blocked by {what}. {end}",
             Advice = "If it still answers BUSY, run SCRIPT KILL or FUNCTION KILL. A script that has written can only "
                 + "be ended with SHUTDOWN NOSAVE. The quoted line names the script.",
             IsStated = true,
-            Period = new IncidentPeriod(lines[0].At, lines[^1].At),
+            Period = new IncidentPeriod(lines[0].At, kill?.At ?? lines[^1].At),
             For = [facts.Cite("It says so itself.", lines.ToHashSet().Contains)],
         };
         return new Explanation(cause, lines.ToHashSet().Contains);
@@ -75,7 +80,8 @@ internal static class OwnReports
         [
             .. causes.Where(cause => cause.Kind == FaultKind.SlowScript)
                 .Where(cause => !facts.By(cause.Members[0], cause.To, facts.End)
-                    .Any(found => OwnLines.IsStartOrStop(found) || IsCrash(found)))
+                    .Any(found => OwnLines.IsStartOrStop(found) || IsCrash(found)
+                        || found.Kind == LogEventKind.ScriptKilled))
                 .Select(cause => cause.Members[0]).Distinct().Order(),
         ];
         return blocked.Length == 0 ? null

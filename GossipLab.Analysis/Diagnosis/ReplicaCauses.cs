@@ -7,6 +7,7 @@ internal static class ReplicaCauses
         + "shutdown, nothing is wrong, but a primary cannot be replaced while it has no replica.";
 
     private const int MinAttempts = 2;
+    private const int MaxIdle = 3;
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
@@ -101,6 +102,20 @@ internal static class ReplicaCauses
             Period = new IncidentPeriod(own[0].At, end?.At),
             For = [facts.Cite("It says so itself.", own.ToHashSet().Contains)],
         }, own.ToHashSet().Contains);
+    }
+
+    /// <summary>Returns a note for each replica that does not take over, and does not say why.</summary>
+    public static IEnumerable<string> DescribeIdle(LogFacts facts)
+    {
+        foreach (var member in facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle))
+        {
+            var last = facts.By(member).LastOf(one => one.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+            var reason = last?.Kind == LogEventKind.Started
+                ? "It has not replicated since its start, and such a replica by default does not take over by itself."
+                : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
+            yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
+                + $"over. {reason} {facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked)}";
+        }
     }
 
     /// <summary>Finds a replica whose primary refuses its password.</summary>
@@ -204,6 +219,20 @@ internal static class ReplicaCauses
             .. events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
                 .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
         ];
+    }
+
+    // An election follows the verdict on a primary within about a second.
+    private static bool IsIdle(LogFacts facts, int member)
+    {
+        var state = facts.By(member).LastOf(found => MajorityLosses.IsRefusal(found)
+            || found.Kind is LogEventKind.Available or LogEventKind.Started or LogEventKind.Promoted
+                or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost);
+        var attempt = facts.By(member).LastOf(found => found.Kind is LogEventKind.PrimaryRefused
+            or LogEventKind.PrimaryUnreachable or LogEventKind.Synchronized or LogEventKind.ReplicationResumed
+            or LogEventKind.ReplicationBegun);
+        return state is { Kind: LogEventKind.Unavailable } refusal
+            && attempt is { Kind: LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable } failed
+            && failed.At - refusal.At > 2 * Moment && facts.End - failed.At <= 2 * Moment;
     }
 
     private static bool HasMetNobodySinceRestart(LogFacts facts, LogEvent loss) => facts

@@ -89,7 +89,7 @@ internal static class SilentMembers
             && !MajorityLosses.ListsAsFailed(facts.By(member), found.Subject)
             && !IsMissed(facts, found.Author, found.At),
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
-            facts.End - found.At > Moment && !IsMissed(facts, found.Author, found.At)
+            facts.End - found.At > Recoveries.Spreading && !IsMissed(facts, found.Author, found.At)
             && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject),
         LogEventKind.LostMajority => !found.IsUnconfirmed
             && !MajorityLosses.ListsAsFailed(facts.By(member), found.Author)
@@ -100,8 +100,8 @@ internal static class SilentMembers
     };
 
     // A return that is only inferred has the line with which its author serves again.
-    private static bool IsReported(LogFacts facts, LogEvent join) =>
-        !facts.By(join.Author, join.At, join.At).Any(found =>
+    private static bool IsReported(LogFacts facts, LogEvent join) => !join.IsInferred
+        && !facts.By(join.Author, join.At, join.At).Any(found =>
             found.Line == join.Line && found.Kind is LogEventKind.Available or LogEventKind.Started);
 
     private static bool IsMissed(LogFacts facts, int member, TimeSpan at) =>

@@ -432,7 +432,7 @@ internal static class StoppedProcesses
 
         if (ends.Exists(end => end.EndedAt is not null))
         {
-            yield return facts.Cite("Its primary or replica lost the connection at once, so the process was gone.",
+            yield return facts.Cite("Its replica was refused or its primary lost it, so the process was gone.",
                 found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost
                     && ends.Exists(end => end.EndedAt == found.At));
         }

@@ -22,6 +22,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>The usual name of the file.</summary>
     public abstract string FileName { get; }
 
+    /// <summary>What a sentence calls the file.</summary>
+    public virtual string FileTitle => FileName;
+
     /// <summary>The text between a key and its value.</summary>
     public abstract string Separator { get; }
 

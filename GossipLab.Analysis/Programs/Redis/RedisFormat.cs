@@ -34,6 +34,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     public override string FileName => "redis.conf";
 
+    public override string FileTitle => "redis.conf or valkey.conf";
+
     public override string Separator => " ";
 
     public override string Members => "primaries";

@@ -104,6 +104,9 @@ internal sealed record PolledMember(string Name, string Address, MemberState Sta
     /// <summary>Its role in the words of its program, such as "replica of 1a2b3c4d"; null if it has none.</summary>
     public string? Role { get; init; }
 
+    /// <summary>Whether its name is a random id, by which nobody can find its machine.</summary>
+    public bool IsNamedById { get; init; }
+
     /// <summary>Whether it is a primary of a Redis Cluster.</summary>
     public bool IsPrimary { get; init; }
 

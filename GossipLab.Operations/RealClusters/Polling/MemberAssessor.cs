@@ -219,15 +219,17 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             && cluster.ProblemOf(member) is null;
         var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
+        var listed = cluster.Member(member);
         return new MemberReading(_memories[member].Name, condition)
         {
+            Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
             AnswerAge = now - cluster.AnsweredAt(member),
             IsPending = !tally.Answers && condition != MemberCondition.Gone && cluster.ProblemOf(member) is null,
             Doubters = tally.Others - tally.Alive,
             IsSuspected = tally.Suspect > 0,
             HasFailed = fate == Fate.Failed,
             Incarnation = cluster.BeliefOf(member, member).Incarnation,
-            Role = cluster.AnsweredAt(member) is null ? null : cluster.Member(member).Role,
+            Role = cluster.AnsweredAt(member) is null ? null : listed.Role,
         };
     }
 

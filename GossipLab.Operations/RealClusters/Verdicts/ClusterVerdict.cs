@@ -52,8 +52,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>The headline, the names and the notes.</summary>
     public string Text => string.Join(' ', new[]
     {
-        Headline, Sentence("Down:", Down), Sentence("Disputed:", Disputed), Sentence("No answer from", Silent),
+        Headline, Sentence("Down:", WithAddresses(Down)), Sentence("Disputed:", WithAddresses(Disputed)),
+        Sentence("No answer from", WithAddresses(Silent)),
     }.OfType<string>().Concat(Notes));
+
+    // Of the members whose names are only ids.
+    private ILookup<string, string?>? Addresses { get; init; }
 
     /// <summary>Draws the conclusion.</summary>
     /// <param name="members">What is known of each member.</param>
@@ -70,6 +74,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var verdict = None with
         {
             Expected = known + missing,
+            Addresses = members.ToLookup(member => member.Name, member => member.Address),
             Down = [.. NamesOf(MemberCondition.Down), .. facts.Failed],
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
@@ -116,6 +121,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>Returns the first names of a list, and the number of the others.</summary>
     public static string Join(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNames))
         + (names.Count > MaxNames ? $" and {names.Count - MaxNames:N0} more" : "");
+
+    private string[] WithAddresses(IReadOnlyList<string> names) =>
+        [.. names.Select(name => Addresses?[name].FirstOrDefault() is { } address ? $"{name} ({address})" : name)];
 
     private static string? Sentence(string start, IReadOnlyList<string> names) =>
         names.Count == 0 ? null : $"{start} {Join(names)}.";

@@ -27,6 +27,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Whether it is expected and has a fresh answer.</summary>
     public bool Answers => Condition is MemberCondition.Healthy or MemberCondition.Disputed;
 
+    /// <summary>Its address if its name is only an id; otherwise null.</summary>
+    internal string? Address { get; init; }
+
     /// <summary>Time since its last answer; null if there was none.</summary>
     public TimeSpan? AnswerAge { get; init; }
 

@@ -53,7 +53,8 @@ internal sealed class RedisNodeList(string address)
         var redisOrValkey = Fact("valkey_version") is null ? "Redis" : "Valkey";
         var program = isGarnet ? "Garnet" : redisOrValkey;
         var version = Fact($"{program.ToLowerInvariant()}_version");
-        var members = nodes.Select(node => MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null });
+        var members = nodes.Select(node =>
+            MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null, IsNamedById = true });
         var isAlone = nodes is [{ Slots: 0 }];
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
         {

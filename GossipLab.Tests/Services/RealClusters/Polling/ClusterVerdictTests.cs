@@ -191,6 +191,10 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void A_member_that_is_named_by_an_id_gets_its_address() =>
+        Assert.EndsWith("Down: n2 (10.0.0.1:3).", TextOf(Round([Dead with { IsNamedById = true }])));
+
+    [Fact]
     public void Replicas_without_a_link_are_named()
     {
         _answer = _answer with { IsLinkDown = true };

@@ -1,0 +1,164 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Reads the seconds after a repair in logs that have only verdicts. Each node clears its flags by itself, that of a
+/// primary with slots only after two timeouts. Old messages still arrive, and a primary waits before it serves again.
+/// </summary>
+internal static class Recoveries
+{
+    /// <summary>The nodes learn of a return one by one, as their connections recover and their pings are due.</summary>
+    public static readonly TimeSpan Spreading = TimeSpan.FromSeconds(10);
+
+    /// <summary>With the usual timeout of 15 s, all have cleared the flag of a running primary by then.</summary>
+    public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(30) + Spreading;
+
+    private const int MaxOutages = 200;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RejoinDelay = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the log in which late news of a failure that is over counts as no verdict.</summary>
+    public static ClusterLog WithoutLateVerdicts(ClusterLog log)
+    {
+        var outages = LogOutage.Find(log).TakeLast(MaxOutages).ToList();
+        var late = outages.Where(IsLate).Select(outage => outage.First).ToHashSet();
+        return late.Count == 0 ? log : log with { Events = log.Events.Select(Weaken).ToArray() };
+
+        LogEvent Weaken(LogEvent found) => late.Contains(found) ? found with { Kind = LogEventKind.Mentioned } : found;
+
+        // Only one node reports it, and that one was away when the others reported it.
+        bool IsLate(LogOutage outage) => outage.Listers.Count == 1 && outage.To == outage.From
+            && outages.Exists(earlier => earlier.Member == outage.Member && earlier.From < outage.From
+                && !earlier.IsOpen && outage.From - earlier.End < 2 * Spreading
+                && outages.Exists(away => away.Member == outage.First.Author && away.From < earlier.End
+                    && (away.IsOpen || outage.From - away.End < 2 * Spreading)));
+    }
+
+    /// <summary>Returns the members that run, while nodes that take part have yet to clear their flag.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="absent">The members that are known to take no part.</param>
+    public static List<AbsentMember> FindStillFlagged(LogFacts facts, List<AbsentMember> absent)
+    {
+        if (!facts.Log.Events.Any(found => found.Kind == LogEventKind.Available))
+        {
+            return [];
+        }
+
+        var missing = absent.Where(one => one.Kind != Absence.ListedAsFailed).Select(one => one.Member).ToHashSet();
+        int[] present = [.. facts.Authors.Except(absent.Select(one => one.Member))];
+        return
+        [
+            .. from outage in facts.AllOutages.Reverse().DistinctBy(one => one.Member).Take(MaxOutages)
+               where !missing.Contains(outage.Member) && IsJustBack(facts, outage)
+                   && present.Any(other => HoldsFlag(facts, other, outage.Member))
+               orderby outage.Member
+               select new AbsentMember(outage.Member, Absence.StillFlagged, outage.From),
+        ];
+    }
+
+    /// <summary>Says why nodes refuse commands at the end; null unless each of them only has to wait.</summary>
+    public static string? DescribeWait(LogFacts facts, IReadOnlyList<int> refusing, IReadOnlyList<AbsentMember> absent)
+    {
+        var held = absent.Where(one => refusing.Any(member => HoldsFlag(facts, member, one.Member))).ToList();
+        var others = refusing.Where(member => !WaitsForFlag(facts, member, held)).ToList();
+        if (held.Exists(one => one.Kind != Absence.StillFlagged)
+            || !others.TrueForAll(member => WaitsToRejoin(facts, member)))
+        {
+            return null;
+        }
+
+        var sentences = new List<string>();
+        if (held.Count > 0)
+        {
+            sentences.Add("The flag of a primary with slots clears by itself if the others reach it, but no sooner "
+                + "than twice cluster-node-timeout after it was set.");
+        }
+
+        if (others.Count > 0)
+        {
+            sentences.Add("A primary that has just regained the majority waits for up to 5 s before it serves again.");
+        }
+
+        sentences.Add("If the refusal lasts longer, copy the logs again.");
+        return string.Join(' ', sentences);
+    }
+
+    /// <summary>
+    /// Returns the earlier loss of the majority by the node that flags a member, if that member hears the others at the
+    /// same moment. Nodes that are reached again count the suspicions from the time of the cut.
+    /// </summary>
+    public static LogEvent? FindLossBefore(LogFacts facts, LogOutage outage)
+    {
+        var state = facts.By(outage.First.Author, TimeSpan.MinValue, outage.From)
+            .LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found));
+        var hears = facts.By(outage.Member, outage.From - Moment, outage.From + Moment)
+            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed);
+        return hears && outage.First.Kind != LogEventKind.Unheard
+            && state is { Kind: LogEventKind.LostMajority } loss && outage.From - loss.At > Moment ? loss : null;
+    }
+
+    /// <summary>
+    /// Returns whether the majority is back, and only some of these silent members can have brought it back.
+    /// </summary>
+    public static bool HaveRestoredMajority(LogFacts facts, IReadOnlyList<int> silent)
+    {
+        var outages = facts.AllOutages.Reverse().DistinctBy(one => one.Member)
+            .Where(one => silent.Contains(one.Member)).ToList();
+        if (silent.Count < 2 || outages.Count < silent.Count
+            || outages.Exists(one => one.IsOpen || one.First.Kind != LogEventKind.Unheard))
+        {
+            return false;
+        }
+
+        var from = outages.Min(one => one.From);
+        return facts.AllOutages.All(one => silent.Contains(one.Member) || (!one.IsOpen && one.End < from))
+            && !facts.Within(from, facts.End).Any(found => found.Kind == LogEventKind.Started)
+            && !facts.Within(outages.Max(one => one.End), facts.End).Any(MajorityLosses.IsRefusal);
+    }
+
+    /// <summary>Returns whether the end of an outage is only inferred, so that no line has cleared the flag.</summary>
+    public static bool IsUncleared(LogFacts facts, LogOutage outage) => !outage.IsOpen
+        && facts.About(outage.Member, outage.End, outage.End).Any(found => found.IsInferred);
+
+    private static bool WaitsForFlag(LogFacts facts, int member, List<AbsentMember> flagged) =>
+        flagged.Exists(one => HoldsFlag(facts, member, one.Member))
+        && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.Unavailable;
+
+    // It misses the majority, and it or another node has just regained that.
+    private static bool WaitsToRejoin(LogFacts facts, int member)
+    {
+        if (facts.By(member).LastOf(MajorityLosses.IsRefusal) is not { Kind: LogEventKind.LostMajority } loss)
+        {
+            return false;
+        }
+
+        return facts.Within(facts.End - RejoinDelay, facts.End)
+            .Any(found => found.At > loss.At + Moment && IsReturn(found));
+
+        bool IsReturn(LogEvent found) => found.Kind switch
+        {
+            LogEventKind.Joined => found.Subject == member,
+            LogEventKind.Available => facts.By(found.Author, loss.At - Spreading, found.At).LastOf(one =>
+                MajorityLosses.IsRefusal(one) || one.Kind == LogEventKind.Started)?.Kind == LogEventKind.LostMajority,
+            _ => false,
+        };
+    }
+
+    private static bool HoldsFlag(LogFacts facts, int holder, int member) =>
+        MajorityLosses.ListsAsFailed(facts.By(holder).Where(found => !found.IsInferred), member);
+
+    private static bool IsJustBack(LogFacts facts, LogOutage outage)
+    {
+        var back = outage.IsOpen ? FindSignOfLife(facts, outage) : outage.ReturnedAt;
+        return back is { } at && !facts.Log.Members[outage.Member].IsRenamed
+            && (facts.End - at <= Spreading || facts.End - outage.From <= MaxHold);
+    }
+
+    // It has started again, or has just got an answer from another node.
+    private static TimeSpan? FindSignOfLife(LogFacts facts, LogOutage outage)
+    {
+        var last = facts.By(outage.Member, outage.To, facts.End).LastOf(found => found.Kind
+            is LogEventKind.Resumed or LogEventKind.LostMajority or LogEventKind.Stopped or LogEventKind.Crashed
+            || (found is { Kind: LogEventKind.Joined, IsInferred: false } && facts.End - found.At <= Spreading));
+        return last?.Kind is LogEventKind.Resumed or LogEventKind.Joined ? last?.At : null;
+    }
+}
