@@ -44,12 +44,15 @@ internal static class Recoveries
         }
 
         var missing = absent.Where(one => one.Kind != Absence.ListedAsFailed).Select(one => one.Member).ToHashSet();
-        int[] present = [.. facts.Authors.Except(absent.Select(one => one.Member))];
+
+        // A node that was removed hears of nothing.
+        var present = facts.Authors.Except(absent.Select(one => one.Member))
+            .Where(member => LoneRefusals.FindLasting(facts, member) is null).ToList();
         return
         [
             .. from outage in facts.AllOutages.Reverse().DistinctBy(one => one.Member).Take(MaxOutages)
                where !missing.Contains(outage.Member) && IsJustBack(facts, outage)
-                   && present.Any(other => HoldsFlag(facts, other, outage.Member))
+                   && present.Exists(other => HoldsFlag(facts, other, outage.Member))
                orderby outage.Member
                select new AbsentMember(outage.Member, Absence.StillFlagged, outage.From),
         ];

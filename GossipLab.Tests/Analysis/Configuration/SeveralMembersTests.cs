@@ -122,6 +122,14 @@ public sealed class SeveralMembersTests
         Assert.Equal(program, GossipConfiguration.Read(text).Program?.Key);
 
     [Fact]
+    public void A_file_of_Redis_may_be_one_of_Valkey()
+    {
+        var detector = GossipConfiguration.Read("cluster-enabled yes\nport 6379\n").Detector;
+
+        Assert.Contains("to redis.conf or valkey.conf: ", detector?.FindAddition(detector.Node));
+    }
+
+    [Fact]
     public void Routing_by_zones_is_named_as_not_simulated() => Assert.Contains(
         GossipConfiguration.Read("memberlist:\n  zone_aware_routing:\n    enabled: true\n").Notes,
         note => note is { Kind: ConfigurationNoteKind.Warning, Key: "zone_aware_routing" });

@@ -94,7 +94,7 @@ public sealed class FaultBesidePartitionTests
 
     [Fact]
     public void A_node_that_restarts_in_the_minority_does_not_make_the_majority_down() => Assert.Equal(
-        [Absence.Unreached, Absence.Unreached],
+        [Absence.Unreached, Absence.Unreached, Absence.StillFlagged],
         Of("redis-restart-in-the-minority").State?.Absent.Select(one => one.Kind));
 
     [Fact]
