@@ -162,7 +162,8 @@ public sealed class SiteScreenTests
 
         await site.PressAsync(SiteTestIds.Why);
 
-        var buttons = (await site.PageAsync()).ListBlocks().OfType<ButtonBlock>().Select(button => button.Label).ToList();
+        var page = await site.PageAsync();
+        var buttons = page.ListBlocks().OfType<ButtonBlock>().Select(button => button.Label).ToList();
         Assert.Contains(WhyText.Belief("n0", "n5"), buttons);
         Assert.DoesNotContain(WhyText.NotInformed("n5"), buttons);
     }
