@@ -42,7 +42,8 @@ public sealed class EndpointTests(LabServer server)
     [InlineData("/", "GossipLab", "Watch a cluster spread a value")]
     [InlineData("/lab?s=crash-detection&t=14000", "Lab", "n3 crashes, and the other 31 nodes find out")]
     [InlineData("/lab?s=crash-detection&n=8", "Lab", "A simulated cluster of 8 nodes")]
-    [InlineData("/compare?pair=who-notices", "A node dies. Who notices first?", "Simulated clusters of six nodes")]
+    [InlineData("/compare?pair=who-notices", "A node dies. Who calls it dead first?",
+        "Simulated clusters of six nodes")]
     public async Task A_shared_link_has_a_title_a_description_and_a_picture(string path, string title, string words)
     {
         var page = await new HtmlParser().ParseDocumentAsync(await _client.GetStringAsync(path, _cancel), _cancel);

@@ -5,7 +5,7 @@ namespace GossipLab.Views.Race;
 /// <summary>The texts of the comparison of failure detectors.</summary>
 internal static class DetectorText
 {
-    public const string Title = "A node dies. Who notices first?";
+    public const string Title = "A node dies. Who calls it dead first?";
 
     public const string Question = "Simulated clusters of six nodes get the same fault.";
     public const string AskForBet = "Bet: who marks n3 as failed first?";
