@@ -56,7 +56,7 @@ steps:
       The same overload, seen from outside. The accused nodes refute, but n7 reads that late, too. After
       {suspicion_time(0)} seconds of suspicion it declares a node dead.
     show:
-      subject: 7
+      subject: all
       panel: matrix
       count:
         Deaths declared by n7: count_at('Swim.Suspicion.Timeout', n7)
@@ -78,15 +78,15 @@ steps:
           when: count_at('Swim.Probe.Failed', n7)
     explain: >-
       n7 declared {count_at('Swim.Suspicion.Timeout', n7)} deaths, and every one is wrong. The accused nodes have to
-      refute it. n7 also answers others too late, so they suspect it again and again. One overloaded node disturbs the
-      whole cluster.
+      refute it. n7 also answers others too late, so they suspect it, and even declare it dead. One overloaded node
+      disturbs the whole cluster.
     claims:
       - says: and every one is wrong
         when: running == nodes && count_at('Swim.Suspicion.Timeout', n7) >= 5
       - says: The accused nodes have to refute it
         when: refutations >= 5
       - says: n7 also answers others too late ... the whole cluster
-        when: count_about('Swim.Suspect.Accepted', n7) >= 5
+        when: count_about('Swim.Suspect.Accepted', n7) >= 5 && count_about('Swim.Suspicion.Timeout', n7) > 0
       - says: No node died. But n7 declares what it believes
         when: running == nodes && count_at('Swim.Suspicion.Timeout', n7) > 0
       - says: That is the number of accusations. ... not ended yet
@@ -198,7 +198,7 @@ steps:
     show:
       subject: 9
       count:
-        Failed pings of n9: count_about('Swim.Probe.Failed', n9)
+        Unanswered pings to n9: count_about('Swim.Probe.Failed', n9)
     from: now >= 5
     until: burying(n9) == running
     at_most: 90
