@@ -457,8 +457,8 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         else if (_member is { IsRoutine: false } && _member.Member == stamp.Node && what.Rule == Rule.ValueAccepted)
         {
             var from = what.From.IsValid ? $" from {what.From}" : "";
-            var sentence = new StageSentence(Invariant($"{stamp.Node} learns {what.Value}{from}."), Tone.Value,
-                Invariant($"Generation {what.Number} is higher than its own."));
+            var sentence = new StageSentence(Invariant($"{stamp.Node} learns {what.Value}{from}."),
+                _value.ToneOfValue(what.Value), Invariant($"Generation {what.Number} is higher than its own."));
             var condition = RemarkCondition.ProcessStays(facts, stamp.Node)
                 .And(ValueNarrator.Holds(stamp.Node, what.Value));
             var dated = sentence with { Node = stamp.Node, At = stamp.At };

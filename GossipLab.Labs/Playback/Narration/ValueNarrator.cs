@@ -46,6 +46,10 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         _ => Tone.Value,
     };
 
+    /// <summary>Returns the color of the discs that hold a value. An older value has none.</summary>
+    public Tone ToneOfValue(long value) => facts.Holders.Values.Where(held => held.Value == value)
+        .Select(held => ToneOf(held.Slot)).FirstOrDefault(Tone.Plain);
+
     /// <summary>Returns the demand that a node is not known to have another value.</summary>
     public static Func<IClusterFacts, bool> Holds(NodeId node, long value) =>
         facts => (facts.ValueOf(node)?.Value ?? value) == value;

@@ -40,6 +40,28 @@ public sealed class StatusNoteTests
     }
 
     [Fact]
+    public async Task An_older_value_is_not_written_in_the_color_of_the_newest()
+    {
+        var scenario = ScenarioLibrary.All[0].Scenario with
+        {
+            Nodes = 4,
+            Commands =
+            [
+                new(Instant.FromMilliseconds(100), new SetValue(new NodeId(0), 7)),
+                new(Instant.FromMilliseconds(9_000), new CreatePartition("p1", [new NodeId(3)])),
+                new(Instant.FromMilliseconds(9_100), new SetValue(new NodeId(3), 9)),
+                new(Instant.FromMilliseconds(30_000), new KillNode(new NodeId(2))),
+                new(Instant.FromMilliseconds(50_000), new RestartNode(new NodeId(2), KeepDisk: false)),
+            ],
+        };
+
+        await using var lab = await LabRig.OpenAtAsync(scenario, Instant.FromMilliseconds(60_000));
+
+        Assert.StartsWith("n2 learns 7", lab.View.Caption, StringComparison.Ordinal);
+        Assert.Equal(Tone.Plain, lab.View.Sentence.Lead[0].Tone);
+    }
+
+    [Fact]
     public async Task With_a_membership_protocol_no_value_is_needed()
     {
         var view = await ViewAfter(new Scenario { Node = GossipNodeOptions.Swim }, rounds: 1);
