@@ -66,6 +66,17 @@ public sealed class SiteJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task Badges_that_have_no_room_for_a_name_are_explained_above_the_stage()
+    {
+        await using var server = await StartAsync();
+        await using var visit = await browser.VisitAsync(server.Address, VisitOptions.Phone);
+
+        await visit.Page.GotoAsync(server.AddressOf("/lab?s=crash-detection&n=64&t=20000"));
+
+        await Expect(visit.Page.GetByText("Small marks: what each node believes about n3.")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task After_one_visit_a_teachers_lesson_can_be_answered_offline_and_the_progress_stays()
     {
         await using var server = await StartAsync();

@@ -52,6 +52,9 @@ export function placeBeliefs(ctx, picture, board) {
   return { boxes, name, fontSize: MinFont };
 }
 
+/** Whether a badge has room only for its sign. @param {{ width: number, height: number } | undefined} box */
+export const lacksName = box => box !== undefined && box.width <= box.height;
+
 function sizeWithName(ctx, palette, name, fontSize) {
   setFont(ctx, palette, fontSize);
   return { width: ctx.measureText(name).width + fontSize * 1.9, height: fontSize * 1.55 };
@@ -86,7 +89,7 @@ export function drawBeliefs(ctx, picture) {
     const look = Looks[picture.cluster.belief[index]];
     if (!look) return;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
-    const text = box.width > box.height ? plan : { name: '', fontSize: box.height / 1.3 };
+    const text = lacksName(box) ? { name: '', fontSize: box.height / 1.3 } : plan;
     drawBadge(ctx, picture.palette, box, look, text);
   });
 }

@@ -1,4 +1,5 @@
 /** Knows which marks the stage draws, so that the legend lists exactly those. The names are in LegendEntries.cs. */
+import { lacksName } from './belief-badges.mjs';
 import { Badge, FillBit, FillMask, Ring } from './frame-format.mjs';
 import { haltOf, isUnseen, MinRadiusWithWord } from './disc.mjs';
 import { hasRoomForGauge } from './gauges.mjs';
@@ -93,6 +94,7 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
     else if (!isUnseen(fill, ring)) marks.add(FillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
     if (!isRing) marks.add(DotMarks[belief]);
     else if (labels?.beliefs) marks.add(BeliefMarks[belief]);
+    if (isRing && BeliefMarks[belief] && lacksName(labels?.beliefs?.boxes[index])) marks.add('unnamed');
     if (ring === Ring.None && badges === 0) continue;
     if (hasRing(mode, ring, halt)) {
       marks.add(ring === Ring.Suspect && timed.has(index) ? 'timer' : RingMarks[ring]);

@@ -10,15 +10,29 @@ export class StageView {
   #observer = el("p.observer");
   #lost = el("p.observer");
   #callbacks;
+  #hasLegend;
+  /** It stays set, so that the stage changes its size only once. */
+  #hadUnnamedBadge = false;
+  /** @type {{ observer: string | null, subject: string | null }} whose view is shown, and whom the badges are about */
+  #beliefs = { observer: null, subject: null };
   #closing = new AbortController();
   element = el("div.stage-view", {}, this.#observer, this.#lost, this.#canvas, this.#caption);
 
   /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks with onMarks if the page has a legend */
   constructor(callbacks = {}) {
+    this.#hasLegend = callbacks.onMarks !== undefined;
     this.#callbacks = {
-      onMarks: (marks) => this.#explainLosses(marks),
       ...callbacks,
-      onBeliefs: (observer, subject) => this.#explainBeliefs(observer, callbacks.onMarks ? null : subject),
+      onMarks: (marks) => {
+        this.#hadUnnamedBadge ||= marks.includes("unnamed");
+        this.#explainBeliefs();
+        if (callbacks.onMarks) callbacks.onMarks(marks);
+        else this.#explainLosses(marks);
+      },
+      onBeliefs: (observer, subject) => {
+        this.#beliefs = { observer, subject };
+        this.#explainBeliefs();
+      },
     };
     // For tests.
     Object.assign(this.#canvas, {
@@ -39,6 +53,7 @@ export class StageView {
   open(options = {}) {
     this.close();
     this.#lost.textContent = "";
+    this.#hadUnnamedBadge = false;
     this.stage = create(this.#canvas, options, this.#callbacks);
     this.#closing = new AbortController();
     const { signal } = this.#closing;
@@ -59,14 +74,12 @@ export class StageView {
       sentence.lead.map(({ text, tone }) => [el(`b.${classOf(tone)}`, {}, text), " "]), sentence.detail));
   }
 
-  /**
-   * Most of these pages have no legend, and a small badge has no room for a name.
-   * @param {string | null} observer the node whose view is shown
-   * @param {string | null} subject the member that the badges are about
-   */
-  #explainBeliefs(observer, subject) {
+  /** A badge without a name can be taken for the state of its own disc, and most of these pages have no legend. */
+  #explainBeliefs() {
+    const { observer, subject } = this.#beliefs;
+    const needsLine = subject !== null && (!this.#hasLegend || this.#hadUnnamedBadge);
     if (observer !== null) this.#observer.textContent = `The rings show only what ${observer} believes.`;
-    else if (subject !== null) this.#observer.textContent = `Small marks: what each node believes about ${subject}.`;
+    else if (needsLine) this.#observer.textContent = `Small marks: what each node believes about ${subject}.`;
     else this.#observer.textContent = "";
   }
 
