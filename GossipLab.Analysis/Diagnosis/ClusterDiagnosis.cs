@@ -109,6 +109,8 @@ public sealed record ClusterDiagnosis
             state = EndState.Of(facts, causes);
         }
 
+        causes = causes.ConvertAll(cause => HeldFlags.Amend(facts, cause, state));
+        var unexplained = search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state));
         var gap = Consistency.FindGap(facts, state, causes);
         var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
@@ -125,7 +127,7 @@ public sealed record ClusterDiagnosis
             Summary = summary,
             Notes = [.. DataLosses.Describe(facts), .. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
             Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
-            Others = [.. search.FindUnexplained(causes), .. isExplained ? [] : harmless],
+            Others = [.. unexplained, .. isExplained ? [] : harmless],
             State = state,
             Interruptions = InterruptionSearch.Find(facts, state),
             Outages = facts.AllOutages,

@@ -89,8 +89,9 @@ internal static class Consequences
         }
     }
 
-    // The lines do not name the primary. But this one alone has just started, and both ends report the same request.
-    private static LogEvent? FindLossByReplica(LogFacts facts, LogEvent restart)
+    /// <summary>Returns the line with which a replica lost the primary that starts again; null if unknown.</summary>
+    /// <remarks>No line names the primary. But it alone has just started, and both ends report one request.</remarks>
+    public static LogEvent? FindLossByReplica(LogFacts facts, LogEvent restart)
     {
         var served = facts.By(restart.Author, restart.At, restart.At + Soon / 2)
             .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected);

@@ -92,8 +92,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var flagged = Recoveries.FindStillFlagged(facts, absent);
         absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
         absent.AddRange(flagged);
-        var sentences = absent.GroupBy(one => one.Kind).OrderBy(same => same.Key)
-            .Select(same => Describe(facts, [.. same])).DefaultIfEmpty(DescribeNobody(facts));
+        int[] awake =
+        [
+            .. absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
+                .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
+        ];
+        var sentences = absent.GroupBy(one => (one.Kind, MayBeAwake: awake.Contains(one.Member)))
+            .OrderBy(same => same.Key).Select(same => Describe(facts, [.. same], same.Key.MayBeAwake))
+            .DefaultIfEmpty(DescribeNobody(facts));
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
@@ -102,6 +108,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
         text = string.Join(' ', DescribeSilence(facts, absent).Prepend(text));
+        if (awake.Length > 0)
+        {
+            text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";
+        }
+
         var refusal = $"refuse{(refusing.Length == 1 ? "s" : "")} commands";
         if (refusing.Length == 0)
         {
@@ -356,7 +367,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)
         || facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Refutation, TimeSpan.MinValue));
 
-    private static string Describe(LogFacts facts, List<AbsentMember> same)
+    private static string Describe(LogFacts facts, List<AbsentMember> same, bool mayBeAwake)
     {
         var isOne = same.Count == 1;
         var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
@@ -383,6 +394,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var word = facts.Log.Program.FailedWord;
         var (one, several) = same[0].Kind switch
         {
+            Absence.Down when mayBeAwake => ("seems to be down", "seem to be down"),
             Absence.Down => ("is down", "are down"),
             Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>
                 ("is not reached", "are not reached"),

@@ -154,7 +154,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             [_, _, ..] => $" {outages.Length} times",
             [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard => " while there was no majority",
-            [{ IsOpen: false } only] => $" for {LogFacts.Seconds(only.End - only.From)}",
+            [{ IsOpen: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
             _ => "",
         };
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
@@ -171,7 +171,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {facts.NameOf(loss.Author)}, which "
                 + $"reported that first, had lost the majority at {LogTime.Write(loss.At)}. When a cut of the network "
-                + "ends, nodes can flag healthy ones because of old suspicions.";
+                + "ends, nodes can flag healthy ones because of old suspicions. The logs do not tell which nodes were "
+                + "cut off.";
             advice = $"Check the network between the primaries at {LogTime.Write(loss.At)}, and just before.";
         }
 
@@ -187,6 +188,7 @@ internal sealed class IncidentSearch(LogFacts facts)
             From = outages[0].From,
             To = outages[^1].To,
             Period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End),
+            Outages = outages,
             For =
             [
                 facts.Cite($"That is in the log of {facts.NamesOf(listers)}.",

@@ -172,12 +172,16 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
     /// <summary>Whether the fault can have ended long before <see cref="Until"/>, when members met again.</summary>
     public bool MayEndEarlier { get; init; }
 
+    /// <summary>Whether its member is back at <see cref="Until"/>, but nodes still flag it as failed.</summary>
+    public bool IsFlagHeld { get; init; }
+
     /// <summary>Time of its last sign, if the logs show neither its end nor that it lasts; otherwise null.</summary>
     public TimeSpan? LastSeen { get => Until is null ? field : null; init; }
 
     /// <summary>Whether it lasts at the end of the logs.</summary>
     public IncidentStatus Status => (Until, LastSeen) switch
     {
+        _ when IsFlagHeld => IncidentStatus.Ongoing,
         (not null, _) => IncidentStatus.Over,
         (_, not null) => IncidentStatus.Unknown,
         _ => IncidentStatus.Ongoing,
@@ -196,6 +200,8 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
         null when LastSeen is { } last =>
             $"since {LogTime.Write(From)}, last seen at {LogTime.Write(last)}, not known to be over",
         null => $"since {LogTime.Write(From)}, still going on",
+        { } end when IsFlagHeld =>
+            $"since {LogTime.Write(From)}, back by {LogTime.Write(end)}, but still flagged as failed",
         { } end when LogTime.Write(end) == LogTime.Write(From) => $"at {LogTime.Write(From)}",
         { } end when end.Days != From.Days =>
             $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}{Bound}, now over",

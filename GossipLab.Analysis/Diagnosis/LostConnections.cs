@@ -38,6 +38,40 @@ internal sealed class LostConnections(LogFacts facts)
         return losses.Count > 0 && losses.Count >= outages + restarts + silent ? losses[^1].At : null;
     }
 
+    /// <summary>Returns the line with which a replica lost a process that has ended; null if there is none.</summary>
+    public static LogEvent? FindFirstLoss(LogFacts facts, ProcessEnd end)
+    {
+        var loss = end switch
+        {
+            { Shutdown: not null } => null,
+            { Restart: { } restart } => FindLossBeforeRestart(facts, restart),
+            { EndedAt: { } at } => FindLossBeforeRefusal(facts, at),
+            _ => null,
+        };
+
+        // A process that writes after that had not ended.
+        return loss is { At: var lostAt } && lostAt < end.Start && !(end.From - lostAt > MaxDetection)
+            && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any() ? loss : null;
+    }
+
+    private static LogEvent? FindLossBeforeRestart(LogFacts facts, LogEvent restart) =>
+        Consequences.FindLossByReplica(facts, restart) is { } loss
+        && facts.By(loss.Author, loss.At, loss.At + Moment).Any(found => found.Kind == LogEventKind.PrimaryRefused)
+            ? loss : null;
+
+    // A replica that is down itself is refused only after its restart.
+    private static LogEvent? FindLossBeforeRefusal(LogFacts facts, TimeSpan at)
+    {
+        if (facts.Within(at, at).FirstOf(found => found.Kind == LogEventKind.PrimaryRefused) is not { } refusal)
+        {
+            return null;
+        }
+
+        var last = facts.By(refusal.Author, at - MaxDetection, at).LastOf(found => found.Kind
+            is LogEventKind.PrimaryLost or LogEventKind.Synchronized or LogEventKind.Promoted);
+        return last?.Kind == LogEventKind.PrimaryLost ? last : null;
+    }
+
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>
         outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;
 

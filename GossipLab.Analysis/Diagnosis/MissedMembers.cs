@@ -12,8 +12,8 @@ internal static class MissedMembers
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
 
-    // With the usual timeout of 15 s, a node can notice a cut some seconds after the others.
-    private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(6);
+    // A node can notice a cut up to half a timeout after the others. This allows for a timeout of 30 s.
+    private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan MinCutOff = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
     private static readonly TimeSpan Together = MajorityLosses.Together;
@@ -117,7 +117,8 @@ internal static class MissedMembers
             Against =
             [
                 new LogEvidence("This rests on lines that are missing. If its log was copied before that time, if a "
-                    + "restart began a new file, or if the clocks differ by seconds, the cause can be another.", []),
+                    + "restart began a new file, if a cut of the network ended before it noticed that, or if the "
+                    + "clocks differ by seconds, the cause can be another.", []),
             ],
         }, found => outages.Exists(outage => IsOf(found, outage)));
     }
@@ -219,7 +220,7 @@ internal static class MissedMembers
     {
         var what = outage.First.Kind == LogEventKind.Unheard ? "The others lost the majority, so they named nobody,"
             : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
-        var end = outage.IsOpen ? "and that never ended" : $"for {LogFacts.Seconds(outage.End - outage.From)}";
+        var end = outage.IsOpen ? "and that never ended" : HeldFlags.DescribeDuration(facts, outage);
         if (Recoveries.IsUncleared(facts, outage))
         {
             end = $"and no line clears that. It served again at {LogTime.Write(outage.End)}";

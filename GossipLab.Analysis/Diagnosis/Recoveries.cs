@@ -9,8 +9,8 @@ internal static class Recoveries
     /// <summary>The nodes learn of a return one by one, as their connections recover and their pings are due.</summary>
     public static readonly TimeSpan Spreading = TimeSpan.FromSeconds(10);
 
-    /// <summary>With the usual timeout of 15 s, all have cleared the flag of a running primary by then.</summary>
-    public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(30) + Spreading;
+    /// <summary>With a timeout of up to 60 s, all have cleared the flag of a running primary by then.</summary>
+    public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(120) + Spreading;
 
     private const int MaxOutages = 200;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);

@@ -94,6 +94,14 @@ internal static class ReplicaCauses
             title = $"At first, {title} It took over at {LogTime.Write(won.At)}{loss}.";
         }
 
+        var flags = facts.AllOutages.Where(one => one.From <= own[0].At).ToList();
+        var lasting = flags.FindAll(one => one.Contains(own[0].At));
+        if ((flags.Count > 0 && lasting.Count == 0)
+            || lasting.Exists(one => Recoveries.FindLossBefore(facts, one) is not null))
+        {
+            title += " Running nodes were flagged at that time, so its primary may be healthy and need no failover.";
+        }
+
         return new Explanation(new LikelyCause(FaultKind.FailoverBlocked, [member])
         {
             Title = title,

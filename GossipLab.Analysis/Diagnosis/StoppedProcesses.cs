@@ -38,7 +38,7 @@ internal static class StoppedProcesses
         {
             For = [.. Evidence(facts, ends), .. ConsequencesOf(facts, ends)],
             IsStated = isStated,
-            Period = new IncidentPeriod(ends.Min(end => end.Start),
+            Period = new IncidentPeriod(ends.Min(end => LostConnections.FindFirstLoss(facts, end)?.At ?? end.Start),
                 ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
             Downtimes = [.. ends.DistinctBy(end => end.Member).Select(end => (end.Member, end.From, end.Restart?.At))],
             Rivals = isStated ? [] : [FaultKind.Partition],
@@ -432,9 +432,9 @@ internal static class StoppedProcesses
 
         if (ends.Exists(end => end.EndedAt is not null))
         {
-            yield return facts.Cite("Its replica was refused or its primary lost it, so the process was gone.",
-                found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost
-                    && ends.Exists(end => end.EndedAt == found.At));
+            var first = ends.Select(end => LostConnections.FindFirstLoss(facts, end)).ToHashSet();
+            yield return facts.Cite("Its replica was refused or its primary lost it, so the process was gone.", found =>
+                first.Contains(found) || (OwnLines.IsClosed(found) && ends.Exists(end => end.EndedAt == found.At)));
         }
 
         bool IsInherited(LogEvent found) =>

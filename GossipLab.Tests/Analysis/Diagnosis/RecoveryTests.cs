@@ -119,6 +119,54 @@ public sealed class RecoveryTests
     public void A_failover_counts_from_the_verdict_on_its_primary() => Assert.Contains(
         EvidenceOf("redis-primary-and-other-replica-cut-off"), text => text.Contains("took over at 18:24:37, 1 s"));
 
+    [Fact]
+    public void A_primary_that_was_not_replaced_may_have_woken_up()
+    {
+        var diagnosis = Between("redis-primary-without-replica-wakes-up");
+
+        Assert.Contains("n1 seems to be down", diagnosis.State?.Text);
+        Assert.Contains("n1 may be back already", diagnosis.State?.Text);
+        Assert.Contains("A hang may be over already", Assert.Single(diagnosis.Causes).Title);
+    }
+
+    [Theory]
+    [InlineData(Cut, "18:27:45")]
+    [InlineData("redis-flag-outlasts-restart", "24")]
+    public void An_incident_is_not_over_while_nodes_hold_the_flag(string log, string copiedAt)
+    {
+        var period = Between(log, until: copiedAt).Incidents[0].Period;
+
+        Assert.Equal(IncidentStatus.Ongoing, period.Status);
+        Assert.EndsWith("but still flagged as failed", $"{period}");
+    }
+
+    [Fact]
+    public void The_evidence_has_the_last_node_that_cleared_a_flag() =>
+        Assert.Contains(EvidenceOf(Cut), text => text.StartsWith("Each node clears a flag by itself."));
+
+    [Fact]
+    public void An_incident_that_is_dated_by_a_flag_began_earlier() =>
+        Assert.Contains(EvidenceOf(Cut), text => text.EndsWith("the fault began before this incident."));
+
+    [Fact]
+    public void A_majority_that_is_back_ends_no_incident_of_a_silent_primary() =>
+        Assert.All(Between(TwoFrozen).Incidents, one => Assert.Equal(IncidentStatus.Unknown, one.Period.Status));
+
+    [Fact]
+    public void A_replica_need_not_take_over_from_a_primary_that_is_flagged_when_a_cut_ends()
+    {
+        var diagnosis = Between("valkey-two-primaries-cut-off-timeout-5");
+
+        Assert.EndsWith("its primary may be healthy and need no failover.", Assert.Single(diagnosis.Causes).Title);
+        Assert.Contains(diagnosis.Others, one => one.Title.StartsWith("n6 was flagged as failed for at least 0.2 s"));
+    }
+
+    [Theory]
+    [InlineData("valkey-unflagged-restart-at-new-address", "18:24:49 to 18:25:11, now over")]
+    [InlineData("redis-restarted-replica-stays-replica", "since 18:21:41, still going on")]
+    public void A_crash_is_dated_by_the_connection_that_its_replica_lost(string log, string period) =>
+        Assert.Equal(period, $"{Between(log).Incidents[0].Period}");
+
     private static List<string> EvidenceOf(string log) =>
         [.. Between(log).Causes.SelectMany(cause => cause.For).Select(evidence => evidence.Text)];
 

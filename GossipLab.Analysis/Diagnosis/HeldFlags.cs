@@ -1,0 +1,129 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// A flag is not the fault. It is set a timeout after the fault begins, each node clears it by itself, and that of a
+/// primary with slots stays for two timeouts. The logs do not tell the timeout, so no sentence here depends on it.
+/// </summary>
+internal static class HeldFlags
+{
+    private const int MaxOutages = 20;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns whether a member that counts as down may have woken up without a line.</summary>
+    public static bool MayBeAwake(LogFacts facts, LikelyCause cause, int member) =>
+        cause is { Kind: FaultKind.StoppedOrHung, Period.Until: null }
+        && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen && MayKeepSlots(facts, outage));
+
+    /// <summary>Returns the reservation for such members.</summary>
+    public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members) =>
+        $"{facts.NamesOf(members)} may be back already: a primary that wakes up and was not replaced writes no line, "
+        + "and keeps its flag for twice cluster-node-timeout. Ask it with PING.";
+
+    /// <summary>Returns how long a member was flagged: a lower bound if some nodes kept the flag for longer.</summary>
+    public static string DescribeDuration(LogFacts facts, LogOutage outage)
+    {
+        var isLonger = HasFlags(facts) && (FindLastClear(facts, outage)?.At - outage.End > Moment
+            || outage.Listers.Any(lister => MajorityLosses.ListsAsFailed(
+                facts.By(lister, outage.From, facts.End).Where(found => !found.IsFailure || found.At <= outage.To),
+                outage.Member)));
+        return $"for {(isLonger ? "at least " : "")}{LogFacts.Seconds(outage.End - outage.From)}";
+    }
+
+    /// <summary>Adds to an incident how its flags differ from the time of its fault.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause cause, EndState state)
+    {
+        if (cause.IsHarmless || cause.Outages.Count is 0 or > MaxOutages || !HasFlags(facts))
+        {
+            return cause;
+        }
+
+        var outages = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
+        var evidence = cause.For.Concat(DescribeStart(facts, cause)).Concat(DescribeLateEnds(facts, outages));
+        var amended = cause with { For = [.. evidence] };
+        if (cause.Members.Any(member => MayBeAwake(facts, cause, member)))
+        {
+            const string Doubt = "A hang may be over already: a primary that wakes up can keep its flag.";
+            return amended with { Title = $"{cause.Title} {Doubt}" };
+        }
+
+        if (cause.Period.Until is not { } until)
+        {
+            return amended;
+        }
+
+        if (cause.Kind == FaultKind.Unknown)
+        {
+            // The majority can be back without this member.
+            if (outages[^1].First.Kind == LogEventKind.Unheard
+                && state.Absent.Any(one => one.Kind == Absence.Silent && cause.Members.Contains(one.Member)))
+            {
+                return amended with { Period = cause.Period with { Until = null, LastSeen = until } };
+            }
+
+            // Without a known fault, the incident is the flag itself.
+            until = FindLastClear(facts, outages[^1])?.At ?? until;
+        }
+
+        var isHeld = outages.Exists(outage =>
+            state.Absent.Contains(new AbsentMember(outage.Member, Absence.StillFlagged, outage.From)));
+        var mayEndEarlier = cause.Period.MayEndEarlier
+            || (cause.Kind == FaultKind.FrozenProcess && outages.Exists(outage => MayKeepSlots(facts, outage)));
+        var period = cause.Period with { Until = until, IsFlagHeld = isHeld, MayEndEarlier = mayEndEarlier };
+        return amended with { Period = period };
+    }
+
+    private static bool HasFlags(LogFacts facts) => !facts.Log.Program.ReportsProbes
+        && facts.Log.Events.Any(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found));
+
+    // The lines do not name the shard. After a failover of another one, the holders of the flag still refuse commands.
+    private static bool MayKeepSlots(LogFacts facts, LogOutage outage)
+    {
+        var role = facts.By(outage.Member, TimeSpan.MinValue, outage.From)
+            .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted);
+        if (role?.Kind == LogEventKind.Synchronized || !HasFlags(facts)
+            || !facts.About(outage.Member, outage.From, outage.To).Any(IsVerdict))
+        {
+            return false;
+        }
+
+        var until = outage.IsOpen ? facts.End : outage.End;
+        if (facts.Within(outage.From, until).FirstOf(found => found.Kind == LogEventKind.Promoted) is not { } failover)
+        {
+            return true;
+        }
+
+        var lastHeld = outage.IsOpen ? until : until - Moment;
+        return outage.Listers.Any(lister => MajorityLosses.WasUnavailable(facts.By(lister), lastHeld))
+            && !outage.Listers.SelectMany(lister => facts.By(lister, failover.At, lastHeld))
+                .Any(found => found.Kind == LogEventKind.Available);
+    }
+
+    private static LogEvent? FindLastClear(LogFacts facts, LogOutage outage) => facts
+        .About(outage.Member, outage.End, facts.End).TakeWhile(found => !found.IsFailure || found.At <= outage.To)
+        .Where(found => found is { Kind: LogEventKind.Joined, IsInferred: false })
+        .DistinctBy(found => found.Author).LastOf(found => outage.Listers.Contains(found.Author));
+
+    private static bool IsVerdict(LogEvent found) => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed;
+
+    private static IEnumerable<LogEvidence> DescribeStart(LogFacts facts, LikelyCause cause)
+    {
+        if (cause.Kind != FaultKind.Unknown && facts.Within(cause.Period.From, cause.Period.From)
+            .Any(found => found.IsFailure || found.Kind == LogEventKind.LostMajority))
+        {
+            yield return new LogEvidence(
+                "A node is missed only after cluster-node-timeout, so the fault began before this incident.", []);
+        }
+    }
+
+    private static IEnumerable<LogEvidence> DescribeLateEnds(LogFacts facts, List<LogOutage> outages)
+    {
+        foreach (var outage in outages.Where(one => !one.IsOpen && one.First.Kind != LogEventKind.Unheard))
+        {
+            if (FindLastClear(facts, outage) is { } last && last.At - outage.End > Moment)
+            {
+                yield return facts.Cite($"Each node clears a flag by itself. {facts.NameOf(last.Author)} kept that of "
+                    + $"{facts.NameOf(outage.Member)} until {LogTime.Write(last.At)}.", found => found == last);
+            }
+        }
+    }
+}
