@@ -88,7 +88,7 @@ public sealed record ClusterDiagnosis
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
         var search = new IncidentSearch(facts);
         var causes = isQuiet ? [] : search.FindCauses();
-        causes.AddRange(RaftPort.FindBlocked(facts));
+        causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
             return WithoutEvents(log);
@@ -101,6 +101,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(isExplained ? harmless : []);
         causes = causes.ConvertAll(PartitionEnds.WithBound);
         causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
+        causes = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         causes = Consistency.WithoutContradictions(causes);
         var state = EndState.Of(facts, causes);
         if (isExplained && RaftPort.FindStopped(facts, state).ToList() is [_, ..] stopped)
@@ -111,6 +112,7 @@ public sealed record ClusterDiagnosis
 
         var gap = Consistency.FindGap(facts, state, causes);
         var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);
+        var unexplained = search.FindUnexplained(causes).Concat(JoinDelays.FindIncidents(facts, causes));
         string[] open = gap is null || gap == summary ? [] : [gap];
         return new ClusterDiagnosis
         {
@@ -124,8 +126,8 @@ public sealed record ClusterDiagnosis
             },
             Summary = summary,
             Notes = [.. DataLosses.Describe(facts), .. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
-            Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
-            Others = [.. search.FindUnexplained(causes), .. isExplained ? [] : harmless],
+            Causes = [.. causes.Select(one => DiagnosisNotes.WithConfiguration(Reservations.Add(facts, one), log))],
+            Others = [.. unexplained, .. isExplained ? [] : harmless],
             State = state,
             Interruptions = InterruptionSearch.Find(facts, state),
             Outages = facts.AllOutages,
@@ -133,6 +135,11 @@ public sealed record ClusterDiagnosis
             Activities = MemberActivity.Of(log),
         };
     }
+
+    /// <summary>Returns the times of an incident. One that lasts is known to do so only until the last line.</summary>
+    /// <param name="period">The period of one of the incidents.</param>
+    public string Describe(IncidentPeriod period) => period.Status == IncidentStatus.Ongoing && State is { } state
+        ? $"{period} as of the last line at {LogTime.Write(state.At)}" : $"{period}";
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
     public ClusterDiagnosis WithSimulation() => ReplayCheck.Run(this) switch

@@ -188,7 +188,7 @@ internal sealed class FailedJoins
             + "not listen on a loopback address only.",
         LogEventKind.ConnectionSilent => "Check that this is the gossip port, and that no proxy takes the connection.",
         _ => "Check that the address is still that of a member, and that firewalls and network policies allow the "
-            + "gossip port for TCP and UDP.",
+            + "gossip port for TCP and UDP. A member that starts during a cut of the network writes the same lines.",
     };
 
     private IEnumerable<FailedAttempts> Of(int author, TimeSpan? inCompany)

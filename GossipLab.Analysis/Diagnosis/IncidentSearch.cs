@@ -17,7 +17,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
         MemberCauses.SingleInstance, MergedClusters.Find, WrongAddresses.Find, ReplicaCauses.WrongAnnouncement,
         ReplicaCauses.OldAddresses, SwappedAddresses.Find, ReplicaCauses.ReplicationBroken,
-        ReplicaCauses.FailoverBlocked, OwnReports.SlowScript,
+        ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
         SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
         StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, Partitions.Find, FrozenProcesses.Find,
@@ -41,7 +41,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         causes.AddRange(Remaining.SelectMany(Apply));
 
         // The problems of such a cause stay removed, so that no weaker rule explains them.
-        causes.RemoveAll(cause => !LogCoverage.Supports(facts, cause));
+        causes.RemoveAll(cause => !LogCoverage.Supports(facts, cause) || ScatteredLosses.CanImitate(facts, cause));
         var isMostExplained = causes.Sum(cause => cause.Share) >= MinTotalShare;
         return
         [
@@ -85,7 +85,8 @@ internal sealed class IncidentSearch(LogFacts facts)
                 + "lasts. Look whether new lines like the quoted ones still appear.";
         }
 
-        foreach (var note in ReplicaCauses.DescribeIdle(facts))
+        var reservations = Reservations.FindNotes(facts, causes).Concat(JoinDelays.FindNotes(facts, causes));
+        foreach (var note in reservations.Concat(ReplicaCauses.DescribeIdle(facts)))
         {
             yield return note;
         }

@@ -24,10 +24,8 @@ internal static class LogAddress
         return text.EndsWith("::") ? text : text.TrimEnd(':');
     }
 
-    /// <summary>
-    /// Finds the other end of a connection; empty if there is none. The port of a sender is random and left out.
-    /// </summary>
-    public static ReadOnlySpan<char> FindOtherEnd(ReadOnlySpan<char> text)
+    /// <summary>Finds the address to which a packet or a connection was to go; empty if there is none.</summary>
+    public static ReadOnlySpan<char> FindTarget(ReadOnlySpan<char> text)
     {
         foreach (var before in BeforeTarget)
         {
@@ -35,6 +33,19 @@ internal static class LogAddress
             {
                 return At(text[(start + before.Length)..]);
             }
+        }
+
+        return default;
+    }
+
+    /// <summary>
+    /// Finds the other end of a connection; empty if there is none. The port of a sender is random and left out.
+    /// </summary>
+    public static ReadOnlySpan<char> FindOtherEnd(ReadOnlySpan<char> text)
+    {
+        if (FindTarget(text) is { IsEmpty: false } target)
+        {
+            return target;
         }
 
         foreach (var before in BeforeSender)

@@ -47,7 +47,7 @@ internal static class LogHealth
             .ToHashSet();
         int[] plain = [.. Subjects(LogEventKind.Unencrypted).Where(sender => !http.Contains(sender))];
         int[] removed = Subjects(LogEventKind.Removed);
-        if (FindOtherTrouble(facts) is { } trouble)
+        if ((FindOtherTrouble(facts) ?? JoinDelays.FindDoubt(facts)) is { } trouble)
         {
             return trouble;
         }

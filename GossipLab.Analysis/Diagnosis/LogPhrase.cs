@@ -102,6 +102,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
             Address = form switch
             {
                 SubjectForm.Name => FindAddress(line, start, text),
+                _ when kind == LogEventKind.SendRefused => LogAddress.FindTarget(line),
                 _ when Kind == LogEventKind.Joined => FindOwnAddress(line),
                 _ => subject,
             },

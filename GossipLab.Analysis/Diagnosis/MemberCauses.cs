@@ -120,7 +120,7 @@ internal static class MemberCauses
             (LogEventKind.SameId, []) => $"it {has} the node id of another member",
             (LogEventKind.SameId, [var only]) when only == member =>
                 $"it {runs} under a new name, with the node id of the old one",
-            (LogEventKind.SameId, _) => $"it {has} the node id of {facts.NamesOf(named)}",
+            (LogEventKind.SameId, _) => $"it {has} the node id of {facts.NamesOf([.. named.Except([member])])}",
             _ when others.Length == 0 => $"it {@is} of another data center",
             _ => $"it {@is} of another data center than {facts.NamesOf(others)}",
         };
@@ -208,7 +208,8 @@ internal static class MemberCauses
             Advice = "The end of the line has the reason. \"Operation not permitted\": a local firewall rule, a full "
                 + "conntrack table, or a bind address on the wrong interface. \"Invalid argument\" or \"no buffer "
                 + "space\": a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3), or a loopback bind "
-                + "address. \"Network is unreachable\": an interface that is down, or a missing route.",
+                + "address. \"Network is unreachable\": an interface that is down, or a missing route. If the "
+                + "lines have only some destinations, these addresses can be wrong instead.",
             For =
             [
                 facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",

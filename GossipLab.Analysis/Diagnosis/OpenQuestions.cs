@@ -49,9 +49,13 @@ internal static class OpenQuestions
         var accused = facts.Problems.Where(found => found.Subject < facts.MemberCount && found.Subject != found.Author)
             .CountBy(found => found.Subject).OrderByDescending(one => one.Value).ThenBy(one => one.Key)
             .Select(one => one.Key).ToList();
-        return "The logs report problems, but do not tell the cause. "
-            + (Apart(facts) ?? (accused is [var member, ..] ? OfMember(facts, member) : OfJoins(facts)))
-            + NextStep(facts, accused);
+        var signs = Apart(facts) ?? accused switch
+        {
+            _ when ScatteredLosses.IsEverywhere(facts) => ScatteredLosses.Description,
+            [var member, ..] when !facts.Problems.TrueForAll(found => found.IsJoin) => OfMember(facts, member),
+            _ => OfJoins(facts),
+        };
+        return $"The logs report problems, but do not tell the cause. {signs}{NextStep(facts, accused)}";
     }
 
     /// <summary>Returns the summary for addresses that send unencrypted data.</summary>

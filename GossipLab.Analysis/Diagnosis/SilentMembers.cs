@@ -59,13 +59,22 @@ internal static class SilentMembers
     }
 
     // A member that was away reports an election that the others have reported long before. Gossip can also
-    // bring an old report late, so a single line shows no election.
+    // bring an old report late, so neither a single line nor the first report of a member shows an election.
     private static bool HasMissedElection(LogFacts facts, int member, TimeSpan last)
     {
         var elections = facts.Log.Elections.Where(found => found.IsElection).ToList();
-        return elections is [.., var latest] && latest.At > last + 2 * Settling
-            && facts.Log.Elections.Count(found => found.At > last && latest.At - found.At < CatchingUp) > 1
-            && elections.Exists(found => found.Author == member) && !WasSeenSince(facts, member, latest.At)
+        if (elections.LastOf(found => found.Author == member) is not { } known)
+        {
+            return false;
+        }
+
+        var latest = elections[^1];
+        var informed = elections.Where(found => (found.At - known.At).Duration() <= Settling)
+            .Select(found => found.Author).ToHashSet();
+        var news = facts.Log.Elections.Where(found => found.At > last + Settling && latest.At - found.At < CatchingUp)
+            .ToList();
+        return latest.At > last + 2 * Settling && news.Count > 1 && !WasSeenSince(facts, member, latest.At)
+            && news.Exists(found => found.Kind != LogEventKind.LeaderElected || informed.Contains(found.Author))
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed
                 && outage.From < latest.At && latest.At - outage.End < CatchingUp)
             && facts.Log.Members[member].IsVerbose == facts.Log.Members[latest.Author].IsVerbose;

@@ -146,6 +146,7 @@ internal static class WrongAddresses
             .SelectMany(member => facts.Log.Members[member].Addresses).ToList();
         var networks = others.Select(LogAddress.NetworkOf).Distinct().ToList();
         var ports = facts.Log.Events.Where(found => found.Address >= 0 && !unreached.Contains(found.Subject))
+            .Where(found => found.Kind != LogEventKind.SendRefused)
             .Select(found => LogAddress.Port(facts.AddressOf(found))).Where(port => port.Length > 0).ToHashSet();
         int[] members = [.. unreached.Where(member => IsOdd(AddressOf(facts, member))).Order()];
         return members.Length == 0 ? null : Describe(facts, members,
