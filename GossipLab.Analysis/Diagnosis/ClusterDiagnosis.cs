@@ -99,9 +99,9 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
+        causes = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         causes = causes.ConvertAll(PartitionEnds.WithBound);
         causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
-        causes = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         causes = Consistency.WithoutContradictions(causes);
         var state = EndState.Of(facts, causes);
         if (isExplained && RaftPort.FindStopped(facts, state).ToList() is [_, ..] stopped)

@@ -3,7 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says where an incident of a program with probes can be shorter than it seems, or be several.</summary>
 internal static class Reservations
 {
-    private static readonly TimeSpan Start = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns a cause with the reservations that its lines call for.</summary>
     public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
@@ -48,10 +48,10 @@ internal static class Reservations
             yield return "It was missed before the first such line. That can be the end of an earlier process.";
         }
 
-        if (FindLateRefutation(facts, cause) is { } at)
+        if (FindLastAccepted(facts, cause) is { } at)
         {
-            yield return $"It still refuted a suspicion at {LogTime.Write(at)}, so it ended later. What came before "
-                + "has another cause, such as a freeze.";
+            yield return $"At {LogTime.Write(at)} its machine still accepted a connection, which got no answer. So it "
+                + "may have been frozen first, and have ended later.";
         }
 
         if (cause.Kind == FaultKind.PacketLoss)
@@ -60,16 +60,14 @@ internal static class Reservations
         }
     }
 
-    // A process that starts refutes too.
-    private static TimeSpan? FindLateRefutation(LogFacts facts, LikelyCause cause)
+    private static TimeSpan? FindLastAccepted(LogFacts facts, LikelyCause cause)
     {
-        if (cause is not { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung, Members: [var member] })
+        if (cause is not { Kind: FaultKind.StoppedProcess, Members: [var member] })
         {
             return null;
         }
 
-        var restart = facts.Next(member, LogEventKind.Started, cause.Period.From - Start)?.At - Start;
-        return facts.By(member, cause.Period.From, restart ?? cause.Period.Until ?? facts.End)
-            .LastOf(found => found.Kind == LogEventKind.Refutation)?.At;
+        return facts.About(member, cause.Period.From - Moment, cause.To)
+            .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At;
     }
 }

@@ -72,11 +72,36 @@ public sealed class RivalCauseTests
     [Fact]
     public void Failures_that_only_the_faulty_member_reports_may_be_real()
     {
-        var log = LogsOf("send-refused-then-repaired", "client4").Single();
-        var beforeRepair = Regex.Replace(log, @"(?m)^\S+T18:29:[3-5].*\n", "");
+        var log = Regex.Split(Of("frozen-beside-blocked-udp"), "(?m)^(?===> )").Where(part => part.Length > 0).ToList();
 
-        Assert.Contains(Diagnose(beforeRepair).Causes[0].Against, doubt => doubt.Text.Contains("counts as a result"));
+        Assert.Contains("The failure of server1 counts as a result", DoubtsOf(Diagnose(log[1])));
+        Assert.DoesNotContain("counts as a result", DoubtsOf(Diagnose(log)));
     }
+
+    [Fact]
+    public void A_short_freeze_beside_other_lost_probes_may_be_loss() => Assert.Contains(
+        "14 seconds. A heavy loss of packets can cause", Diagnose(Of("frozen-beside-blocked-udp")).Summary);
+
+    [Fact]
+    public void A_process_that_accepted_a_connection_may_have_been_frozen_before_it_stopped()
+    {
+        const string Log = """
+            2026-12-29T10:01:00Z [INFO] serf: EventMemberJoin: nX 10.0.0.X
+            2026-12-29T10:01:00Z [INFO] serf: EventMemberJoin: n3 10.0.0.3
+            2026-12-29T10:01:12Z [ERROR] memberlist: Failed fallback ping: read tcp 10.0.0.X:5->10.0.0.3:1: i/o timeout
+            2026-12-29T10:01:12Z [INFO] memberlist: Suspect n3 has failed, no acks received
+            2026-12-29T10:01:17Z [INFO] serf: EventMemberFailed: n3 10.0.0.3
+            2026-12-29T10:01:33Z [ERROR] memberlist: Push/Pull with n3 failed: dial tcp 10.0.0.3:1: connection refused
+
+            """;
+
+        var diagnosis = Diagnose("12".Select(number => $"==> n{number} <==\n{Log.Replace('X', number)}"));
+
+        Assert.Contains("may have been frozen first", DoubtsOf(diagnosis));
+    }
+
+    private static string DoubtsOf(ClusterDiagnosis diagnosis) =>
+        string.Join(' ', diagnosis.Causes.SelectMany(cause => cause.Against).Select(doubt => doubt.Text));
 
     private static string Of(string recording) => Read($"sequences/consul-{recording}");
 
