@@ -88,7 +88,7 @@ public sealed record ClusterDiagnosis
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
         var search = new IncidentSearch(facts);
         var causes = isQuiet ? [] : search.FindCauses();
-        causes.AddRange(RaftPort.FindBlocked(facts));
+        causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
             return WithoutEvents(log);
@@ -99,6 +99,7 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
+        causes = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         causes = causes.ConvertAll(PartitionEnds.WithBound);
         causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
         causes = Consistency.WithoutContradictions(causes);
@@ -110,7 +111,8 @@ public sealed record ClusterDiagnosis
         }
 
         causes = causes.ConvertAll(cause => HeldFlags.Amend(facts, cause, state));
-        var unexplained = search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state));
+        var unexplained = search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state))
+            .Concat(JoinDelays.FindIncidents(facts, causes));
         var gap = Consistency.FindGap(facts, state, causes);
         var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
@@ -126,7 +128,7 @@ public sealed record ClusterDiagnosis
             },
             Summary = summary,
             Notes = [.. DataLosses.Describe(facts), .. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
-            Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
+            Causes = [.. causes.Select(one => DiagnosisNotes.WithConfiguration(Reservations.Add(facts, one), log))],
             Others = [.. unexplained, .. isExplained ? [] : harmless],
             State = state,
             Interruptions = InterruptionSearch.Find(facts, state),
@@ -135,6 +137,11 @@ public sealed record ClusterDiagnosis
             Activities = MemberActivity.Of(log),
         };
     }
+
+    /// <summary>Returns the times of an incident. One that lasts is known to do so only until the last line.</summary>
+    /// <param name="period">The period of one of the incidents.</param>
+    public string Describe(IncidentPeriod period) => period.Status == IncidentStatus.Ongoing && State is { } state
+        ? $"{period} as of the last line at {LogTime.Write(state.At)}" : $"{period}";
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
     public ClusterDiagnosis WithSimulation() => ReplayCheck.Run(this) switch

@@ -1,0 +1,73 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Says where an incident of a program with probes can be shorter than it seems, or be several.</summary>
+internal static class Reservations
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns a cause with the reservations that its lines call for.</summary>
+    public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
+        : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
+
+    /// <summary>Returns the reservations that concern several incidents.</summary>
+    public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
+    {
+        var faults = causes.FindAll(cause => !cause.IsHarmless && facts.Log.Program.ReportsProbes);
+        if (faults.Exists(cause => cause.Period.Status == IncidentStatus.Ongoing && !IsOfProcess(cause)))
+        {
+            yield return "A repair leaves no line until a member returns, which can take 30 s or longer. So a fault "
+                + "that is \"still going on\" may be repaired by now, or its member may have ended.";
+        }
+
+        if (faults.Exists(cause => !IsOfProcess(cause) && faults.Exists(other => Overlap(other, cause))))
+        {
+            yield return "Incidents overlap in time. One can then be a result of another, or hide a further one: "
+                + "check the quoted lines before you act.";
+        }
+    }
+
+    private static bool IsOfProcess(LikelyCause cause) => cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown
+        or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.CrashLoop or FaultKind.FrozenProcess;
+
+    private static bool Overlap(LikelyCause other, LikelyCause cause) => !ReferenceEquals(other, cause)
+        && !(other.Period.Until < cause.Period.From) && !(cause.Period.Until < other.Period.From);
+
+    private static IEnumerable<string> Of(LogFacts facts, LikelyCause cause)
+    {
+        var accused = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
+        int[] others = [.. accused.Except(cause.Members).Order()];
+        if (others.Length > 0 && facts.Authors.All(cause.Members.Contains))
+        {
+            yield return $"The failure of {facts.NamesOf(others)} counts as a result of this fault. Only the log of "
+                + "another member can show that it is not real.";
+        }
+
+        if (cause is { Kind: FaultKind.Rejected or FaultKind.KeyMismatch, Problems: [var first, ..] }
+            && (first.IsFailure || first.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing))
+        {
+            yield return "It was missed before the first such line. That can be the end of an earlier process.";
+        }
+
+        if (FindLastAccepted(facts, cause) is { } at)
+        {
+            yield return $"At {LogTime.Write(at)} its machine still accepted a connection, which got no answer. So it "
+                + "may have been frozen first, and have ended later.";
+        }
+
+        if (cause.Kind == FaultKind.PacketLoss)
+        {
+            yield return "The rate is a rough estimate. The real one can be half or twice as high.";
+        }
+    }
+
+    private static TimeSpan? FindLastAccepted(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.StoppedProcess, Members: [var member] })
+        {
+            return null;
+        }
+
+        return facts.About(member, cause.Period.From - Moment, cause.To)
+            .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At;
+    }
+}
