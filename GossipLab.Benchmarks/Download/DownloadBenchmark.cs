@@ -76,6 +76,10 @@ internal static class DownloadBenchmark
         {
             using var git = new StartedProgram(new("git", ["clone", BenchmarkDocument.FindRoot(), folder.FullName]));
             await git.EndAsync(0);
+
+            // A new user has no compiler running. One that is left from an earlier build saves a third of the time.
+            using var shutdown = new StartedProgram(new("dotnet", ["build-server", "shutdown"]));
+            await shutdown.EndAsync(0);
             using var keys = new ServerFolder();
             var address = FormattableString.Invariant($"--urls=http://localhost:{ChildNode.FreePort()}");
             string[] words = ["run", "--project", "GossipLab.Web", "--", address, keys.Argument];
