@@ -36,9 +36,10 @@ internal static class Consequences
 
             if (!HasOtherPrimaryFailed(facts, members, from, ok?.At ?? facts.End))
             {
-                var duration = ok is { } end ? $"for {LogFacts.Seconds(end.At - down.At)}" : "from then on";
-                yield return facts.Cite($"At {LogTime.Write(down.At)}, {facts.NameOf(down.Author)} refused commands "
-                    + $"{duration}.", found => found == down);
+                var what = ok is { } end ? $"refused commands for {LogFacts.Seconds(end.At - down.At)}"
+                    : "began to refuse commands. No line shows that it served again";
+                yield return facts.Cite(
+                    $"At {LogTime.Write(down.At)}, {facts.NameOf(down.Author)} {what}.", found => found == down);
             }
         }
 

@@ -97,8 +97,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
                 .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
         ];
-        var sentences = absent.GroupBy(one => (one.Kind, MayBeAwake: awake.Contains(one.Member)))
-            .OrderBy(same => same.Key).Select(same => Describe(facts, [.. same], same.Key.MayBeAwake))
+        var sentences = absent.GroupBy(one => (one.Kind, MayRun: MayRun(facts, causes, one)))
+            .OrderBy(same => same.Key).Select(same => Describe(facts, [.. same], same.Key.MayRun))
             .DefaultIfEmpty(DescribeNobody(facts));
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
@@ -153,6 +153,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         && facts.Log.Members[outage.Member].IsRenamed
         && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
             found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
+
+    private static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
+        one.Kind == Absence.Down && causes.Any(cause =>
+            HeldFlags.MayBeAwake(facts, cause, one.Member) || HeldFlags.MayNotHaveNoticed(facts, cause, one.Member));
 
     private static AbsentMember? AbsenceOf(
         LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)
@@ -358,6 +362,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             return $"{noLine}. Logs without their start cannot show one that failed earlier";
         }
 
+        // A node that refuses commands may be cut off, and then does not hear of the verdicts of the others.
+        if (facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)))
+        {
+            return noLine;
+        }
+
         return facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member))
             ? $"{noLine}. A member that restarts does not learn of those that failed while it was down"
             : $"no member is {word}";
@@ -367,7 +377,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)
         || facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Refutation, TimeSpan.MinValue));
 
-    private static string Describe(LogFacts facts, List<AbsentMember> same, bool mayBeAwake)
+    private static string Describe(LogFacts facts, List<AbsentMember> same, bool mayRun)
     {
         var isOne = same.Count == 1;
         var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
@@ -394,7 +404,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var word = facts.Log.Program.FailedWord;
         var (one, several) = same[0].Kind switch
         {
-            Absence.Down when mayBeAwake => ("seems to be down", "seem to be down"),
+            Absence.Down when mayRun => ("seems to be down", "seem to be down"),
             Absence.Down => ("is down", "are down"),
             Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>
                 ("is not reached", "are not reached"),

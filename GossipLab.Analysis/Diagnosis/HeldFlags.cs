@@ -9,12 +9,20 @@ internal static class HeldFlags
     private const int MaxOutages = 20;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
+    // The nodes notice a cut up to half of a usual timeout apart.
+    private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(7.5);
+
     /// <summary>Returns whether a member that counts as down may have woken up without a line.</summary>
     public static bool MayBeAwake(LogFacts facts, LikelyCause cause, int member) =>
         cause is { Kind: FaultKind.StoppedOrHung, Period.Until: null }
         && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen && MayKeepSlots(facts, outage));
 
-    /// <summary>Returns the reservation for such members.</summary>
+    /// <summary>Returns whether the logs end before a silent member would have had to report a cut.</summary>
+    public static bool MayNotHaveNoticed(LogFacts facts, LikelyCause cause, int member) =>
+        cause is { Kind: FaultKind.StoppedOrHung or FaultKind.MassRestart, IsStated: false } && HasFlags(facts)
+        && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen && facts.End - outage.From < Noticing);
+
+    /// <summary>Returns the reservation for members that may have woken up.</summary>
     public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members) =>
         $"{facts.NamesOf(members)} may be back already: a primary that wakes up and was not replaced writes no line, "
         + "and keeps its flag for twice cluster-node-timeout. Ask it with PING.";
@@ -40,10 +48,17 @@ internal static class HeldFlags
         var outages = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
         var evidence = cause.For.Concat(DescribeStart(facts, cause)).Concat(DescribeLateEnds(facts, outages));
         var amended = cause with { For = [.. evidence] };
+        if (cause.Members.Any(member => MayNotHaveNoticed(facts, cause, member)))
+        {
+            const string Early = "That is not certain if the logs were copied within seconds of their last line: a "
+                + "running node can take that long to report a cut or a lost majority.";
+            amended = amended with { Title = $"{amended.Title} {Early}" };
+        }
+
         if (cause.Members.Any(member => MayBeAwake(facts, cause, member)))
         {
             const string Doubt = "A hang may be over already: a primary that wakes up can keep its flag.";
-            return amended with { Title = $"{cause.Title} {Doubt}" };
+            return amended with { Title = $"{amended.Title} {Doubt}" };
         }
 
         if (cause.Period.Until is not { } until)

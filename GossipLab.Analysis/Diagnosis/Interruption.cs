@@ -223,8 +223,8 @@ internal static class InterruptionSearch
     private static Interruption Summarize(List<Report> same)
     {
         var isOngoing = same.Exists(report => report.IsOngoing);
-        return new Interruption([.. same.Select(report => report.First.Author).Distinct().Order()], same[0].First.At,
-            isOngoing ? null : same.Max(report => report.Until), isOngoing);
+        return new Interruption([.. same.Select(report => report.First.Author).Distinct().Order()],
+            same.Min(report => report.First.At), isOngoing ? null : same.Max(report => report.Until), isOngoing);
     }
 
     // Without an election, it takes a member that misses the leader to tell that from the end of the logs.
@@ -246,32 +246,67 @@ internal static class InterruptionSearch
 
     private static string DescribeRefusal(LogFacts facts, List<Report> same)
     {
-        var all = Summarize(same);
-        var names = facts.NamesOf(all.Members);
-        var from = LogTime.Write(all.From);
-
-        // No line tells how many nodes there are, so those without a majority may be a small part.
-        var isCertain = same.Exists(report => IsForAll(report) && report.First.At - all.From <= SameEnd);
-        var condition = isCertain ? "" : ", if these are the logs of all nodes";
-        var tense = all.IsOngoing ? "is" : "was";
-        var whole = IsWide(facts, same) ? $"The cluster {tense} unavailable{condition}: " : "";
-        var part = same.TrueForAll(report => IsSame(same[0], report)) ? "" : " Not each of them did so all the time.";
-        if (same.Exists(report => facts.By(report.First.Author, report.First.At, report.Last)
-            .Any(found => found.Kind == LogEventKind.Started)))
+        var lasting = same.FindAll(report => report.IsOngoing);
+        var text = lasting.Count > 0 ? DescribeLasting(facts, lasting) : DescribeEnded(facts, same);
+        if (lasting.Count > 0 && lasting.Count < same.Count)
         {
-            part += " That includes the time of a restart.";
+            var ended = same.FindAll(report => !report.IsOngoing);
+            text += $" {facts.NamesOf(Summarize(ended).Members)} refused commands {DescribeTime(ended)}, and then "
+                + "served again.";
         }
 
-        if (all.Until is not { } until)
-        {
-            var have = all.Members.Count == 1 ? "has" : "have";
-            return $"{whole}{names} {have} refused commands since {from}, still going on.{part}";
-        }
-
-        var when = LogTime.Write(until) == from ? $"at {from}" : $"from {from} to {LogTime.Write(until)}";
-        var before = isCertain ? "; clients of the failed primary had also waited until it was missed" : "";
-        return $"{whole}{names} refused commands for {LogFacts.Seconds(until - all.From)}, {when}{before}.{part}";
+        var hasRestart = same.Exists(report => facts.By(report.First.Author, report.First.At, report.Last)
+            .Any(found => found.Kind == LogEventKind.Started));
+        return hasRestart ? $"{text} That includes the time of a restart." : text;
     }
+
+    private static string DescribeLasting(LogFacts facts, List<Report> lasting)
+    {
+        var all = Summarize(lasting);
+        var isServed = facts.Within(all.From, facts.End).Any(found => found.Kind == LogEventKind.Available
+            && !MajorityLosses.WasUnavailable(facts.By(found.Author), TimeSpan.MaxValue));
+        var whole = IsWide(facts, lasting) && !isServed ? $"The cluster is unavailable{ConditionOf(lasting)}: " : "";
+        var latest = lasting.Max(report => report.First.At);
+        var since = latest - all.From <= Moment ? LogTime.Write(all.From)
+            : $"{LogTime.Write(latest)} (the first since {LogTime.Write(all.From)})";
+        var have = all.Members.Count == 1 ? "has" : "have";
+        return $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on.";
+    }
+
+    private static string DescribeEnded(LogFacts facts, List<Report> same)
+    {
+        var all = Summarize(same);
+        var whole = IsWide(facts, same) ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
+
+        // A primary that is flagged because of old suspicions has served all the time.
+        var mayBeHealthy = facts.AllOutages.Any(outage => (outage.From - all.From).Duration() <= SameEnd
+            && Recoveries.FindLossBefore(facts, outage) is not null);
+        var before = IsCertain(same) && !mayBeHealthy
+            ? "; clients of the failed primary had also waited until it was missed" : "";
+        return $"{whole}{facts.NamesOf(all.Members)} refused commands {DescribeTime(same)}{before}.";
+    }
+
+    // One duration stands for several nodes only if they began together and ended together.
+    private static string DescribeTime(List<Report> ended)
+    {
+        var from = ended.Min(report => report.First.At);
+        var until = EndOf(ended);
+        var length = LogFacts.Seconds(until - from);
+        var when = LogTime.Write(until) == LogTime.Write(from)
+            ? $"at {LogTime.Write(from)}" : $"from {LogTime.Write(from)} to {LogTime.Write(until)}";
+        var isShared = ended.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);
+        return isShared ? $"for {length}, {when}" : $"for some or all of the {length} {when}";
+    }
+
+    private static bool IsCertain(List<Report> same)
+    {
+        var from = same.Min(report => report.First.At);
+        return same.Exists(report => IsForAll(report) && report.First.At - from <= SameEnd);
+    }
+
+    // No line tells how many nodes there are, so those without a majority may be a small part.
+    private static string ConditionOf(List<Report> same) =>
+        IsCertain(same) ? "" : ", if these are the logs of all nodes";
 
     private static string DescribeGap(LogFacts facts, List<Report> same)
     {

@@ -127,7 +127,8 @@ internal static class LogHealth
     {
         if (HasWarnings(facts.Log))
         {
-            return "No line shows a suspicion, but the logs have warnings that need attention.";
+            const string Warnings = "No line shows a suspicion, but the logs have warnings that need attention.";
+            return string.Join(' ', ReplicaCauses.DescribeLostPrimaries(facts).Prepend(Warnings));
         }
 
         if (InterruptionSearch.HasLongGap(facts))

@@ -17,6 +17,11 @@ internal sealed class LostConnections(LogFacts facts)
     /// <summary>Returns when the process ended; null unless each outage of that time has such a loss.</summary>
     public TimeSpan? FindEndOf(LogOutage outage)
     {
+        if (FindRefusalOfSuccessor(outage) is { } refusal)
+        {
+            return refusal.At;
+        }
+
         // One node alone does not take the majority. The loss may be that of a second one, whose log is missing.
         if (outage.First.Kind == LogEventKind.Unheard
             && !facts.AllOutages.Any(other => other.Member != outage.Member && other.Contains(outage.From)))
@@ -70,6 +75,24 @@ internal sealed class LostConnections(LogFacts facts)
         var last = facts.By(refusal.Author, at - MaxDetection, at).LastOf(found => found.Kind
             is LogEventKind.PrimaryLost or LogEventKind.Synchronized or LogEventKind.Promoted);
         return last?.Kind == LogEventKind.PrimaryLost ? last : null;
+    }
+
+    // A replica is elected only if its primary is flagged. So if it knows of just one flag, that one refused it.
+    private LogEvent? FindRefusalOfSuccessor(LogOutage outage) => Losses.LastOf(loss =>
+        loss.Kind == LogEventKind.PrimaryRefused && IsBefore(loss, outage)
+        && !(facts.Log.Members[outage.Member].Last > loss.At) && IsSuccessor(loss, outage.Member));
+
+    private bool IsSuccessor(LogEvent refusal, int member)
+    {
+        if (facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At) is not { } won)
+        {
+            return false;
+        }
+
+        var flagged = facts.By(refusal.Author, TimeSpan.MinValue, won.At).Where(found => found.IsFailure)
+            .Where(found => found.Kind != LogEventKind.Unheard).Select(found => found.Subject).Distinct().ToList();
+        return flagged.SequenceEqual([member]) && !facts.By(refusal.Author, refusal.At, won.At).Any(found =>
+            found.Kind is LogEventKind.Synchronized or LogEventKind.FailoverRequested or LogEventKind.Started);
     }
 
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>

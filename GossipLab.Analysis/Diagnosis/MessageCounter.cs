@@ -46,7 +46,7 @@ internal sealed class MessageCounter
 
     /// <summary>The number of other warnings as a sentence, with the first lines; null if there are none.</summary>
     public LogEvidence? Unknown => _unknownCount == 0 ? null : new LogEvidence(
-        $"The diagnosis does not know {LogFacts.Count(_unknownCount, "line")} with a warning or error about gossip.",
+        $"The diagnosis does not know {LogFacts.Count(_unknownCount, "line")} with a warning or error.",
         _examples);
 
     /// <summary>Counts the message of a line, or the line as an unknown warning.</summary>

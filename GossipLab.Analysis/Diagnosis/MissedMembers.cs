@@ -41,6 +41,7 @@ internal static class MissedMembers
             + "first, or the clocks differ.";
         var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
         var when = isLate ? "Later" : "At the same time";
+        var who = members.Length == 1 ? $"{when} it" : $"Each of {names}";
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
             Title = isLate ? late : $"{names} kept running, cut off from the {majority}.",
@@ -49,7 +50,7 @@ internal static class MissedMembers
             For =
             [
                 Verdict(facts, first),
-                facts.Cite($"{when} it missed the majority itself.", found => losses.Contains(found)),
+                facts.Cite($"{who} missed the majority itself.", found => losses.Contains(found)),
                 .. Consequences.Of(facts, members, first.From),
             ],
             Against = isAlone ? [] :
@@ -218,9 +219,9 @@ internal static class MissedMembers
 
     private static LogEvidence Verdict(LogFacts facts, LogOutage outage)
     {
-        var what = outage.First.Kind == LogEventKind.Unheard ? "The others lost the majority, so they named nobody,"
+        var what = outage.First.Kind == LogEventKind.Unheard ? "Other nodes were without a majority"
             : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
-        var end = outage.IsOpen ? "and that never ended" : HeldFlags.DescribeDuration(facts, outage);
+        var end = outage.IsOpen ? "and no line ends that" : HeldFlags.DescribeDuration(facts, outage);
         if (Recoveries.IsUncleared(facts, outage))
         {
             end = $"and no line clears that. It served again at {LogTime.Write(outage.End)}";

@@ -253,13 +253,25 @@ internal static class OpenQuestions
         var name = facts.NameOf(member);
         var accusers = facts.About(member).Where(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)
             .Select(found => found.Author);
+        var request = $"Add the log of {name} from the same time.";
+        if (facts.Log.Program.UnknownNode is not null)
+        {
+            int[] unnamed =
+            [
+                .. Enumerable.Range(0, facts.MemberCount).Except(accusers)
+                    .Where(other => facts.Log.Members[other] is { HasFile: true, IsAnonymous: true }),
+            ];
+            return unnamed.Length == 0 ? request
+                : $"No line tells which file is the log of {name}, or who wrote {facts.NamesOf(unnamed)}. Put the "
+                    + "first 8 letters of the id into the name of its file, or add that file if it is missing.";
+        }
+
         var stems = facts.Log.Members.Where(one => !one.IsAnonymous && !one.IsAddress).Select(StemOf).ToHashSet();
         int[] candidates =
         [
             .. facts.Authors.Except(accusers).Where(author =>
                 facts.Log.Members[author] is { IsAnonymous: true } log && !stems.Contains(StemOf(log))),
         ];
-        var request = $"Add the log of {name} from the same time.";
         return candidates.Length == 0 || facts.OnlyAuthor >= 0 ? request
             : $"{request} No line tells who wrote {facts.NamesOf(candidates)}: if {name} did, name the file after it.";
 

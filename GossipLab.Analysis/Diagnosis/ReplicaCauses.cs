@@ -28,7 +28,7 @@ internal static class ReplicaCauses
         var from = members.Min(member => facts.By(member).Last(IsResumed).At) - Together;
         var attempts = facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable && found.At >= from)
             .ToList();
-        var all = members.Length == facts.MemberCount ? "All nodes" : facts.NamesOf(members);
+        var all = facts.NamesOf(members);
         var dials = attempts is [.., var last]
             ? $": {facts.NameOf(last.Author)} still dials {PrimaryOf(facts, last)}, where nobody answers." : ".";
         return new Explanation(new LikelyCause(FaultKind.OldAddresses, members)
@@ -117,14 +117,22 @@ internal static class ReplicaCauses
     {
         foreach (var member in facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle))
         {
-            var last = facts.By(member).LastOf(one => one.Kind is LogEventKind.Synchronized or LogEventKind.Started);
-            var reason = last?.Kind == LogEventKind.Started
+            var reason = HasNeverReplicated(facts, member)
                 ? "It has not replicated since its start, and such a replica by default does not take over by itself."
                 : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
             yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
                 + $"over. {reason} {facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked)}";
         }
     }
+
+    /// <summary>Returns a sentence for each replica whose last word on its primary is that it lost it.</summary>
+    public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
+        .Select(member => facts.By(member).LastOf(found => found.Kind is LogEventKind.PrimaryLost
+            or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started or LogEventKind.Stopped
+            or LogEventKind.Reset))
+        .OfType<LogEvent>().Where(last => last.Kind == LogEventKind.PrimaryLost).Take(MaxIdle)
+        .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
+            + "and no line shows that it replicates again.");
 
     /// <summary>Finds a replica whose primary refuses its password.</summary>
     public static Explanation? ReplicationBroken(LogFacts facts)
@@ -238,10 +246,16 @@ internal static class ReplicaCauses
         var attempt = facts.By(member).LastOf(found => found.Kind is LogEventKind.PrimaryRefused
             or LogEventKind.PrimaryUnreachable or LogEventKind.Synchronized or LogEventKind.ReplicationResumed
             or LogEventKind.ReplicationBegun);
+
+        // A replica that has not replicated since its start holds no election, so there is none to wait for.
+        var wait = HasNeverReplicated(facts, member) ? TimeSpan.Zero : 2 * Moment;
         return state is { Kind: LogEventKind.Unavailable } refusal
             && attempt is { Kind: LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable } failed
-            && failed.At - refusal.At > 2 * Moment && facts.End - failed.At <= 2 * Moment;
+            && failed.At - refusal.At > wait && facts.End - failed.At <= 2 * Moment;
     }
+
+    private static bool HasNeverReplicated(LogFacts facts, int member) => facts.By(member)
+        .LastOf(one => one.Kind is LogEventKind.Synchronized or LogEventKind.Started)?.Kind == LogEventKind.Started;
 
     private static bool HasMetNobodySinceRestart(LogFacts facts, LogEvent loss) => facts
         .By(loss.Author, loss.At - MaxDetection, loss.At)

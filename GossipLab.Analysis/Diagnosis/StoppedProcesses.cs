@@ -433,7 +433,7 @@ internal static class StoppedProcesses
         if (ends.Exists(end => end.EndedAt is not null))
         {
             var first = ends.Select(end => LostConnections.FindFirstLoss(facts, end)).ToHashSet();
-            yield return facts.Cite("Its replica was refused or its primary lost it, so the process was gone.", found =>
+            yield return facts.Cite("A replication connection was closed or refused, as when a process ends.", found =>
                 first.Contains(found) || (OwnLines.IsClosed(found) && ends.Exists(end => end.EndedAt == found.At)));
         }
 

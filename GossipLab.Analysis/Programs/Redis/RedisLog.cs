@@ -152,7 +152,7 @@ internal static class RedisLog
             + "replica, or TAKEOVER without a majority; what it has not replicated is lost. Check its DBSIZE first: "
             + "after a restart it can be empty.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
-            + "Until then it cannot take over.",
+            + "Until then it gets no data, and may be unable to take over.",
         [FaultKind.PlannedFailover] =
             "If nobody of you ran CLUSTER FAILOVER, look for an operator or a maintenance job that does.",
     };

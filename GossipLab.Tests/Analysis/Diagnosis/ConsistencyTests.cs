@@ -7,8 +7,8 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class ConsistencyTests
 {
     [Theory]
-    [InlineData("redis-replica-then-majority", "r1, r2, r4 and r5 are down")]
-    [InlineData("redis-restarted-then-frozen", "r5 is down")]
+    [InlineData("redis-replica-then-majority", "r1, r2 and r5 seem to be down")]
+    [InlineData("redis-restarted-then-frozen", "r5 seems to be down")]
     public void An_earlier_failure_does_not_hide_a_later_one(string log, string state) =>
         Assert.Contains(state, Of(log).State?.Text);
 
@@ -100,7 +100,7 @@ public sealed class ConsistencyTests
     }
 
     [Theory]
-    [InlineData("redis-removed-then-crash", "n1 is down (since 10:19:39). n6 refuses commands.")]
+    [InlineData("redis-removed-then-crash", "n1 seems to be down (since 10:19:39). n6 refuses commands.")]
     [InlineData("redis-reset-then-crash", "n1 seems to be down (since 10:17:04).")]
     [InlineData("redis-reset-then-crash", "n6 was taken out of the cluster at 10:16:52 (CLUSTER RESET).")]
     public void A_removal_does_not_date_a_later_crash(string log, string state) =>

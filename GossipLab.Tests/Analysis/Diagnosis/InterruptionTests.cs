@@ -14,7 +14,7 @@ public sealed class InterruptionTests
             "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 refused commands for 0.7 s, from 06:59:42 "
                 + "to 06:59:43; clients of the failed primary had also waited until it was missed.",
             "The cluster was unavailable, if these are the logs of all nodes: 7411, 7414, 7415 and "
-                + "7416 refused commands for 9.5 s, from 06:59:55 to 07:00:05.",
+                + "7416 refused commands for some or all of the 9.5 s from 06:59:55 to 07:00:05.",
         ],
         TextsOf("incidents/redis-restarts-in-turn"));
 

@@ -68,7 +68,7 @@ public sealed class SequenceOfFaultsTests
         var diagnosis = Of("redis-killed-and-frozen");
 
         var outage = Assert.Single(diagnosis.Interruptions).Text;
-        Assert.Contains("for 20.9 s", outage);
+        Assert.Contains("for some or all of the 20.9 s", outage);
         Assert.Contains("if these are the logs of all nodes", outage);
         Assert.Equal([FaultKind.StoppedProcess, FaultKind.FrozenProcess], diagnosis.Incidents.Select(one => one.Kind));
         Assert.Contains(diagnosis.Incidents[0].For, one => one.Text.Contains("r5 took over", StringComparison.Ordinal));

@@ -1,0 +1,46 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A sentence holds for each node that it names. The recordings are of Redis and Valkey, 3 + 3.</summary>
+public sealed class RedisSentenceTests
+{
+    [Fact]
+    public void Nodes_that_serve_again_are_told_from_those_that_still_refuse() => Assert.Equal(
+        "redis-6 has refused commands since 19:24:50, still going on. redis-1, redis-2, redis-3 and redis-4 refused "
+            + "commands for some or all of the 12.9 s from 19:24:38 to 19:24:50, and then served again.",
+        Of("redis-replica-refuses-last").Interruptions[^1].Text);
+
+    [Fact]
+    public void Nodes_that_began_at_different_times_share_only_the_latest() => Assert.Contains(
+        "since 19:17:58 (the first since 19:17:32)", Assert.Single(Of("redis-shard-killed").Interruptions).Text);
+
+    [Fact]
+    public void A_restarted_replica_that_does_not_take_over_is_named_at_once() => Assert.Contains(
+        Of("redis-shard-killed").Notes,
+        note => note.StartsWith("The replica redis-5 runs") && note.Contains("CLUSTER FAILOVER FORCE"));
+
+    [Fact]
+    public void A_log_that_may_have_been_given_is_not_asked_for() => Assert.StartsWith(
+        "No line tells which file is the log of 15255c85", Of("valkey-logs-without-ids").Incidents[0].Advice);
+
+    [Fact]
+    public void A_primary_that_refused_its_successor_has_stopped() =>
+        Assert.Equal(FaultKind.StoppedProcess, Assert.Single(Of("valkey-link-cut-then-kill").Causes).Kind);
+
+    [Fact]
+    public void A_replica_that_timed_out_is_named() => Assert.Contains(
+        "redis-6 lost the connection to its primary at 19:23:09", Of("redis-replication-port-blocked").Summary);
+
+    [Fact]
+    public void A_node_that_may_have_yet_to_notice_a_cut_only_seems_to_be_down()
+    {
+        var diagnosis = Of("redis-cut-just-noticed");
+
+        Assert.Contains("redis-3 and redis-4 seem to be down", diagnosis.State?.Text);
+        Assert.Contains("That is not certain", Assert.Single(diagnosis.Causes).Title);
+    }
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
