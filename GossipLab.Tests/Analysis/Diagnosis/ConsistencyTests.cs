@@ -8,6 +8,7 @@ public sealed class ConsistencyTests
 {
     [Theory]
     [InlineData("redis-replica-then-majority", "r1, r2 and r5 seem to be down")]
+    [InlineData("redis-replica-then-majority", "r4 is down")]
     [InlineData("redis-restarted-then-frozen", "r5 seems to be down")]
     public void An_earlier_failure_does_not_hide_a_later_one(string log, string state) =>
         Assert.Contains(state, Of(log).State?.Text);
