@@ -25,6 +25,9 @@ public sealed record ClusterLog
     /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
 
+    /// <summary>The lines of the second pool that repeat a fault of the first. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> Echoes { get; init; } = [];
+
     /// <summary>Texts of lines. Events refer to them by index.</summary>
     public IReadOnlyList<string> Texts { get; init; } = [];
 

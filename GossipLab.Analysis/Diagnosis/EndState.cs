@@ -358,9 +358,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             return $"{noLine}. Logs without their start cannot show one that failed earlier";
         }
 
-        return facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member))
-            ? $"{noLine}. A member that restarts does not learn of those that failed while it was down"
-            : $"no member is {word}";
+        if (facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member)))
+        {
+            return $"{noLine}. A member that restarts does not learn of those that failed while it was down";
+        }
+
+        // A member whose log is missing can list others as failed.
+        return facts.Log.Program.ReportsProbes && facts.Authors.Count < facts.MemberCount
+            ? noLine : $"no member is {word}";
     }
 
     // A process that has to refute at its start was a member before.
@@ -404,7 +409,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined =>
                 ("was started again, but has not rejoined", "were started again, but have not rejoined"),
-            Absence.Suspected => ("is suspected", "are suspected"),
+            Absence.Suspected => ("may still be suspected", "may still be suspected"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
             Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),
             Absence.FailedInSecondPool =>

@@ -88,6 +88,13 @@ internal static class FrozenProcesses
             return false;
         }
 
+        // The end of a cut looks the same to one witness whose connection was not accepted.
+        if (outage is { IsListening: false, Accusers.Count: 1 }
+            && facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true })
+        {
+            return false;
+        }
+
         return outage.IsListening || (!outage.IsUnreachable && silence.To <= outage.End + Settling
             && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking));
     }

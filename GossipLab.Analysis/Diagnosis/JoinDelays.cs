@@ -32,8 +32,7 @@ internal static class JoinDelays
 
     /// <summary>Returns why logs without other problems are not those of a healthy cluster; null if they are.</summary>
     public static string? FindDoubt(LogFacts facts) => Find(facts).Find(delay => delay.HasRunningContact) is { } first
-        ? $"No member was suspected, but {facts.NameOf(first.Last.Author)} could not join a contact that had been "
-            + "started before it." : null;
+        ? $"{facts.NameOf(first.Last.Author)} could not join a contact that had been started before it." : null;
 
     private static bool IsExplained(Delay delay, List<LikelyCause> causes) => causes.Exists(cause =>
         cause.Problems.Contains(delay.Last) || (cause.Period.From <= delay.Last.At

@@ -50,6 +50,9 @@ internal sealed class LogFacts
 
     public ClusterLog Log { get; }
 
+    /// <summary>The lines of the second pool that repeat a fault of the first, in the order of time.</summary>
+    public LogEvent[] Echoes => field ??= EventIndex.AsArray(Log.Echoes);
+
     /// <summary>Time of the last line of all logs.</summary>
     public TimeSpan End { get; }
 

@@ -71,7 +71,7 @@ internal static class LogHealth
             { HasFile: true, HasLog: false })];
         if (silent.Length > 0)
         {
-            return $"No problem is reported, but the log of {facts.NamesOf(silent)} is empty. Use logs that begin "
+            return $"No fault was found, but the log of {facts.NamesOf(silent)} is empty. Use logs that begin "
                 + "with the start.";
         }
 
@@ -83,7 +83,7 @@ internal static class LogHealth
 
         if (alone.Length > 0)
         {
-            return $"No problem is reported, but no line shows that {facts.NamesOf(alone)} saw another "
+            return $"No fault was found, but no line shows that {facts.NamesOf(alone)} saw another "
                 + "member. " + (log.Program.SendsOverTcp ? OfDskit
                     : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.");
         }
@@ -96,11 +96,11 @@ internal static class LogHealth
         if (log.Events[^1].At - log.Events[0].At < MinSpan
             && !log.Events.Any(found => found.Kind == LogEventKind.Started))
         {
-            return "No problem is reported, but these lines cover only some seconds. Use a longer part of the log.";
+            return "No fault was found, but these lines cover only some seconds. Use a longer part of the log.";
         }
 
         return CountGroups(facts) > 1
-            ? "No problem is reported, but the members form groups that never saw each other. "
+            ? "No fault was found, but the members form groups that never saw each other. "
                 + "If they should be one cluster, check the lists of contacts."
             : null;
 
@@ -127,18 +127,31 @@ internal static class LogHealth
     {
         if (HasWarnings(facts.Log))
         {
-            return "No line shows a suspicion, but the logs have warnings that need attention.";
+            return GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
+                : "No line shows a suspicion, but the logs have warnings that need attention.";
+        }
+
+        if (GossipTrouble.FindAccusedInEchoes(facts) is [_, ..] accused)
+        {
+            return $"The WAN pool suspected {facts.NamesOf(accused)}, and the logs do not tell why. "
+                + OpenQuestions.LongerLogs;
+        }
+
+        if (GossipTrouble.FindRemoved(facts) is [_, ..] removed)
+        {
+            return $"The logs have the removal of {facts.NamesOf(removed)}, but not the failure before it. "
+                + OpenQuestions.LongerLogs;
         }
 
         if (InterruptionSearch.HasLongGap(facts))
         {
-            return "No member was suspected, but a member found no leader. Check the servers, and the port of Raft "
-                + "between them.";
+            return "A member found no leader, and the logs do not tell why. Check that the servers run and reach "
+                + "each other, also at the port of Raft.";
         }
 
         if (InterruptionSearch.LacksServer(facts))
         {
-            return "No member was suspected, but a client knows no server. Check the servers, and its contacts.";
+            return "A client knew no server. Check the servers, and its contacts.";
         }
 
         if (DataLosses.Find(facts).Any())

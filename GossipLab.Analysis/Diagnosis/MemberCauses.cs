@@ -268,7 +268,7 @@ internal static class MemberCauses
             For =
             [
                 facts.Cite($"{LogFacts.Count(strays.Count, "connection")} had no message of the protocol"
-                    + (isHttp ? "; byte 71 is the G of GET." : ".") + " No member was suspected.", IsStray),
+                    + (isHttp ? "; byte 71 is the G of GET." : "."), IsStray),
             ],
         };
 

@@ -150,8 +150,8 @@ internal static class NetworkCauses
             Rivals = [FaultKind.PacketLoss],
             For =
             [
-                facts.Cite($"{worst.Count()} of {pings.Count} pings without an answer are between these two. Other "
-                    + "members reached both, so nobody was suspected.", IsBetween),
+                facts.Cite($"{worst.Count()} of {pings.Count} pings without an answer are between these two.",
+                    IsBetween),
             ],
         }, IsBetween)
         {

@@ -52,6 +52,7 @@ internal static class OpenQuestions
         var signs = Apart(facts) ?? accused switch
         {
             _ when ScatteredLosses.IsEverywhere(facts) => ScatteredLosses.Description,
+            [var member, ..] when GossipTrouble.FindDoubtOfAuthors(facts, member) is not null => "",
             [var member, ..] when !facts.Problems.TrueForAll(found => found.IsJoin) => OfMember(facts, member),
             _ => OfJoins(facts),
         };
@@ -228,6 +229,11 @@ internal static class OpenQuestions
         if (facts.OnlyAuthor >= 0 && isOnlyPings)
         {
             return "Add the log of a third member from the same time.";
+        }
+
+        if (accused is [var first, ..] && GossipTrouble.FindDoubtOfAuthors(facts, first) is { } doubt)
+        {
+            return $"{doubt} Add the logs of other members from the same time.";
         }
 
         if (missing is [var wanted])

@@ -1,6 +1,6 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds members that answer late again and again, and that accuse healthy members.</summary>
+/// <summary>Finds members that answer late again and again, and that accuse other members.</summary>
 internal static class OverloadedMembers
 {
     private const int MinSuspicions = 3;
@@ -123,9 +123,9 @@ internal static class OverloadedMembers
         {
             Title = (asAccuser, asAccused) switch
             {
-                ([], _) => $"{subject} answer{s} too late and {(isOne ? "is" : "are")} accused by healthy members.",
-                (_, []) => $"{subject} read{s} answers too late and accuse{s} healthy members.",
-                _ => $"{subject} answer{s} too late, and also accuse{s} healthy members.",
+                ([], _) => $"{subject} answer{s} too late and {(isOne ? "is" : "are")} accused by other members.",
+                (_, []) => $"{subject} read{s} answers too late and accuse{s} other members.",
+                _ => $"{subject} answer{s} too late, and also accuse{s} other members.",
             },
             Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
                 + "virtual machine). Give it more CPU or less work; longer timeouts only hide it.",
@@ -158,7 +158,7 @@ internal static class OverloadedMembers
     private static LogEvidence[] SignsOfDelay(LogFacts facts, int[] members) =>
     [
         .. Observe(facts, times => $"{times} the machine accepted a connection, but the process did not answer in "
-                + "time: the network works.",
+                + "time.",
             found => found.Kind == LogEventKind.ConnectionSilent && members.Contains(found.Subject)),
         .. Observe(facts, times => $"{times} the process had a connection, but was too late to write its ping.",
             found => found.Kind == LogEventKind.LateWrite && members.Contains(found.Author)),

@@ -50,7 +50,7 @@ internal static class PacketLosses
         return 2 * subjects < facts.MemberCount ? null : new Explanation(new LikelyCause(FaultKind.PacketLoss, [])
         {
             Loss = loss,
-            Title = $"The network loses packets between all members, about {100 * loss:0} % of them.",
+            Title = $"The network loses packets between many members, about {100 * loss:0} % of them.",
             Advice = Advice("between two machines"),
             For =
             [
@@ -62,7 +62,7 @@ internal static class PacketLosses
         }, found => !found.IsJoin)
         {
             Recurrence = new(Recovery.Silence,
-                $"The network lost packets between all members, about {100 * loss:0} % of them."),
+                $"The network lost packets between many members, about {100 * loss:0} % of them."),
         };
     }
 
@@ -78,8 +78,8 @@ internal static class PacketLosses
             Advice = Advice($"between {name} and another machine"),
             For =
             [
-                facts.Cite($"{LogFacts.Count(pings, "ping")} from or to {name} had no answer in time. The others reach "
-                    + "each other.", IsFailedPing),
+                facts.Cite($"{LogFacts.Count(pings, "ping")} from or to {name} had no answer in time.",
+                    IsFailedPing),
                 rescued,
             ],
         }, found => found.Concerns(member))

@@ -279,6 +279,24 @@ internal static class Partitions
             && !facts.By(outage.Member, from, to).Any(found => found.Kind == LogEventKind.Suspicion))
         .Select(outage => outage.Member);
 
+    // A member without a log that no line names can be on either side: it may just not have been probed yet.
+    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, HashSet<int> placed)
+    {
+        int[] unknown =
+            [.. smaller.Concat(larger).Except(placed).Where(member => !facts.Log.Members[member].HasLog).Order()];
+        if (smaller.Length == 1 && unknown.Length == 0)
+        {
+            return $"{facts.NameOf(smaller[0])} was cut off from all others.";
+        }
+
+        var one = NamesOf([.. smaller.Except(unknown)]);
+        var other = NamesOf([.. larger.Except(unknown)]);
+        var rest = unknown.Length == 0 ? "" : $" No line tells the side of {facts.NamesOf(unknown)}.";
+        return $"The network was divided: {one} on one side, {other} on the other.{rest}";
+
+        string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
+    }
+
     private static LikelyCause Describe(
         LogFacts facts, HashSet<int> lost, FailuresWithinSides gone, TimeSpan from, TimeSpan to)
     {
@@ -296,9 +314,7 @@ internal static class Partitions
         var inSmaller = smaller.ToHashSet();
         return new LikelyCause(FaultKind.Partition, smaller)
         {
-            Title = smaller.Length == 1 ? $"{facts.NameOf(smaller[0])} was cut off from all others."
-                : $"The network was divided: {facts.NamesOf(smaller)} on one side, {facts.NamesOf(larger)} on the "
-                    + "other.",
+            Title = NameSides(facts, smaller, larger, placed),
             Advice = Advice,
 
             // TCP connections show whether a machine can be reached. Without them, only the figures can.

@@ -56,7 +56,7 @@ internal static class RaftPort
         }
     }
 
-    /// <summary>Returns the server with which connections time out while gossip reaches it; empty if none.</summary>
+    /// <summary>Returns the server with which connections time out without trouble of the gossip, if any.</summary>
     public static IEnumerable<LikelyCause> FindBlocked(LogFacts facts)
     {
         var timeouts = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsInGossip(facts, one)).ToList();
@@ -75,7 +75,7 @@ internal static class RaftPort
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
-            Title = $"Connections to the port of Raft timed out between {between}, while gossip worked.",
+            Title = $"Connections to the port of Raft timed out between {between}.",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
                 + "network policies. A server that is cut off there cannot vote, and requests to it fail.",
             IsStated = true,
@@ -84,8 +84,8 @@ internal static class RaftPort
             Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },
             For =
             [
-                new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no suspicion came with "
-                    + "them.", LinesOf(facts, timeouts)),
+                new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no line near them shows "
+                    + "trouble of the gossip at either end.", LinesOf(facts, timeouts)),
             ],
         };
     }
@@ -108,15 +108,13 @@ internal static class RaftPort
         var to = timeout.At + MaxPause;
         var last = facts.About(timeout.Subject, TimeSpan.MinValue, to).LastOf(found => found.Author == timeout.Author
             && found is { IsAnnouncement: true, IsSecondPool: false });
-        var isMissed = facts.About(timeout.Subject, from, to).Concat(facts.About(timeout.Author, from, to))
-            .Any(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
         if (last is not { Kind: LogEventKind.Joined } join || join.At >= from || timeout.Author == timeout.Subject)
         {
             return false;
         }
 
         // A process that starts while it is cut off lists nobody, so it suspects nobody.
-        return !isMissed && !facts.By(timeout.Author, join.At, timeout.At)
+        return !GossipTrouble.IsNear(facts, timeout, MaxPause) && !facts.By(timeout.Author, join.At, timeout.At)
             .Any(found => found is { Kind: LogEventKind.Started, IsLateStart: false } && found.At > join.At);
     }
 

@@ -26,7 +26,8 @@ internal static class SecondPool
             found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing || IsLeave(found));
         var returns = FindReturns(first, outages);
         var attempts = new EventIndex(first, found => found.Subject, found => found.IsReconnect);
-        return log with { Events = [.. log.Events.Where(found => !found.IsSecondPool || !IsEcho(found))] };
+        var byEcho = log.Events.ToLookup(found => found.IsSecondPool && IsEcho(found));
+        return log with { Events = [.. byEcho[false]], Echoes = [.. byEcho[true]] };
 
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
 
@@ -80,6 +81,11 @@ internal static class SecondPool
         .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
         .DistinctBy(found => found.Subject).Skip(1).Any();
 
+    // A ping that does not leave the machine causes no suspicion.
+    private static bool CannotSendInFirst(LogFacts facts, LogEvent problem) => facts
+        .By(problem.Author, problem.At - After, problem.At + Before)
+        .Any(found => found is { Kind: LogEventKind.SendRefused, IsSecondPool: false });
+
     private static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
         facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
 
@@ -106,6 +112,7 @@ internal static class SecondPool
         var divided = accusers.Where(server => lost[server].Except(failed).Any()).ToHashSet();
         problems.RemoveAll(found => divided.Contains(found.Author) && divided.Contains(found.Subject));
         problems.RemoveAll(found => MayHaveOlderFault(facts, found));
+        problems.RemoveAll(found => CannotSendInFirst(facts, found));
         problems.RemoveAll(found => accusers.Count == 1 && MissesSeveral(facts, found));
         if (problems.Count < MinProblems)
         {

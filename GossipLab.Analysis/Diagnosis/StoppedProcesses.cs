@@ -161,7 +161,7 @@ internal static class StoppedProcesses
                 && SawLeave(facts, outage, stop) =>
                 $". Others saw it leave; {facts.NamesOf([.. outage.Listers.Order()])} took that for a failure.",
             _ when !ends.Exists(end => end.Outage is { IsFailed: true }) => ", and missed some pings.",
-            _ => ", and the others took that for a failure.",
+            _ => ", and others took that for a failure.",
         };
         return new LikelyCause(kind, members)
         {
@@ -258,7 +258,10 @@ internal static class StoppedProcesses
             {
                 var endedAt = lost.FindEndOf(outage);
                 var isRefusing = outage.IsRefusing || endedAt is not null || RaftPort.During(facts, outage).Any();
-                var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
+
+                // Only a member's own probe shows whether a connection was accepted.
+                var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
+                    && outage.Accusers.Count > 0;
                 var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
                 if (isRefusing || !MayRunInSilence(facts, outage))
                 {

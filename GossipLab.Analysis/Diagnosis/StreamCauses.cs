@@ -16,10 +16,10 @@ internal static class StreamCauses
         }
 
         var direction = failures.TrueForAll(found => found.Author == member) ? "from" : "to";
-        var past = $"TCP connections {direction} {facts.NameOf(member)} timed out, while it answered pings.";
+        var past = $"TCP connections {direction} {facts.NameOf(member)} timed out.";
         return Describe(facts, failures, past, new LikelyCause(FaultKind.BlockedTcp, [member])
         {
-            Title = $"TCP connections {direction} {facts.NameOf(member)} time out, while it answers pings.",
+            Title = $"TCP connections {direction} {facts.NameOf(member)} time out.",
             Advice = "Open the gossip port for TCP too, in both directions: in firewalls, security groups and network "
                 + "policies. Without it, members cannot join there and miss updates.",
         });
@@ -33,12 +33,12 @@ internal static class StreamCauses
             return null;
         }
 
-        var past = $"Large packets from or to {facts.NameOf(member)} seem to have been lost: it answered pings and "
-            + "made connections, but the exchange of member lists stalled.";
+        var past = $"Large packets from or to {facts.NameOf(member)} seem to have been lost: connections "
+            + "were made, but the exchange of member lists stalled.";
         return Describe(facts, failures, past, new LikelyCause(FaultKind.LargePackets, [member])
         {
-            Title = $"Large packets from or to {facts.NameOf(member)} seem to be lost: it answers pings and makes "
-                + "connections, but the exchange of member lists stalls.",
+            Title = $"Large packets from or to {facts.NameOf(member)} seem to be lost: connections are made, "
+                + "but the exchange of member lists stalls.",
             Advice = "Compare the MTU of its interface with that of the path, which tunnels and overlay networks "
                 + "lower: ping -M do -s 1400. Allow the ICMP message \"fragmentation needed\".",
             Against = [new LogEvidence("A proxy that accepts connections in its place causes the same lines.", [])],
@@ -48,7 +48,7 @@ internal static class StreamCauses
     private static (int Member, List<LogEvent> Failures)? FindMember(LogFacts facts, LogEventKind kind)
     {
         var failures = facts.Problems.Where(found => found.IsSync && found.Kind == kind && !IsSuspected(facts, found))
-            .ToList();
+            .Where(found => !CannotSend(facts, found)).ToList();
         if (facts.Log.Program.SendsOverTcp || failures.Count < MinFailures)
         {
             return null;
@@ -61,15 +61,20 @@ internal static class StreamCauses
         return own.Count >= MinFailures && own.Count >= Most * failures.Count / 2 ? (member, own) : null;
     }
 
+    // A ping that does not leave the machine causes no suspicion.
+    private static bool CannotSend(LogFacts facts, LogEvent failure) => facts
+        .By(failure.Author, failure.At - Near, failure.At + Near)
+        .Concat(facts.By(failure.Subject, failure.At - Near, failure.At + Near))
+        .Any(found => found.Kind == LogEventKind.SendRefused);
+
     private static bool IsSuspected(LogFacts facts, LogEvent failure) => facts
         .About(failure.Subject, failure.At - Near, failure.At + Near)
-        .Any(found => found.Author == failure.Author && !found.IsSecondPool
-            && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
+        .Any(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
 
     private static Explanation Describe(LogFacts facts, List<LogEvent> failures, string pastTitle, LikelyCause cause)
     {
         var lines = failures.ToHashSet();
-        var text = $"{LogFacts.Count(failures.Count, "exchange")} over TCP failed, and no suspicion came with them.";
+        var text = $"{LogFacts.Count(failures.Count, "exchange")} over TCP failed.";
         cause = cause with { IsStated = true, For = [facts.Cite(text, lines.Contains)] };
         var ends = failures.SelectMany(found => new[] { found.Author, found.Subject }).Except(cause.Members).ToList();
         var doubt = ends is [var other]

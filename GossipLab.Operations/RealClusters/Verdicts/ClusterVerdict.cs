@@ -135,7 +135,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         if (facts.MissingServers > 0)
         {
-            var overlap = facts.Failed.Count > 0 ? " Members that are down can be among them." : "";
+            var overlap = facts.Failed.Count > 0 ? " Members that are down can be among them."
+                : " A server that was removed leaves no name in the list: look for it in the logs.";
             return $"The cluster lists {facts.MissingServers:N0} fewer servers than its bootstrap_expect.{overlap}";
         }
 

@@ -63,7 +63,7 @@ public sealed class IncidentTests
     [InlineData("redis-replication-broken", "r6 has lost its primary, which refuses its password.")]
     [InlineData("redis-orderly-restart", "6 planned restarts and 3 requested failovers. That is no fault.")]
     [InlineData("same-node-id", "lime is rejected: it has the node id of fir.")]
-    [InlineData("tcp-blocked", "TCP connections to lime time out, while it answers pings.")]
+    [InlineData("tcp-blocked", "TCP connections to lime time out.")]
     [InlineData("wan-port-closed", "Only the WAN pool fails")]
     [InlineData("loki-ring", "10.61.0.15 is unhealthy in the ring")]
     [InlineData("single-alertmanager", "This is a single instance without peers")]

@@ -44,7 +44,7 @@ public sealed class RecurrenceTests
 
     [Fact]
     public void A_server_whose_port_of_Raft_is_blocked_is_named() => Assert.Equal(
-        "Connections to the port of Raft timed out between server2 and other servers, while gossip worked.",
+        "Connections to the port of Raft timed out between server2 and other servers.",
         CauseIn(Of("raft-port-blocked"), FaultKind.BlockedRaft).Title);
 
     [Theory]

@@ -1,0 +1,74 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Looks for trouble of the gossip in all lines of both pools, also those that a cause explains.</summary>
+internal static class GossipTrouble
+{
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(60);
+
+    /// <summary>Returns whether a line near an event shows trouble of the gossip at one of its two ends.</summary>
+    public static bool IsNear(LogFacts facts, LogEvent center, TimeSpan margin)
+    {
+        var from = center.At - margin;
+        var to = center.At + margin;
+        int[] ends = [center.Author, center.Subject];
+        var echoes = EventIndex.Within(facts.Echoes, from, to).Where(found => ends.Any(found.Concerns));
+        return ends.SelectMany(end => facts.By(end, from, to).Concat(facts.About(end, from, to))).Concat(echoes)
+            .Any(IsTrouble);
+    }
+
+    /// <summary>Returns whether any line suspects a member or takes it for failed.</summary>
+    public static bool HasAccusation(LogFacts facts) => facts.Log.Events.Concat(facts.Echoes).Any(IsAccusation);
+
+    /// <summary>Returns the members that lines of the second pool accuse, although no leave explains that.</summary>
+    public static int[] FindAccusedInEchoes(LogFacts facts)
+    {
+        var leavers = FindLeavers(facts);
+        var accusations = facts.Echoes.Where(found => IsAccusation(found) && !leavers.Contains(found.Author));
+        return [.. accusations.Select(found => found.Subject).Except(leavers).Order()];
+    }
+
+    /// <summary>Returns the members that were removed after a failure, and have not left on purpose.</summary>
+    public static int[] FindRemoved(LogFacts facts) =>
+    [
+        .. facts.Log.Events.Where(found => found.IsForced).Select(found => found.Subject).Except(FindLeavers(facts))
+            .Order(),
+    ];
+
+    /// <summary>
+    /// Returns the reservation for a few logs that miss a member together with others whose logs are not there: their
+    /// authors can be on the wrong side of a cut. Returns null in other cases.
+    /// </summary>
+    public static string? FindDoubtOfAuthors(LogFacts facts, int member)
+    {
+        if (!facts.Log.Program.ReportsProbes || facts.Log.Members[member].HasFile
+            || 2 * facts.Authors.Count > facts.MemberCount)
+        {
+            return null;
+        }
+
+        var outages = facts.AllOutages.Where(outage => !facts.Log.Members[outage.Member].HasFile)
+            .ToLookup(outage => outage.Member == member);
+        if (!outages[true].Any(own => outages[false].Any(other => (own.From - other.From).Duration() <= Together)))
+        {
+            return null;
+        }
+
+        var who = facts.OnlyAuthor >= 0 ? "its author may itself be the one that was"
+            : "their authors may themselves be the ones that were";
+        var logs = facts.OnlyAuthor >= 0 ? "This log accuses" : "These logs accuse";
+        return $"{logs} several members within a minute, so {who} cut off.";
+    }
+
+    private static HashSet<int> FindLeavers(LogFacts facts) =>
+    [
+        .. facts.Log.Events
+            .Where(found => found is { Kind: LogEventKind.Left or LogEventKind.Stopped, IsForced: false })
+            .Select(found => found.Subject),
+    ];
+
+    private static bool IsAccusation(LogEvent found) => found.IsFailure || found.Kind == LogEventKind.Suspicion;
+
+    private static bool IsTrouble(LogEvent found) => IsAccusation(found) || found.IsConnectionError || found.Kind
+        is LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered or LogEventKind.SendRefused
+        or LogEventKind.Refutation or LogEventKind.ReconnectFailed or LogEventKind.KeyMismatch;
+}

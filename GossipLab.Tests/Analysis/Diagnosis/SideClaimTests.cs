@@ -1,0 +1,56 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What an answer says beside its cause holds for all lines, also those of the WAN pool.</summary>
+public sealed class SideClaimTests
+{
+    [Fact]
+    public void A_server_that_cannot_send_pings_has_no_blocked_port_of_Raft() =>
+        Assert.Equal(FaultKind.SendRefused, Assert.Single(Of("one-log-cannot-send").Causes).Kind);
+
+    [Fact]
+    public void A_suspicion_in_the_WAN_pool_is_not_denied() =>
+        Assert.StartsWith("The WAN pool suspected server1", Of("begins-after-two-failures").Summary);
+
+    [Fact]
+    public void The_author_of_one_log_that_accuses_several_members_may_be_cut_off()
+    {
+        const string Doubt = "its author may itself be the one that was cut off";
+        var diagnosis = Of("one-log-link-down");
+
+        Assert.Contains(Doubt, diagnosis.Summary);
+        Assert.DoesNotContain("client5", diagnosis.Summary);
+        Assert.NotEmpty(diagnosis.Incidents);
+        Assert.All(diagnosis.Incidents, incident => Assert.Contains(Doubt, incident.Advice));
+    }
+
+    [Fact]
+    public void A_suspicion_without_a_verdict_may_have_been_refuted() =>
+        Assert.Contains("client5 may still be suspected", Of("one-log-link-down").State?.Text);
+
+    [Fact]
+    public void A_verdict_without_an_own_probe_does_not_tell_a_stop_from_a_hang() =>
+        Assert.Equal(FaultKind.StoppedOrHung, Assert.Single(Of("frozen-without-own-probe").Causes).Kind);
+
+    [Fact]
+    public void A_member_that_no_line_names_gets_no_side() => Assert.EndsWith(
+        "client4 and server1 on the other. No line tells the side of server2 and server3.",
+        Of("two-logs-of-a-young-partition").Summary);
+
+    [Fact]
+    public void The_last_lost_probe_of_a_partition_is_no_freeze() =>
+        Assert.Empty(Of("two-logs-as-a-partition-heals").Causes);
+
+    [Fact]
+    public void A_log_with_the_removal_of_a_failed_server_is_not_healthy()
+    {
+        var parts = Read("sequences/consul-begins-after-two-failures").Split("==> ");
+        var client = parts.Single(part => part.StartsWith("client5", StringComparison.Ordinal));
+
+        Assert.StartsWith("The logs have the removal of server1", Diagnose($"==> {client}").Summary);
+    }
+
+    private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/consul-{recording}"));
+}
