@@ -87,7 +87,7 @@ public sealed class ClusterDiagnosisTests
         var diagnosis = Diagnose(LogOf("starved-member", "n4").Replace("write", "read", StringComparison.Ordinal));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
-        Assert.EndsWith("Add the log of n3 from the same time.", diagnosis.Summary, StringComparison.Ordinal);
+        Assert.EndsWith("cut off or slow. Add the logs of other members from the same time.", diagnosis.Summary);
     }
 
     [Fact]
