@@ -62,9 +62,9 @@ public sealed class ClusterDiagnosisTests
     }
 
     [Theory]
-    [InlineData("no line", "n4 is overloaded: it answers too late, and also accuses healthy members.")]
-    [InlineData("Suspect n4", "n4 is overloaded: it reads answers too late and accuses healthy members.")]
-    [InlineData("Suspect n[^4]", "n4 is overloaded: it answers too late and is accused by healthy members.")]
+    [InlineData("no line", "n4 is overloaded: it answers too late, and also accuses other members.")]
+    [InlineData("Suspect n4", "n4 is overloaded: it reads answers too late and accuses other members.")]
+    [InlineData("Suspect n[^4]", "n4 is overloaded: it answers too late and is accused by other members.")]
     public void An_overloaded_member_is_named_as_accuser_or_as_accused(string removed, string summary) =>
         Assert.Equal(summary, Diagnose(Regex.Replace(Read("starved-member"), removed, "")).Summary);
 
@@ -87,7 +87,7 @@ public sealed class ClusterDiagnosisTests
         var diagnosis = Diagnose(LogOf("starved-member", "n4").Replace("write", "read", StringComparison.Ordinal));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
-        Assert.EndsWith("Add the log of n3 from the same time.", diagnosis.Summary, StringComparison.Ordinal);
+        Assert.EndsWith("cut off or slow. Add the logs of other members from the same time.", diagnosis.Summary);
     }
 
     [Fact]
