@@ -407,8 +407,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
 
         var word = facts.Log.Program.FailedWord;
+        var accusers = same.Select(absent => LoneVerdicts.FindLoneAccuser(facts, absent.Member)).Distinct();
         var (one, several) = same[0].Kind switch
         {
+            Absence.ListedAsFailed when accusers.ToList() is [{ } accuser] =>
+                ($"is {word} only by {facts.NameOf(accuser)}", $"are {word} only by {facts.NameOf(accuser)}"),
             Absence.Down when mayRun => ("seems to be down", "seem to be down"),
             Absence.Down => ("is down", "are down"),
             Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>

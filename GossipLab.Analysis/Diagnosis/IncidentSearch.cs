@@ -165,7 +165,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         if (LogCoverage.BeginsLate(facts, outages[0]) && first != LogTime.Write(outages[0].From))
         {
             title += $" Its own log begins only at {first}.";
-            advice = OpenQuestions.LongerLogs;
+            advice = LoneVerdicts.FindLoneAccuser(facts, member) is null ? OpenQuestions.LongerLogs : advice;
         }
 
         if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)

@@ -50,6 +50,26 @@ internal static class LoneVerdicts
         .By(leave.Author, leave.At - Moment, leave.At)
         .Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == leave.Subject);
 
+    /// <summary>
+    /// Returns the only one of several authors that accuses a member, if it is alone with another accusation at about
+    /// that time too. It can be the one that is cut off. Returns null in other cases.
+    /// </summary>
+    public static int? FindLoneAccuser(LogFacts facts, int member)
+    {
+        var own = facts.AllOutages.Where(outage => outage.Member == member).ToList();
+        if (!facts.Log.Program.ReportsProbes || facts.OnlyAuthor >= 0
+            || own.SelectMany(WitnessesOf).Distinct().ToList() is not [var accuser])
+        {
+            return null;
+        }
+
+        var hasOther = facts.AllOutages.Any(other => other.Member != member
+            && WitnessesOf(other).SequenceEqual([accuser]) && (other.From - own[^1].From).Duration() <= MaxSuspicion);
+        return hasOther ? accuser : null;
+    }
+
+    private static IEnumerable<int> WitnessesOf(LogOutage outage) => outage.Listers.Union(outage.Accusers);
+
     private static bool IsAnswer(LogEvent found) => found.Author != found.Subject
         && found.Kind is LogEventKind.Joined or LogEventKind.OnlyTcpAnswered;
 
@@ -58,7 +78,7 @@ internal static class LoneVerdicts
 
     // A refused connection shows the end of a process, whatever else is wrong with the witness.
     private static bool HasOnlyImpairedWitnesses(LogFacts facts, LogOutage outage) => !outage.IsRefusing
-        && outage.Listers.Union(outage.Accusers).All(witness => IsImpaired(facts, witness, outage));
+        && WitnessesOf(outage).All(witness => IsImpaired(facts, witness, outage));
 
     private static bool IsImpaired(LogFacts facts, int witness, LogOutage outage)
     {

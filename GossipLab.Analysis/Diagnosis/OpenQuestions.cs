@@ -53,6 +53,7 @@ internal static class OpenQuestions
         {
             _ when ScatteredLosses.IsEverywhere(facts) => ScatteredLosses.Description,
             [var member, ..] when GossipTrouble.FindDoubtOfAuthors(facts, member) is not null => "",
+            [var member, ..] when LoneVerdicts.FindLoneAccuser(facts, member) is not null => "",
             [var member, ..] when !facts.Problems.TrueForAll(found => found.IsJoin) => OfMember(facts, member),
             _ => OfJoins(facts),
         };
@@ -234,6 +235,12 @@ internal static class OpenQuestions
         if (accused is [var first, ..] && GossipTrouble.FindDoubtOfAuthors(facts, first) is { } doubt)
         {
             return $"{doubt} Add the logs of other members from the same time.";
+        }
+
+        if (accused is [var target, ..] && LoneVerdicts.FindLoneAccuser(facts, target) is { } accuser)
+        {
+            return $"{facts.NameOf(accuser)} alone accuses several members within a minute, so it may itself be the "
+                + "one that was cut off or slow. Check it first.";
         }
 
         if (missing is [var wanted])

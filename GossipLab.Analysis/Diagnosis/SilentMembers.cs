@@ -19,7 +19,17 @@ internal static class SilentMembers
            let last = facts.Log.Members[member].Last.GetValueOrDefault()
            where !absent.Contains(member) && facts.End - last > Moment && IsSilent(facts, member, last)
            select new AbsentMember(member, Absence.Silent, last),
+        .. FindWithEmptyLog(facts, absent),
     ];
+
+    // An empty log has no line since the others begin.
+    private static IEnumerable<AbsentMember> FindWithEmptyLog(LogFacts facts, HashSet<int> absent)
+    {
+        var start = facts.Log.Members.Min(member => member.First).GetValueOrDefault();
+        return from member in Enumerable.Range(0, facts.MemberCount).Except(facts.Authors).Except(absent)
+               where IsStillUnheard(facts, member, TimeSpan.MinValue)
+               select new AbsentMember(member, Absence.Silent, start);
+    }
 
     private static bool IsSilent(LogFacts facts, int member, TimeSpan last)
     {

@@ -27,6 +27,27 @@ public sealed class SideClaimTests
     }
 
     [Fact]
+    public void One_of_several_logs_that_alone_accuses_several_members_is_named_before_them()
+    {
+        var diagnosis = Of("lone-accuser-without-start");
+
+        Assert.Contains("client6 and server2 are listed as failed only by client4", diagnosis.State?.Text);
+        Assert.Contains("client4 alone accuses several members", diagnosis.Summary);
+        Assert.All(diagnosis.Incidents, incident => Assert.StartsWith("client4 alone accuses", incident.Advice));
+    }
+
+    [Fact]
+    public void The_return_of_the_majority_does_not_end_the_absence_of_a_node_with_an_empty_log()
+    {
+        var diagnosis = Diagnose(Read("sequences/valkey-empty-log-of-a-dead-primary"));
+
+        var incident = Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("redis-2"));
+        Assert.Equal(IncidentStatus.Unknown, incident.Period.Status);
+        Assert.Contains("redis-2 has written nothing since", diagnosis.State?.Text);
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+    }
+
+    [Fact]
     public void A_suspicion_without_a_verdict_may_have_been_refuted() =>
         Assert.Contains("client5 may still be suspected", Of("one-log-link-down").State?.Text);
 
