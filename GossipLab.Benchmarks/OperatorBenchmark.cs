@@ -10,6 +10,8 @@ internal static class OperatorBenchmark
 {
     private const int Members = 2_000;
     private const int Logs = 6;
+    private const int Suspicions = 30;
+    private const int FailuresPerSecond = 20;
     private const long BytesOfMillionLines = 73_000_000;
 
     private const string RedisCrash = """
@@ -22,7 +24,7 @@ internal static class OperatorBenchmark
     {
         ["diagnose: a million lines"] = folder => ["diagnose", WriteMillionLines(folder)],
         ["diagnose: six logs of 2,000 members"] = folder =>
-            ["diagnose", .. Enumerable.Range(0, Logs).Select(author => WriteBlockedUdp(folder, author))],
+            ["diagnose", .. Enumerable.Range(0, Logs).Select(author => WritePartition(folder, author))],
         ["tune: 200 Redis primaries"] = folder =>
             ["tune", Write(folder, "redis.conf", "cluster-node-timeout 5000\n"), "--nodes", "200", "--pause", "8"],
         ["simulate: 45 s of 2,000 Redis primaries"] = folder =>
@@ -81,21 +83,24 @@ internal static class OperatorBenchmark
         return file.Name;
     }
 
-    // The author lists all members. Then UDP is blocked for the first one, which pings another member each second.
-    private static string WriteBlockedUdp(string folder, int author)
+    // The author lists all members. Then a partition divides even from odd ones, which is the most work to simulate.
+    private static string WritePartition(string folder, int author)
     {
-        var listed = Enumerable.Range(0, Members).OrderBy(member => member != author).Select(member => Invariant(
-            $"2026/12/24 12:00:00 [INFO] serf: EventMemberJoin: m{member} 10.0.{member / 250}.{member % 250}"));
-        var missed = author == 0
-            ? Enumerable.Range(0, 120).Select(second => OnlyTcpAnswered(second, 1 + 16 * second))
-            : [OnlyTcpAnswered(20 * author, member: 0)];
-        string[] lines = ["2026/12/24 12:00:00 [INFO] agent: Serf agent starting", .. listed, .. missed];
+        var listed = Enumerable.Range(0, Members).OrderBy(member => member != author)
+            .Select(member => Invariant($"2026/12/24 12:00:00 [INFO] serf: EventMemberJoin: {Describe(member)}"));
+        int[] others = [.. Enumerable.Range(0, Members).Where(member => member % 2 != author % 2)];
+        new Random(author).Shuffle(others);
+        var suspected = others.Take(Suspicions).Select((member, second) =>
+            Invariant($"{TimeOf(second)} [INFO] memberlist: Suspect m{member} has failed, no acks received"));
+        var failed = others.Select((member, index) =>
+            $"{TimeOf(Suspicions + index / FailuresPerSecond)} [INFO] serf: EventMemberFailed: {Describe(member)}");
+        string[] lines = ["2026/12/24 12:00:00 [INFO] agent: Serf agent starting", .. listed, .. suspected, .. failed];
         return Write(folder, Invariant($"m{author}.log"), string.Join('\n', lines));
     }
 
-    private static string OnlyTcpAnswered(int second, int member) =>
-        Invariant($"2026/12/24 12:{5 + second / 60:00}:{second % 60:00} [WARN] memberlist: Was able to connect to ")
-        + Invariant($"m{member} but other probes failed, network may be misconfigured");
+    private static string Describe(int member) => Invariant($"m{member} 10.0.{member / 250}.{member % 250}");
+
+    private static string TimeOf(int second) => Invariant($"2026/12/24 12:{5 + second / 60:00}:{second % 60:00}");
 
     private static string Write(string folder, string name, string text)
     {
