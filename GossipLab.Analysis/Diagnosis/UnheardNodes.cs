@@ -9,6 +9,9 @@ internal sealed class UnheardNodes(ClusterLog log)
     private const int MinMajority = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
+    // Nodes notice a loss up to half of a usual timeout apart, and a primary reports its end 5 s late.
+    private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(12.5);
+
     private readonly EventIndex _written = new(log, found => found.Author);
     private readonly EventIndex _failures = new(log, _ => 0, found => found.IsFailure);
     private readonly ILookup<int, LogOutage> _outages = LogOutage.Find(log).ToLookup(outage => outage.Member);
@@ -52,7 +55,9 @@ internal sealed class UnheardNodes(ClusterLog log)
                 continue;
             }
 
-            foreach (var member in silent)
+            // The majority can be back before a running replica has missed it.
+            var isShort = end?.At - loss.At < Noticing;
+            foreach (var member in silent.Where(member => !(isShort && IsReplica(member, loss.At))))
             {
                 yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
                 if (end is { } back && FindReturn(member, loss.At, back) is { } join)
@@ -103,6 +108,14 @@ internal sealed class UnheardNodes(ClusterLog log)
         if (isDeclared)
         {
             return null;
+        }
+
+        // A process that has reported its end is back only with its next start.
+        var last = _written.Of(member, TimeSpan.MinValue, back.At)
+            .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Stopped or LogEventKind.Crashed);
+        if (last is { Kind: not LogEventKind.Started })
+        {
+            return _written.Of(member, back.At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Started);
         }
 
         return next is { Kind: LogEventKind.Started } start && start.At > back.At ? start : back;

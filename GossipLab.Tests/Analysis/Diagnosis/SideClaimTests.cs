@@ -47,6 +47,18 @@ public sealed class SideClaimTests
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
     }
 
+    [Theory]
+    [InlineData("redis-one-of-two-shutdowns-restarted")]
+    [InlineData("valkey-short-loss-of-the-majority")]
+    public void The_return_of_the_majority_ends_no_shutdown_and_accuses_no_replica(string recording)
+    {
+        var diagnosis = Diagnose(Read($"sequences/{recording}"));
+
+        var incidents = diagnosis.Incidents.Select(one => (one.Title.Split(' ')[0], one.Period.Status));
+
+        Assert.Equal([("redis-2", IncidentStatus.Over), ("redis-3", IncidentStatus.Ongoing)], incidents);
+    }
+
     [Fact]
     public void A_suspicion_without_a_verdict_may_have_been_refuted() =>
         Assert.Contains("client5 may still be suspected", Of("one-log-link-down").State?.Text);
