@@ -186,7 +186,8 @@ public sealed record ClusterDiagnosis
             {
                 Kind = FaultKind.Unknown,
                 Title = $"The cause is unknown. A simulation speaks against this one: {Causes[0].Title}",
-                Advice = "Add the logs of more members at level DEBUG, and the configuration if it changes the timing.",
+                Advice = "Check it all the same: the simulation has one fault, and a second one changes the figures. "
+                    + "Add the logs of more members at level DEBUG, and the configuration if it changes the timing.",
             },
         ],
     };

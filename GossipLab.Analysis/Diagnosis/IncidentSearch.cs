@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Divides the problems of a log into incidents, and looks for the cause of each.</summary>
 internal sealed class IncidentSearch(LogFacts facts)
 {
+    private const string MayBeSwapped = "Nodes that were away at the same time are told apart only by the order of "
+        + "their return, so they can have each other's times and quoted lines.";
+
     private const int MaxOfKind = 8;
     private const int MaxUnexplained = 20;
     private const int MaxListedOutages = 3;
@@ -112,7 +115,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         if (inferred.Length > 0)
         {
             yield return $"No line has the id of {facts.NamesOf(inferred)}. A failed node was matched with the only "
-                + "log that does not report its failure, which is right if these are the logs of all nodes.";
+                + "log that does not report its failure, which is right if these are the logs of all nodes."
+                + (inferred.Length > 1 ? $" {MayBeSwapped}" : "");
         }
     }
 
@@ -165,7 +169,10 @@ internal sealed class IncidentSearch(LogFacts facts)
         if (LogCoverage.BeginsLate(facts, outages[0]) && first != LogTime.Write(outages[0].From))
         {
             title += $" Its own log begins only at {first}.";
-            advice = LoneVerdicts.FindLoneAccuser(facts, member) is null ? OpenQuestions.LongerLogs : advice;
+            if (LoneVerdicts.FindLoneAccuser(facts, member) is null)
+            {
+                advice = OpenQuestions.LongerLogs;
+            }
         }
 
         if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)

@@ -199,8 +199,10 @@ internal static class MemberCauses
             return null;
         }
 
+        // A member sends at least once per probe interval, so what comes long before has another cause.
+        var lead = 2 * facts.ProbeInterval;
         var times = refusals.GroupBy(found => found.Author)
-            .ToDictionary(own => own.Key, own => (From: own.First().At - Aftermath, To: own.Last().At + Aftermath));
+            .ToDictionary(own => own.Key, own => (From: own.First().At - lead, To: own.Last().At + Aftermath));
         int[] members = [.. times.Keys.Order()];
         return new Explanation(new LikelyCause(FaultKind.SendRefused, members)
         {

@@ -81,7 +81,8 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
 
             return IsStated
                 ? "The cause stands, because lines of the logs state it."
-                : "That neither confirms nor refutes it: the logs may be a part, or the settings may differ.";
+                : "That neither confirms nor refutes it: the logs may be a part, the settings may differ, or faults "
+                    + "may overlap.";
         }
     }
 
@@ -118,12 +119,16 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
             MemberCount = diagnosis.Log.MemberCount,
             Rivals = rivals,
             IsStated = cause.IsStated,
-            IsRefuted = !cause.IsStated && !check.IsMatch
+            IsRefuted = !cause.IsStated && !check.IsMatch && !HasOverlap(diagnosis, cause)
                 && (check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Direction })
                     || (isWhole && Array.Exists(rivals, rival => rival.IsMatch)
                         && check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Rate }))),
         };
     }
+
+    // The simulation has one fault, so it cannot refute a cause whose figures a second one has changed.
+    private static bool HasOverlap(ClusterDiagnosis diagnosis, LikelyCause cause) => diagnosis.Causes.Skip(1)
+        .Any(other => !other.IsHarmless && other.Period.From <= cause.To && !(other.Period.Until < cause.From));
 
     private static RivalCheck? TryRival(Trial trial, LikelyCause cause, FaultKind kind)
     {

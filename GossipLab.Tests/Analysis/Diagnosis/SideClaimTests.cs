@@ -60,6 +60,22 @@ public sealed class SideClaimTests
     }
 
     [Fact]
+    public void The_simulation_of_one_fault_does_not_withdraw_a_cause_that_overlaps_with_another() => Assert.Contains(
+        Of("udp-blocked-and-shutdown").WithSimulation().Causes, one => one.Kind == FaultKind.BlockedUdp);
+
+    [Fact]
+    public void Refused_packets_begin_with_their_first_line_and_not_with_an_earlier_fault()
+    {
+        var refusal = Assert.Single(Of("frozen-then-cannot-send").Causes, one => one.Kind == FaultKind.SendRefused);
+
+        Assert.StartsWith("since 20:10:59", refusal.Period.ToString());
+    }
+
+    [Fact]
+    public void Two_nodes_without_ids_that_have_not_returned_may_be_swapped() => Assert.Contains(
+        Diagnose(Read("sequences/redis-two-down-without-ids")).Notes, note => note.Contains("each other's times"));
+
+    [Fact]
     public void A_suspicion_without_a_verdict_may_have_been_refuted() =>
         Assert.Contains("client5 may still be suspected", Of("one-log-link-down").State?.Text);
 
