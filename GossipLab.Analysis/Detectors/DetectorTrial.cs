@@ -166,7 +166,8 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         {
             var node = stamp.Node.Index;
             var isVictim = stamp.Node == trial.Victim;
-            var rule = stamp.Protocol?.FindRule(what.Rule);
+            var rule = stamp.Protocols?.FindRule(what.Rule);
+            var protocol = stamp.Protocols?.Membership;
             if (what.Kind == NodeEventKind.BeliefChanged && what.Subject == trial.Victim && !isVictim)
             {
                 _beliefs[node] = what.State;
@@ -176,20 +177,20 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
             {
                 Outcome = isVictim ? Outcome with { HasAccused = true } : Outcome with { IsAccusationBelieved = true };
             }
-            else if (rule is not null && rule == stamp.Protocol?.Replicas?.Promoted)
+            else if (rule is not null && rule == protocol?.Replicas?.Promoted)
             {
                 Outcome = Outcome with { Failover = Outcome.Failover ?? stamp.At - trial.FaultAt };
             }
-            else if (rule is not null && rule == stamp.Protocol?.Downs && what.Subject == trial.Victim)
+            else if (rule is not null && rule == protocol?.Downs && what.Subject == trial.Victim)
             {
                 Outcome = Outcome with { Downed = Outcome.Downed ?? stamp.At - trial.FaultAt };
             }
-            else if (rule is not null && rule == stamp.Protocol?.Outage?.Begins && !isVictim)
+            else if (rule is not null && rule == protocol?.Outage?.Begins && !isVictim)
             {
                 _refusesSince[node] = stamp.At;
                 Outcome = Outcome with { RefusesWrites = true };
             }
-            else if (rule is not null && rule == stamp.Protocol?.Outage?.Ends
+            else if (rule is not null && rule == protocol?.Outage?.Ends
                 && stamp.At - _refusesSince[node] is { } length)
             {
                 _refusesSince[node] = null;

@@ -436,7 +436,7 @@ public sealed class CaptionJudge
 
     private long Times(string name, int node)
     {
-        var rule = Cluster.Protocol?.Rules.FirstOrDefault(own => own.Name == name)?.Id
+        var rule = Cluster.Protocols.Rules.FirstOrDefault(own => own.Name == name)?.Id
             ?? Enum.GetValues<Rule>().Single(named => RuleNames.Of(named) == name);
         return _run.Observations.Statistics.At(rule, new NodeId(node)).Count;
     }

@@ -63,7 +63,11 @@ public sealed partial class GossipNode
     private bool ProtocolHandlesWrites => _options.MembershipKind.HandlesWritesWith(_options);
 
     /// <summary>The state that the node would find on its disk after a crash at this time.</summary>
-    public NodeDisk Disk => new(_store.Current, Detector?.Incarnation ?? default) { Stored = Protocol?.Stored };
+    public NodeDisk Disk => new(_store.Current, Detector?.Incarnation ?? default)
+    {
+        Stored = Protocol?.Stored,
+        Payload = Payload?.Stored,
+    };
 
     /// <summary>Starts the node. Must be the first call.</summary>
     /// <param name="turn">The turn.</param>
@@ -77,7 +81,11 @@ public sealed partial class GossipNode
         var kept = _optional?.Kept ?? default;
         _swim?.Start(turn, known, kept, together, meta);
         _optional?.Protocol?.Start(turn, known);
-        if (!ProtocolHandlesWrites)
+        if (_optional?.Payload is { } payload)
+        {
+            payload.Start(turn, known);
+        }
+        else if (!ProtocolHandlesWrites)
         {
             _disseminator.Start(turn);
         }
@@ -104,6 +112,12 @@ public sealed partial class GossipNode
         if (message.IsAboutValue)
         {
             ReceiveValue(turn, from, message);
+            return;
+        }
+
+        if (_optional?.Payload is { } payload && message.Type is { IsOfPayload: true })
+        {
+            payload.Receive(turn, from, message);
             return;
         }
 
@@ -144,6 +158,12 @@ public sealed partial class GossipNode
                 TimeOutWrite(turn, quorum);
             }
 
+            return;
+        }
+
+        if (_optional?.Payload is { } payload && TimerType.IsOfPayload(timer.Kind))
+        {
+            payload.Fire(turn, timer);
             return;
         }
 
@@ -239,7 +259,7 @@ public sealed partial class GossipNode
         Rounds = _disseminator.Rounds,
         Neighbors = _optional?.Neighbors is { } all ? [.. Enumerable.Range(0, all.Count).Select(at => all[at])] : null,
         Membership = Detector?.View(),
-        Facts = Protocol?.Inspect() ?? [],
+        Facts = [.. Protocol?.Inspect() ?? [], .. Payload?.Inspect() ?? []],
     };
 
     /// <summary>Returns to the state of a new node with the same number; see the constructor.</summary>
@@ -280,7 +300,7 @@ public sealed partial class GossipNode
         _store.SyncState(state);
         _disseminator.SyncState(state);
         _swim?.SyncState(state, withTable);
-        if (_optional?.Protocol is not null || _options.Value.NeedsMajority)
+        if (Protocol is not null || Payload is not null || _options.Value.NeedsMajority)
         {
             _optional!.SyncState(state); // not null with these settings
         }

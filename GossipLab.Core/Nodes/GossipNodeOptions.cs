@@ -20,6 +20,9 @@ public sealed record GossipNodeOptions
     /// <summary>Settings of the membership. Default memberlist's LAN profile.</summary>
     public MembershipOptions Membership { get; init; } = MembershipOptions.Lan;
 
+    /// <summary>What the nodes spread. Default the one value; only the simulator runs others.</summary>
+    public PayloadKind Payload { get; init; } = PayloadKind.OneValue;
+
     /// <summary>The values of the settings that other protocols define.</summary>
     internal SettingValues ProtocolValues { get; init; } = SettingValues.None;
 

@@ -26,9 +26,10 @@ public static class GossipNodeSettings
     public static IReadOnlyList<RunSetting<GossipNodeOptions>> All { get; } =
     [
         .. DisseminationSettings.All.Select(setting => setting.Within<GossipNodeOptions>(
-            "dissemination", node => node.Dissemination, (node, spread) => node with { Dissemination = spread })),
+            "dissemination", node => node.Dissemination, (node, spread) => node with { Dissemination = spread }))
+            .Select(OnlyForOneValue),
         .. ValueSettings.All.Select(setting => setting.Within<GossipNodeOptions>(
-            "value", node => node.Value, (node, value) => node with { Value = value })),
+            "value", node => node.Value, (node, value) => node with { Value = value })).Select(OnlyForOneValue),
         Membership,
         .. MembershipSettings.All.Select(setting => setting.Within<GossipNodeOptions>(
             "membership", node => node.Membership, (node, options) => node with { Membership = options }) with
@@ -39,4 +40,7 @@ public static class GossipNodeSettings
 
     /// <summary>Returns a kind as a value of <see cref="Membership"/>.</summary>
     internal static SettingChoice ChoiceOf(MembershipKind kind) => new(kind, kind.Label);
+
+    private static RunSetting<GossipNodeOptions> OnlyForOneValue(RunSetting<GossipNodeOptions> setting) =>
+        setting with { Applies = node => node.Payload == PayloadKind.OneValue && setting.Applies(node) };
 }

@@ -9,4 +9,7 @@ public readonly record struct NodeDisk(VersionedValue Value, Incarnation Incarna
 {
     /// <summary>What another protocol stored; see <see cref="INode.Stored"/>. Default null.</summary>
     public object? Stored { get; init; }
+
+    /// <summary>What the payload stored; see <see cref="INode.Stored"/>. Default null.</summary>
+    public object? Payload { get; init; }
 }

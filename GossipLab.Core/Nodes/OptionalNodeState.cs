@@ -11,6 +11,9 @@ internal sealed class OptionalNodeState
     /// <summary>The node's part of a protocol that is not built in; null without one.</summary>
     public ProtocolAdapter? Protocol { get; init; }
 
+    /// <summary>The node's part of the payload; null with the one value.</summary>
+    public ProtocolAdapter? Payload { get; set; }
+
     /// <summary>The write that waits for a majority, if writes need one.</summary>
     public QuorumWrite? Quorum { get; set; }
 
@@ -33,6 +36,7 @@ internal sealed class OptionalNodeState
     public void SyncState(StateSerializer state)
     {
         Protocol?.Node.SyncState(state);
+        Payload?.Node.SyncState(state);
         Quorum = state.Sync(Quorum, static quorum => quorum.Copy());
         Write = state.Sync(Write, static write => write);
     }

@@ -6,6 +6,9 @@ public sealed class MessageType
     /// <summary>Maximum number of message types of one protocol.</summary>
     public const int MaxCount = 32;
 
+    /// <summary>The lowest number of a payload's types. Those of a membership stay below it.</summary>
+    public const int FirstOfPayload = 16;
+
     private readonly MessageContent _empty;
 
     /// <summary>Creates a message type.</summary>
@@ -24,6 +27,9 @@ public sealed class MessageType
 
     /// <summary>The number among the types of the protocol.</summary>
     public int Number { get; }
+
+    /// <summary>Whether the message goes to the payload; otherwise it goes to the membership.</summary>
+    public bool IsOfPayload => Number >= FirstOfPayload;
 
     /// <summary>The name in the log, the legend and tables.</summary>
     public string Name { get; }
@@ -66,8 +72,14 @@ public abstract record MessageBody
     /// <summary>Size of the content, in bytes.</summary>
     public abstract int Bytes { get; }
 
-    /// <summary>The whole content in one line, in the invariant culture. Trace hashes include it.</summary>
+    /// <summary>
+    /// The content in one line, in the invariant culture. Trace hashes include it. It may be a summary if there is a
+    /// <see cref="Hash"/>.
+    /// </summary>
     public abstract string Text { get; }
+
+    /// <summary>A hash of the whole content, which trace hashes take in place of the text. Default null.</summary>
+    public virtual ulong? Hash => null;
 
     /// <summary>The member that the content is about, so that "Why?" finds the message. Default none.</summary>
     public virtual NodeId Subject => NodeId.None;

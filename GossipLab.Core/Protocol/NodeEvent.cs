@@ -22,6 +22,25 @@ public enum NodeEventKind : byte
 
     /// <summary>Maintenance: push/pull exchanges, removal of dead members, start and stop of spreading.</summary>
     Upkeep,
+
+    /// <summary>The node began or ceased to hold a version of an item of the payload.</summary>
+    ItemChanged,
+
+    /// <summary>A version of an item changed nothing: it lost against another one, or was not sent.</summary>
+    ItemIgnored,
+}
+
+/// <summary>What a node has of a version after an event of the kind <see cref="NodeEventKind.ItemChanged"/>.</summary>
+public enum ItemState : byte
+{
+    /// <summary>It holds the value, and no longer the versions that this one supersedes.</summary>
+    Held,
+
+    /// <summary>It holds the tombstone, and no longer the versions that this one supersedes.</summary>
+    Tombstone,
+
+    /// <summary>It has removed the version without a replacement.</summary>
+    Gone,
 }
 
 /// <summary>An event in a node, for observers.</summary>
@@ -32,12 +51,35 @@ public enum NodeEventKind : byte
 /// <param name="State">The new state of the subject, for <see cref="NodeEventKind.BeliefChanged"/>.</param>
 /// <param name="Number">
 /// The number that the rule refers to: a generation, an incarnation, a sequence number, a health score or a number of
-/// confirmations.
+/// confirmations. For item events, the number of the write.
 /// </param>
 /// <param name="Value">For value events, the value. For suspicions, the maximum duration in microseconds.</param>
 public readonly record struct NodeEvent(
     NodeEventKind Kind, Rule Rule, NodeId Subject, NodeId From, MemberState State, long Number, long Value)
 {
+    // An event is copied in every turn. Item events therefore pack their parts into Value, and add no field.
+    private const int ItemBits = 16;
+    private const int StateBits = 2;
+
+    /// <summary>Whether the event is about an item of the payload. Its subject is the writer of the version.</summary>
+    public bool IsAboutItem => Kind is NodeEventKind.ItemChanged or NodeEventKind.ItemIgnored;
+
+    /// <summary>For item events, the number of the item.</summary>
+    public int Item => (ushort)Value;
+
+    /// <summary>For item events, what the node has of the version afterwards.</summary>
+    public ItemState ItemState => (ItemState)(Value >> ItemBits & (1 << StateBits) - 1);
+
+    /// <summary>For <see cref="NodeEventKind.ItemIgnored"/>, the number of the write that won.</summary>
+    public long WinningWrite => Value >> ItemBits + StateBits;
+
+    /// <summary>Returns an event as one about an item.</summary>
+    /// <param name="item">The number of the item; 0 to 65,535.</param>
+    /// <param name="state">What the node has of the version afterwards.</param>
+    /// <param name="winningWrite">The number of the write that won; 0 if none did.</param>
+    public NodeEvent AboutItem(int item, ItemState state, long winningWrite = 0) =>
+        this with { Value = (winningWrite << StateBits | (byte)state) << ItemBits | (ushort)item };
+
     /// <summary>Creates an event about the value.</summary>
     public static NodeEvent OfValue(NodeEventKind kind, Rule rule, NodeId from, in VersionedValue value) =>
         new(kind, rule, value.Writer, from, MemberState.Alive, value.Generation.Number, value.Value);

@@ -6,6 +6,9 @@ public sealed class TimerType
     /// <summary>Maximum number of timer types of one protocol. Tokens distinguish any number of timers.</summary>
     public const int MaxCount = 15;
 
+    /// <summary>The lowest number of a payload's types. Those of a membership stay below it.</summary>
+    public const int FirstOfPayload = 8;
+
     // The event queue of the simulator has five bits for the kind, and uses the highest number for messages.
     private const int FirstKind = 16;
 
@@ -27,6 +30,10 @@ public sealed class TimerType
 
     /// <summary>The name in explanations.</summary>
     public string Name { get; }
+
+    /// <summary>Returns whether a timer goes to the payload; otherwise it goes to the membership.</summary>
+    /// <param name="kind">The number in a timer.</param>
+    public static bool IsOfPayload(TimerKind kind) => kind >= (TimerKind)(FirstKind + FirstOfPayload);
 
     /// <summary>Creates a timer of this type.</summary>
     /// <param name="token">Distinguishes a current timer from an obsolete one.</param>

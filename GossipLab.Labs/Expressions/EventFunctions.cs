@@ -14,7 +14,7 @@ internal static class EventFunctions
     private static readonly Dictionary<string, Rule> Named = Enum.GetValues<Rule>().ToDictionary(RuleNames.Of);
 
     private static readonly FunctionParameter OneRule = OneOf("rule", Enum.GetValues<Rule>().Select(RuleNames.Of)
-        .Union(ProtocolCatalog.All.SelectMany(protocol => protocol.Rules, (_, rule) => rule.Name)));
+        .Union(ProtocolCatalog.Layers.SelectMany(protocol => protocol.Rules, (_, rule) => rule.Name)));
 
     private static readonly FunctionParameter OneInvariant = OneOf("invariant", CheckedCluster.Names());
 
@@ -47,7 +47,7 @@ internal static class EventFunctions
 
     private static Rule RuleOf(RunObservations run, ExpressionValue name) =>
         Named.TryGetValue(name.Text ?? "", out var rule) ? rule
-            : run.Cluster.Protocol?.Rules.FirstOrDefault(own => own.Name == name.Text)?.Id ?? OfOtherProtocol;
+            : run.Cluster.Protocols.Rules.FirstOrDefault(own => own.Name == name.Text)?.Id ?? OfOtherProtocol;
 
     private static NodeId NodeOf(RunObservations run, ExpressionValue node) =>
         run.Cluster.NodeCount <= RunStatistics.MaxNodesWithDetails ? run.Node(node)

@@ -19,7 +19,7 @@ internal static class ValueFunctions
     private static readonly string[] Kinds = [.. Enum.GetNames<MessageKind>().Select(NameOf)];
 
     private static readonly FunctionParameter OneKind = OneOf("kind", Kinds.Union(
-        ProtocolCatalog.All.SelectMany(protocol => protocol.Messages, (_, type) => NameOf(type.TraceName))));
+        ProtocolCatalog.Layers.SelectMany(protocol => protocol.Messages, (_, type) => NameOf(type.TraceName))));
 
     public static IReadOnlyList<ExpressionFunction> All { get; } =
     [
@@ -81,7 +81,7 @@ internal static class ValueFunctions
 
     private static long SentOf(SimulatedCluster cluster, string? name)
     {
-        if (cluster.Protocol?.Messages.FirstOrDefault(type => NameOf(type.TraceName) == name) is { } own)
+        if (cluster.Protocols.Messages.FirstOrDefault(type => NameOf(type.TraceName) == name) is { } own)
         {
             return cluster.Counters.SentOf(own.Kind);
         }

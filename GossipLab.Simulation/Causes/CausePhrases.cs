@@ -70,6 +70,6 @@ internal static class TimerText
         TimerKind.LeaveTimeout => "leave timeout",
         TimerKind.ConnectRetry => "connection retry",
         TimerKind.QuorumTimeout => "quorum timeout",
-        _ => stamp.Protocol?.FindTimer(stamp.Timer)?.Name ?? "unnamed",
+        _ => stamp.Protocols?.FindTimer(stamp.Timer)?.Name ?? "unnamed",
     };
 }

@@ -56,7 +56,7 @@ public sealed class CheckedCluster
             new RumorsAreSentWithinLimit(scenario.Node.Membership),
             new MessagesAreConserved(),
             new PeersComeFromOwnView(),
-            .. (scenario.Protocol?.Invariants ?? []).Select(invariant => invariant.Copy()),
+            .. scenario.Protocols.Invariants.Select(invariant => invariant.Copy()),
         ];
     }
 
@@ -64,7 +64,7 @@ public sealed class CheckedCluster
     public static string[] Names() =>
     [
         .. ExpectedToBreak().Concat(All(new Scenario()))
-            .Concat(ProtocolCatalog.All.SelectMany(protocol => protocol.Invariants))
+            .Concat(ProtocolCatalog.Layers.SelectMany(protocol => protocol.Invariants))
             .Select(check => check.Name).Distinct(),
     ];
 

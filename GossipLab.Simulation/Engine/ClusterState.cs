@@ -1,6 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Engine.Tables;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 
@@ -29,6 +30,8 @@ internal sealed record ClusterState
 
     public required ValueCensus Census { get; init; }
 
+    public required ItemCensus? Items { get; init; }
+
     public required ClusterCounters Counters { get; init; }
 
     public required StaticRoster Roster { get; init; }
@@ -47,6 +50,7 @@ internal sealed record ClusterState
             Holds = Holds.Copy(),
             Network = Network.Copy(),
             Census = Census.Copy(),
+            Items = Items?.Copy(),
             Counters = Counters.Copy(),
             Roster = new StaticRoster(Roster.Count, Roster.Overlay),
             Tables = Tables?.Copy(),

@@ -52,8 +52,11 @@ internal sealed class CommandRunner
 
     /// <inheritdoc cref="SimulatedCluster.ErrorOf"/>
     public string? ErrorOf(ClusterCommand command) =>
-        CommandValidator.Validate(command, _nodes.Count) ?? command switch
+        CommandValidator.Validate(command, _nodes.Count)
+        ?? KeyCommandValidator.ValidateAt("", command, _cluster.Options.Node, Plan.LoadWrites)?.Problem
+        ?? command switch
         {
+            KeyCommand write => ErrorIfNotAwake(write.Node),
             SetValue set => ErrorIfNotAwake(set.Node),
             SendRequest request => ErrorIfNotAwake(request.Node),
             KillNode kill => ErrorIfDown(kill.Node),
@@ -64,8 +67,8 @@ internal sealed class CommandRunner
                 ?? (_nodes[resume.Node.Index].IsPaused ? null : $"{resume.Node} is not paused"),
             LeaveNode leave => ErrorIfNotAwake(leave.Node)
                 ?? (_nodes[leave.Node.Index].HasLeft ? $"{leave.Node} is leaving already" : null),
-            AddNode _ => _nodes.Count < ScenarioValidator.MaxNodes(_cluster.Options.Node.MembershipKind)
-                ? null : $"a cluster with this membership has at most {_nodes.Count} nodes",
+            AddNode _ => _nodes.Count < ScenarioValidator.MaxNodes(_cluster.Options.Node)
+                ? null : $"a cluster with {ScenarioValidator.LimitOf(_cluster.Options.Node)} has at most {_nodes.Count} nodes",
             CreatePartition partition => Network.Partitions.Count >= CommandValidator.MaxPartitions
                 && !HasPartition(partition.Name)
                 ? $"at most {CommandValidator.MaxPartitions} partitions can exist at the same time" : null,
@@ -169,6 +172,12 @@ internal sealed class CommandRunner
     private void CarryOut(in FollowUp followUp)
     {
         _cluster.Now = followUp.At;
+        if (followUp.Load is { } load)
+        {
+            ContinueLoad(load, followUp.Token);
+            return;
+        }
+
         var node = _nodes[followUp.Node.Index];
         if ((followUp.EndsProcess ? node.Life : node.Interruptions) == followUp.Token && node.IsUp)
         {
@@ -185,6 +194,12 @@ internal sealed class CommandRunner
         {
             case SendRequest request: Call(request); break;
             case SetValue set when _cluster.Protocol?.RequestOf(set) is { } request: Call(request); break;
+            case SetValue set when _cluster.Payload is { } payload:
+                payload.Write(new PutKey(set.Node, 0, set.Value));
+                break;
+            case KeyCommand write: _cluster.Payload?.Write(write); break;
+            case SetClock clock: _nodes[clock.Node.Index].ClockOffset = clock.Offset; break;
+            case ApplyLoad load: StartLoad(load); break;
             case SetValue set: Set(_nodes[set.Node.Index], set.Value); break;
             case KillNode kill: Kill(_nodes[kill.Node.Index]); break;
             case RestartNode restart: Restart(_nodes[restart.Node.Index], restart); break;
@@ -213,6 +228,27 @@ internal sealed class CommandRunner
         node.Process.Set(_cluster.TurnOf(node.Id.Index, ref effects), value);
     }
 
+    private void StartLoad(ApplyLoad load)
+    {
+        Plan.LoadWrites += load.Writes;
+        AddFollowUp(new FollowUp(Now, NodeId.None, 0, EndsProcess: false) { Load = load });
+    }
+
+    private void ContinueLoad(ApplyLoad load, int index)
+    {
+        if (index + 1 < load.Writes)
+        {
+            var next = Now + (load.DelayOf(index + 1) - load.DelayOf(index));
+            AddFollowUp(new FollowUp(next, NodeId.None, index + 1, EndsProcess: false) { Load = load });
+        }
+
+        if (_cluster.Payload?.WriteOf(load, index) is { } write && ErrorOf(write) is null)
+        {
+            _cluster.Recorder.RecordCommand(Now, write.Node, write);
+            Apply(write);
+        }
+    }
+
     private void Call(SendRequest request)
     {
         var (node, body) = request;
@@ -239,6 +275,7 @@ internal sealed class CommandRunner
         node.BusyUntil = Instant.Zero;
         _router.DropBacklog(node);
         _cluster.Census.Drop(node.Id);
+        _cluster.Items?.Stop(node.Id.Index);
     }
 
     private void Restart(SimulatedNode node, RestartNode command)
@@ -365,6 +402,9 @@ internal sealed record CommandPlan(List<TimedCommand> Commands, List<FollowUp> F
     /// <summary>Number of commands that were carried out.</summary>
     public int DoneCount { get; set; }
 
+    /// <summary>Number of writes of the loads that were started.</summary>
+    public long LoadWrites { get; set; }
+
     public CommandPlan Copy() => this with { Commands = [.. Commands], FollowUps = [.. FollowUps] };
 }
 
@@ -375,4 +415,8 @@ internal sealed record CommandPlan(List<TimedCommand> Commands, List<FollowUp> F
 /// <param name="Node">The node.</param>
 /// <param name="Token">The life or the pause that it belongs to. It has no effect on later ones.</param>
 /// <param name="EndsProcess">Whether it ends a process that leaves; otherwise it ends a pause.</param>
-internal readonly record struct FollowUp(Instant At, NodeId Node, int Token, bool EndsProcess);
+internal readonly record struct FollowUp(Instant At, NodeId Node, int Token, bool EndsProcess)
+{
+    /// <summary>The load whose write with the number <see cref="Token"/> is due; null for other effects.</summary>
+    public ApplyLoad? Load { get; init; }
+}

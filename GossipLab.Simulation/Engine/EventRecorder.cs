@@ -9,9 +9,9 @@ namespace GossipLab.Simulation.Engine;
 
 /// <summary>Numbers and counts the events of a run, remembers their causes, and tells the observers.</summary>
 /// <param name="observers">The observers of the run.</param>
-/// <param name="protocol">The protocol of the run; see <see cref="TraceStamp.Protocol"/>.</param>
+/// <param name="protocols">The protocols of the run; see <see cref="TraceStamp.Protocols"/>.</param>
 [SkipLocalsInit]
-internal sealed class EventRecorder(IClusterObserver[] observers, ProtocolDefinition? protocol)
+internal sealed class EventRecorder(IClusterObserver[] observers, ProtocolStack protocols)
 {
     /// <summary>The cause of the present turn. A field, so that its parts can be set one by one.</summary>
     public TurnCause Cause = new() { Kind = CauseKind.Start };
@@ -21,6 +21,8 @@ internal sealed class EventRecorder(IClusterObserver[] observers, ProtocolDefini
 
     /// <summary>Number of events so far, which is also the number of the last one.</summary>
     public long EventCount { get; set; }
+
+    public ProtocolStack Protocols => protocols;
 
     public ClusterCounters Counters { get; set; } = new();
 
@@ -130,7 +132,7 @@ internal sealed class EventRecorder(IClusterObserver[] observers, ProtocolDefini
     }
 
     private TraceStamp StampOfLatest(Instant now, NodeId node) =>
-        new(Cause.Latest, now, node, Cause.Kind, Cause.Event, Cause.Timer.Kind) { Protocol = protocol };
+        new(Cause.Latest, now, node, Cause.Kind, Cause.Event, Cause.Timer.Kind) { Protocols = protocols };
 }
 
 /// <summary>What caused a turn of a node.</summary>

@@ -26,6 +26,7 @@ public sealed partial class SimulatedCluster
             Holds = Router.Holds,
             Network = Network,
             Census = Census,
+            Items = Items,
             Counters = Recorder.Counters,
             Roster = Roster,
             Tables = Shortcuts.Sharing.Tables,
@@ -41,6 +42,11 @@ public sealed partial class SimulatedCluster
         Now = state.Now;
         Network = state.Network;
         Census = state.Census;
+        if (state.Items is { } items)
+        {
+            Payload?.Census = items;
+        }
+
         Roster = state.Roster;
         Recorder.EventCount = state.LastEvent;
         Recorder.Counters = state.Counters;

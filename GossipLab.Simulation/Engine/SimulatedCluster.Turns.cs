@@ -3,7 +3,6 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine.Tables;
-using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Simulation.Engine;
 
@@ -31,6 +30,7 @@ public sealed partial class SimulatedCluster
     {
         CreateProcess(node.Id, disk, Shortcuts.Sharing.Tables?.Add(node.Id.Index));
         Census.Change(node.Id, node.Process.Store);
+        Items?.Start(node.Id.Index, keepsDisk: disk is not null);
         Start(node.Id.Index, [], together: false);
         foreach (var contact in contacts.Where(contact => contact.IsValid))
         {
@@ -81,12 +81,17 @@ public sealed partial class SimulatedCluster
         {
             Census.Change(new NodeId(node), Nodes.ProcessOf(node).Store);
         }
+        else if (what.Kind == NodeEventKind.ItemChanged)
+        {
+            Items?.Change(node, what);
+        }
         else if (GossipNode.CompletesLeave(what) || EndsProcess(what))
         {
             Commands.EndAfterLeaving(Nodes[node]);
         }
 
-        if (_stopsAtChange && what.Kind is NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged)
+        if (_stopsAtChange
+            && what.Kind is NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged or NodeEventKind.ItemChanged)
         {
             _stopAfter = -1;
         }
@@ -102,10 +107,11 @@ public sealed partial class SimulatedCluster
         var table = Shortcuts.Sharing.Tables?.Add(node, process?.Roster as SharedTable);
         process?.Reset(new NodeId(node), Options.Node, Roster, null, table);
         process ??= new GossipNode(new NodeId(node), Options.Node, Roster, null, table);
+        Payload?.AttachFirst(process);
     }
 
-    private bool EndsProcess(in NodeEvent what) => what.Kind == NodeEventKind.Self
-        && (Options.Node.MembershipKind as ProtocolDefinition)?.FindRule(what.Rule) is { EndsProcess: true };
+    private bool EndsProcess(in NodeEvent what) =>
+        what.Kind == NodeEventKind.Self && Protocols.FindRule(what.Rule) is { EndsProcess: true };
 
     private void Fire(in ScheduledEvent due)
     {
@@ -127,7 +133,7 @@ public sealed partial class SimulatedCluster
         Nodes.Resize(Options.Nodes);
         Queue.MakeRoomForTicks(Nodes.Count);
         _isFounding = true;
-        if (!isStatic || !Shortcuts.Ticks.TryStartInOrder(sorter))
+        if (!isStatic || Payload is not null || !Shortcuts.Ticks.TryStartInOrder(sorter))
         {
             StartTogether(isFormed && !isStatic ? Options.FirstNodes() : [], isFormed);
             Queue.SortQueues(sorter);
@@ -173,6 +179,7 @@ public sealed partial class SimulatedCluster
         var process = new GossipNode(id, Options.Node, Roster, disk, table);
         Nodes.ProcessOf(id.Index) = process;
         process.Swim?.Address = NodeAddress.Of(id, Nodes.FindMachine(id.Index)?.Moves ?? 0);
+        Payload?.Attach(process, disk);
     }
 }
 

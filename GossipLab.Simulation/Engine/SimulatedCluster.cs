@@ -4,8 +4,10 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine.Shortcuts;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
 
@@ -48,9 +50,10 @@ public sealed partial class SimulatedCluster
         Nodes = finished?.Nodes ?? new();
         Network = new SimulatedNetwork(scenario.Seed, scenario.Nodes, scenario.Network);
         Roster = new StaticRoster(scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
-        Recorder = new EventRecorder(observers, scenario.Protocol);
+        Recorder = new EventRecorder(observers, scenario.Protocols);
         Router = new MessageRouter(this, finished?.Router.Messages ?? new(), switches.OverTheWire);
         Commands = new CommandRunner(this);
+        Payload = scenario.Payload is { } payload ? new PayloadRunner(this, payload) : null;
         Shortcuts = new NodeShortcuts(this, switches, finished?.Shortcuts);
         _randomKey = KeyedRandom.KeyOf(scenario.Seed);
         ResetEngine();
@@ -76,7 +79,10 @@ public sealed partial class SimulatedCluster
     public int NodeCount => Nodes.Count;
 
     /// <inheritdoc cref="Scenario.Protocol"/>
-    public Protocols.ProtocolDefinition? Protocol => Options.Protocol;
+    public ProtocolDefinition? Protocol => Options.Protocol;
+
+    /// <inheritdoc cref="Scenario.Protocols"/>
+    public ProtocolStack Protocols => Recorder.Protocols;
 
     /// <summary>The simulated network between the nodes.</summary>
     public SimulatedNetwork Network { get; private set; }
@@ -86,6 +92,9 @@ public sealed partial class SimulatedCluster
 
     /// <summary>Counts which nodes hold the newest value.</summary>
     public ValueCensus Census { get; private set; } = new();
+
+    /// <summary>Counts which nodes hold which version of each item; null with the one value.</summary>
+    public ItemCensus? Items => Payload?.Census;
 
     /// <summary>Counters of messages sent, delivered and lost.</summary>
     public ClusterCounters Counters
@@ -115,6 +124,8 @@ public sealed partial class SimulatedCluster
 
     internal CommandRunner Commands { get; }
 
+    internal PayloadRunner? Payload { get; }
+
     internal NodeShortcuts Shortcuts { get; }
 
     /// <summary>Returns the state of a node for an inspector.</summary>
@@ -142,6 +153,10 @@ public sealed partial class SimulatedCluster
             }
             : new NodeCondition { IsUp = true };
     }
+
+    /// <summary>Returns a machine's clock minus the true time; see <see cref="SetClock"/>.</summary>
+    /// <param name="id">The node's identifier.</param>
+    public TimeSpan ClockOffsetOf(NodeId id) => Nodes.FindMachine(id.Index)?.ClockOffset ?? TimeSpan.Zero;
 
     /// <summary>Returns whether a command holds a message.</summary>
     /// <param name="flight">The number of the message.</param>

@@ -45,6 +45,9 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     /// <summary>Time the node takes to handle a message; zero is normal.</summary>
     public TimeSpan ProcessingDelay { get; set => Note(ref field, value); }
 
+    /// <summary>The machine's clock minus the true time.</summary>
+    public TimeSpan ClockOffset { get; set => Note(ref field, value); }
+
     /// <summary>Time until which a slow node is busy.</summary>
     public Instant BusyUntil { get; set; }
 
@@ -71,6 +74,7 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     public void SyncState(StateSerializer state)
     {
         ProcessingDelay = state.Sync(ProcessingDelay);
+        ClockOffset = state.Sync(ClockOffset);
         BusyUntil = state.Sync(BusyUntil);
         Waiting = state.Sync(Waiting);
         Moves = state.Sync(Moves);

@@ -36,12 +36,12 @@ public enum CauseKind : byte
 public readonly record struct TraceStamp(
     long Id, Instant At, NodeId Node, CauseKind CauseKind, long Cause, TimerKind Timer)
 {
-    /// <summary>The protocol that explains the unnamed rules and timers of the run; null if there are none.</summary>
-    public ProtocolDefinition? Protocol { get; init; }
+    /// <summary>What explains the unnamed rules and timers of the run; null outside of a simulation.</summary>
+    public ProtocolStack? Protocols { get; init; }
 
     /// <summary>Returns the dotted name of a rule of this run.</summary>
     /// <param name="rule">The rule of an event with this stamp.</param>
-    public string NameOf(Rule rule) => Protocol?.FindRule(rule)?.Name ?? RuleNames.Of(rule);
+    public string NameOf(Rule rule) => Protocols?.FindRule(rule)?.Name ?? RuleNames.Of(rule);
 }
 
 /// <summary>Why a message did not arrive.</summary>

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Observers;
@@ -48,7 +49,7 @@ public sealed record TraceEntry
     public ClusterCommand? Command { get; init; }
 
     /// <summary>The protocol's own rule that a node reported; null for all other events.</summary>
-    public Protocols.ProtocolRule? OwnRule => Kind == TraceKind.Reported ? Stamp.Protocol?.FindRule(What.Rule) : null;
+    public ProtocolRule? OwnRule => Kind == TraceKind.Reported ? Stamp.Protocols?.FindRule(What.Rule) : null;
 }
 
 /// <summary>

@@ -34,7 +34,15 @@ public sealed class TraceHash : IRewindable, IMessageObserver
         Mix((int)message.Kind, flight.DueAt.Microseconds, flight.To.Index);
         Mix((int)message.Sequence, message.Value.Value, (int)message.Value.Generation.Number);
         Mix(message.Updates.Count, message.Subject.Index, message.Flag ? 1 : 0);
-        Mix(message.Body?.Text);
+        if (message.Body?.Hash is { } content)
+        {
+            Mix(message.Body.Bytes, (long)content, 0);
+        }
+        else
+        {
+            Mix(message.Body?.Text);
+        }
+
         foreach (ref readonly var update in message.Updates.Items)
         {
             Mix((int)update.State, (long)update.Subject.Index << 32 | update.Incarnation.Number, update.From.Index);

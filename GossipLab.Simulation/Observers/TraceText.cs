@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Observers;
@@ -61,6 +62,8 @@ public static class TraceText
         {
             NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored =>
                 FormattableString.Invariant($"{name} {what.Value} gen {what.Number}{from}"),
+            NodeEventKind.ItemChanged or NodeEventKind.ItemIgnored =>
+                FormattableString.Invariant($"{name} {ItemNames.Of(what.Item)} write {what.Number}{from}"),
             NodeEventKind.BeliefChanged =>
                 FormattableString.Invariant($"{name} {what.Subject} is {what.State} inc {what.Number}{from}"),
             _ => FormattableString.Invariant($"{name} {what.Subject} {what.Number}{from}"),

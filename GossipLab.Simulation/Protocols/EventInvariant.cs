@@ -28,7 +28,7 @@ public sealed class EventInvariant(string name, string description, Func<NodeId,
     {
         if (Violation is null && !holds(stamp.Node, what))
         {
-            Violation = new Violation(stamp.At, stamp.Protocol?.FindRule(what.Rule)?.Describe(stamp, what)
+            Violation = new Violation(stamp.At, stamp.Protocols?.FindRule(what.Rule)?.Describe(stamp, what)
                 ?? $"{stamp.Node} used {RuleNames.Of(what.Rule)} for {what.Subject}");
         }
     }

@@ -20,4 +20,19 @@ public static class ProtocolCatalog
 
     /// <summary>Everything that a scenario can name as its membership.</summary>
     public static IReadOnlyList<MembershipKind> Kinds { get; } = [MembershipKind.Static, MembershipKind.Swim, .. All];
+
+    /// <summary>The payloads besides the one value, one per line. Add new ones at the end.</summary>
+    public static IReadOnlyList<PayloadDefinition> Payloads { get; } =
+    [
+    ];
+
+    /// <summary>Everything that a scenario can name as its payload.</summary>
+    public static IReadOnlyList<PayloadKind> PayloadKinds { get; } = [PayloadKind.OneValue, .. Payloads];
+
+    /// <summary>Each protocol of the catalog alone, for lists of all messages, rules and invariants.</summary>
+    public static IEnumerable<ProtocolStack> Layers =>
+    [
+        .. All.Select(membership => new ProtocolStack(membership, null)),
+        .. Payloads.Select(payload => new ProtocolStack(null, payload)),
+    ];
 }

@@ -82,26 +82,6 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     /// </summary>
     public IReadOnlyList<ICheck> Invariants { get; init; } = [];
 
-    /// <summary>Returns the protocol's own rule with a number; null for a named rule.</summary>
-    /// <param name="rule">The number in an event.</param>
-    public ProtocolRule? FindRule(Rule rule)
-    {
-        // Called for every event that the lab records.
-        for (var index = 0; index < Rules.Count; index++)
-        {
-            if (Rules[index].Id == rule)
-            {
-                return Rules[index];
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>Returns the protocol's own timer with a number; null for a named timer.</summary>
-    /// <param name="kind">The number in a timer.</param>
-    public TimerType? FindTimer(TimerKind kind) => Timers.FirstOrDefault(timer => timer.Kind == kind);
-
     /// <summary>Returns the request that stands for the set of a value; null if the node takes the set.</summary>
     /// <param name="set">The command of a client.</param>
     public virtual Scenarios.SendRequest? RequestOf(Scenarios.SetValue set) => null;

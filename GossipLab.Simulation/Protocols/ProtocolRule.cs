@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Simulation.Protocols;
@@ -7,12 +8,15 @@ namespace GossipLab.Simulation.Protocols;
 /// <summary>
 /// A rule that a protocol defines for itself. A node reports each use; the log, captions, expressions and "Why?" show
 /// it. Sentences have no period and may contain <c>{node}</c>, <c>{subject}</c>, <c>{from}</c>, <c>{number}</c>,
-/// <c>{value}</c> and <c>{time}</c>, which stand for the parts of the event.
+/// <c>{value}</c>, <c>{item}</c> and <c>{time}</c>, which stand for the parts of the event.
 /// </summary>
 public sealed class ProtocolRule
 {
     /// <summary>Maximum number of rules of one protocol.</summary>
     public const int MaxCount = 128;
+
+    /// <summary>The lowest number of a payload's rules. Those of a membership stay below it.</summary>
+    public const int FirstOfPayload = 64;
 
     /// <summary>Creates a rule of a protocol.</summary>
     /// <param name="number">Distinguishes the rules of one protocol; 0 to 127. It is part of trace hashes.</param>
@@ -78,6 +82,25 @@ public sealed class ProtocolRule
     public NodeEvent Create(NodeId subject, long number = 0, NodeId? from = null) =>
         NodeEvent.Of(NodeEventKind.Self, Id, subject, number, from);
 
+    /// <summary>Creates the event of a node that now holds a version, in place of those it supersedes.</summary>
+    /// <param name="version">The value or tombstone.</param>
+    /// <param name="from">The node that sent it; the node itself after a write.</param>
+    public NodeEvent Hold(ItemVersion version, NodeId from) => OfItem(NodeEventKind.ItemChanged, version, from)
+        .AboutItem(version.Item, version.IsTombstone ? ItemState.Tombstone : ItemState.Held);
+
+    /// <summary>Creates the event of a node that removes a version without a replacement.</summary>
+    /// <param name="version">The value or tombstone.</param>
+    /// <param name="from">The node that caused the removal; null for none.</param>
+    public NodeEvent Remove(ItemVersion version, NodeId? from = null) =>
+        OfItem(NodeEventKind.ItemChanged, version, from).AboutItem(version.Item, ItemState.Gone);
+
+    /// <summary>Creates the event of a node that does not keep a version, because it holds a better one.</summary>
+    /// <param name="version">The version that lost.</param>
+    /// <param name="winner">The version that supersedes it.</param>
+    /// <param name="from">The node that sent it; the node itself after a write.</param>
+    public NodeEvent Refuse(ItemVersion version, ItemVersion winner, NodeId from) =>
+        OfItem(NodeEventKind.ItemIgnored, version, from).AboutItem(version.Item, ItemState.Gone, winner.Write.Number);
+
     /// <summary>Returns <see cref="Sentence"/> for an event.</summary>
     /// <param name="stamp">The node and the time of the event.</param>
     /// <param name="what">The event.</param>
@@ -88,11 +111,15 @@ public sealed class ProtocolRule
     /// <param name="what">The event.</param>
     public string DescribePast(in TraceStamp stamp, in NodeEvent what) => Fill(PastSentence, stamp, what);
 
+    private NodeEvent OfItem(NodeEventKind kind, ItemVersion version, NodeId? from) =>
+        NodeEvent.Of(kind, Id, version.Write.Node, version.Write.Number, from);
+
     private static string Fill(string sentence, in TraceStamp stamp, in NodeEvent what) => sentence
         .Replace("{node}", stamp.Node.ToString(), StringComparison.Ordinal)
         .Replace("{subject}", what.Subject.ToString(), StringComparison.Ordinal)
         .Replace("{from}", what.From.ToString(), StringComparison.Ordinal)
         .Replace("{number}", what.Number.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
         .Replace("{value}", what.Value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
+        .Replace("{item}", ItemNames.Of(what.Item), StringComparison.Ordinal)
         .Replace("{time}", Causes.CausePhrases.Time(stamp.At), StringComparison.Ordinal);
 }

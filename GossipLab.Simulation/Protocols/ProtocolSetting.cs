@@ -50,6 +50,16 @@ public static class ProtocolSetting
     public static RunSetting<GossipNodeOptions> Switch(string name, bool usual) =>
         Place(Factory.Switch(name, Getter(name, usual), Setter(name, usual)));
 
+    /// <summary>Creates a setting with a member of an enumeration.</summary>
+    /// <param name="name">The name of the setting.</param>
+    /// <param name="choices">The members with their labels in forms. The first is the default.</param>
+    public static RunSetting<GossipNodeOptions> Choice<TEnum>(string name, params (TEnum Value, string Label)[] choices)
+        where TEnum : struct, Enum
+    {
+        var usual = choices[0].Value;
+        return Place(Factory.Choice(name, Getter(name, usual), Setter(name, usual), choices));
+    }
+
     private static RunSetting<GossipNodeOptions> Place(RunSetting<GossipNodeOptions> setting) => setting with
     {
         Section = GossipNodeSettings.Membership.Section,

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 
@@ -16,6 +17,12 @@ public static class CommandText
     {
         SetValue set => FormattableString.Invariant($"set {set.Value} at {set.Node}"),
         SendRequest request => $"send {UserNodes.NodeLine.Shorten(request.Body)} to {request.Node}",
+        PutKey put => FormattableString.Invariant($"put {ItemNames.Of(put.Key)} = {put.Value} at {put.Node}"),
+        DeleteKey delete => $"delete {ItemNames.Of(delete.Key)} at {delete.Node}",
+        AddToKey add => FormattableString.Invariant($"add {add.Amount} to {ItemNames.Of(add.Key)} at {add.Node}"),
+        SetClock clock => $"set the clock of {clock.Node} {OffsetOf(clock.Offset)}",
+        ApplyLoad load => FormattableString.Invariant($"write {load.Rate} times a second for {Span(load.Duration)}")
+            + $" to {ItemNames.RangeOf(load.Keys)} at {Ranges(Enumerable.Range(0, load.Writers).Select(NodeOf))}",
         KillNode kill => $"kill {kill.Node}",
         RestartNode restart => $"restart {restart.Node} with {(restart.KeepDisk ? "its" : "a new")} disk"
             + (restart.NewAddress ? " at a new address" : ""),
@@ -51,6 +58,17 @@ public static class CommandText
     public static string Span(TimeSpan span) => span < TimeSpan.FromSeconds(1)
         ? FormattableString.Invariant($"{span.TotalMilliseconds:0.###} ms")
         : FormattableString.Invariant($"{span.TotalSeconds:0.###} s");
+
+    /// <summary>Describes the offset of a clock, for example <c>5 s ahead</c>.</summary>
+    /// <param name="offset">The clock minus the true time.</param>
+    public static string OffsetOf(TimeSpan offset) => offset.Ticks switch
+    {
+        0 => "right",
+        > 0 => $"{Span(offset)} ahead",
+        _ => $"{Span(-offset)} back",
+    };
+
+    private static NodeId NodeOf(int index) => new(index);
 
     private static string Parts(Ratio? loss, TimeSpan? extra)
     {

@@ -52,6 +52,9 @@ public static class CommandValidator
         ProtectMessage spare => Link(path, spare.From, spare.To, nodes),
         SetNetwork { Latency: { } latency } => ScenarioValidator.ValidateLatency($"{path}.latency", latency),
         SetNetwork => null,
+        ApplyLoad load => Count($"{path}.rate", "rate", load.Rate, ApplyLoad.MaxRate)
+            ?? Span($"{path}.durationMs", "duration", load.Duration, MinPause, MaxDuration)
+            ?? Count($"{path}.writers", "writers", load.Writers, nodes),
         DropMessage message => Message(path, message.Message),
         HoldMessage message => Message(path, message.Message),
         DeliverMessage message => Message(path, message.Message),
@@ -65,6 +68,8 @@ public static class CommandValidator
     {
         SetValue set => set.Node,
         SendRequest request => request.Node,
+        KeyCommand write => write.Node,
+        SetClock clock => clock.Node,
         KillNode kill => kill.Node,
         RestartNode restart => restart.Node,
         PauseNode pause => pause.Node,
@@ -80,6 +85,7 @@ public static class CommandValidator
         PauseNode pause => Span($"{path}.durationMs", "duration", pause.Duration, MinPause, MaxDuration),
         SendRequest request when !UserNodes.ScenarioJsonUserCode.IsRequest(request.Body) => new ScenarioError(
             $"{path}.body", "a request is a JSON object on one line, with a type and without a msg_id"),
+        SetClock clock => Span($"{path}.offsetMs", "offset", clock.Offset, -MaxDuration, MaxDuration),
         SlowNode slow => Span($"{path}.delayMs", "delay", slow.Delay, TimeSpan.Zero, MaxDelayPerMessage),
         _ => null,
     };
@@ -130,6 +136,9 @@ public static class CommandValidator
     private static ScenarioError? Span(string path, string name, TimeSpan? span, TimeSpan least, TimeSpan most) =>
         span is null || (span >= least && span <= most)
             ? null : new ScenarioError(path, $"{name} is {Ms(span.Value)} ms, not {Ms(least)} to {Ms(most)} ms");
+
+    private static ScenarioError? Count(string path, string name, int count, int most) => count >= 1 && count <= most
+        ? null : new ScenarioError(path, FormattableString.Invariant($"{name} is {count}, not 1 to {most}"));
 
     private static string Ms(TimeSpan span) => FormattableString.Invariant($"{span.TotalMilliseconds}");
 

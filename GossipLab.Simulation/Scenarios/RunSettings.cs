@@ -31,6 +31,8 @@ public static class RunSettings
                 : setting with { Choices = [.. ProtocolCatalog.Kinds.Select(GossipNodeSettings.ChoiceOf)] }),
         .. ProtocolSetting.OfCatalog,
         .. GossipNodeSettings.All.SkipWhile(IsBeforeProtocols),
+        PayloadSetting.CreateKind(),
+        .. PayloadSetting.OfCatalog,
     ];
 
     /// <summary>All settings of a run.</summary>
@@ -51,6 +53,9 @@ public static class RunSettings
     /// <summary>The kind of the membership.</summary>
     public static RunSetting<Scenario> Membership { get; } =
         All.First(setting => setting.Name == GossipNodeSettings.Membership.Name);
+
+    /// <summary>The kind of the payload.</summary>
+    public static RunSetting<Scenario> Payload { get; } = All.First(setting => setting.Name == PayloadSetting.KindName);
 
     private static bool IsBeforeProtocols(RunSetting setting) => setting.Name != nameof(MembershipOptions.MaxMembers);
 }

@@ -71,6 +71,17 @@ public sealed record Scenario
     /// <summary>The protocol of the nodes; null with a fixed list and with SWIM.</summary>
     public ProtocolDefinition? Protocol => Node.MembershipKind as ProtocolDefinition;
 
+    /// <summary>What the nodes spread; null with the one value.</summary>
+    public PayloadDefinition? Payload => Node.Payload as PayloadDefinition;
+
+    /// <summary>The protocols of the catalog that the nodes run.</summary>
+    public ProtocolStack Protocols => new(Protocol, Payload);
+
+    /// <summary>Time of the last command, or of the last write of a load if that is later; zero without any.</summary>
+    public Instant LastCommandAt => Commands
+        .Select(timed => timed.Command is ApplyLoad load ? timed.At + load.DelayOf(load.Writes - 1) : timed.At)
+        .Append(Instant.Zero).Max();
+
     /// <summary>The user code that the nodes run; null if they run a protocol of GossipLab.</summary>
     public UserNodes.UserNodeOptions? UserCode => (Node.MembershipKind as UserNodes.UserNodeProtocol)?.Setup;
 

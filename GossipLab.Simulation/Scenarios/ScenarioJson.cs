@@ -126,6 +126,7 @@ public static class ScenarioJson
             ScenarioJsonMembership.Write(fields, scenario.Node);
         }
 
+        ScenarioJsonPayload.Write(fields, scenario.Node);
         fields.PutObject("network", part =>
         {
             part.PutSection("latency", NetworkSettings.Latency, scenario.Network.Latency, Defaults.Network.Latency);
@@ -205,6 +206,7 @@ public static class ScenarioJson
             Commands = ScenarioJsonCommands.Read(root),
             Branches = ScenarioJsonBranches.Read(root),
         };
+        scenario = scenario with { Node = ScenarioJsonPayload.Read(root.Child("payload"), scenario.Node) };
         scenario = UserNodes.ScenarioJsonUserCode.Read(root, scenario);
         root.Finish();
         CheckEngine(root, scenario.Engine);
@@ -253,7 +255,8 @@ public static class ScenarioJson
     private static void CheckRanges(ScenarioJsonObject root, Scenario scenario, List<ScenarioError> errors)
     {
         var unread = errors.Select(error => error.Path).ToArray();
-        var isShapeRead = !unread.Any(path => path is "$.nodes" or "$.membership" or "$.membership.kind");
+        var isShapeRead = !unread.Any(path =>
+            path is "$.nodes" or "$.membership" or "$.membership.kind" || IsPartOf("$.payload", path));
         foreach (var error in ScenarioValidator.Validate(scenario))
         {
             var rests = error.Path == "$.nodes" || error.Path.Contains(".commands", StringComparison.Ordinal);

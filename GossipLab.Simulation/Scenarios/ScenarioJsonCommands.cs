@@ -30,6 +30,11 @@ internal static class ScenarioJsonCommands
             Follows = json.Has("follows") ? json.Whole("follows", 0) : null,
             IsFinal = json.Has("final") && json.Flag("final", false),
         }),
+        ("put-key", json => new PutKey(json.Node("node"), json.Key("key"), json.Whole("value", 0))),
+        ("delete-key", json => new DeleteKey(json.Node("node"), json.Key("key"))),
+        ("add-to-key", json => new AddToKey(json.Node("node"), json.Key("key"), json.Whole("amount", 0))),
+        ("set-clock", json => new SetClock(json.Node("node"), json.Span("offsetMs", TimeSpan.Zero))),
+        ("apply-load", ScenarioJsonPayload.ReadLoad),
         ("kill-node", json => new KillNode(json.Node("node"))),
         ("restart-node", json => new RestartNode(json.Node("node"), json.Flag("keepDisk", true))
         {
@@ -90,6 +95,9 @@ internal static class ScenarioJsonCommands
         {
             case SetValue set: json.Put("node", set.Node); json.Put("value", set.Value); break;
             case SendRequest request: WriteRequest(json, request); break;
+            case KeyCommand write: ScenarioJsonPayload.Write(json, write); break;
+            case SetClock clock: json.Put("node", clock.Node); json.Put("offsetMs", clock.Offset); break;
+            case ApplyLoad load: ScenarioJsonPayload.Write(json, load); break;
             case KillNode kill: json.Put("node", kill.Node); break;
             case RestartNode restart:
                 json.Put("node", restart.Node);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Settings;
+using GossipLab.Simulation.Items;
 
 namespace GossipLab.Simulation.Scenarios;
 
@@ -166,6 +167,9 @@ internal sealed class ScenarioJsonObject
     /// <summary>Reads a node by its number.</summary>
     public NodeId Node(string name) => new(Count(name, 0));
 
+    /// <summary>Reads a key by its name or its number.</summary>
+    public int Key(string name) => Read(name, Require(name), KeyOf, "a key: a letter, or a number from 0") ?? 0;
+
     /// <summary>Returns an object inside this one, or null if it is absent.</summary>
     public ScenarioJsonObject? Child(string name) =>
         Find(name) is { } member ? new ScenarioJsonObject(member, PathOf(name), _errors) : null;
@@ -217,6 +221,9 @@ internal sealed class ScenarioJsonObject
             _errors.Add(new ScenarioError(path, problem));
         }
     }
+
+    private static int? KeyOf(JsonElement element) =>
+        ItemNames.Find(ScenarioJsonScalar.Text(element) ?? element.GetRawText());
 
     private object Value(string name, object fallback) => fallback switch
     {

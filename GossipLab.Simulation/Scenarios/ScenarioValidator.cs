@@ -44,6 +44,7 @@ public static class ScenarioValidator
                 $"$.membership.{error.Setting.Key}", $"{error.Value} is not in {error.Allowed}"));
         }
 
+        CheckPayload(scenario, errors);
         var topology = new TopologyValidator(scenario, errors);
         CheckNetwork(scenario.Network, errors);
         topology.CheckNetwork();
@@ -66,6 +67,20 @@ public static class ScenarioValidator
         return kind == MembershipKind.Swim ? MaxSwimNodes : Scenario.MaxNodes;
     }
 
+    /// <summary>Returns the maximum number of nodes for a membership and a payload.</summary>
+    /// <param name="options">The settings of the nodes.</param>
+    public static int MaxNodes(GossipNodeOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        var most = MaxNodes(options.MembershipKind);
+        return options.Payload is PayloadDefinition payload ? Math.Min(most, payload.MaxNodesWith(options)) : most;
+    }
+
+    /// <summary>Names what limits the number of nodes, for example <c>this membership</c>.</summary>
+    internal static string LimitOf(GossipNodeOptions options) =>
+        options.Payload is PayloadDefinition payload && MaxNodes(options) < MaxNodes(options.MembershipKind)
+            ? FormattableString.Invariant($"{payload.ItemCount(options)} keys") : "this membership";
+
     internal static ScenarioError? ValidateLatency(string path, LatencyOptions latency)
     {
         var errors = new List<ScenarioError>();
@@ -81,12 +96,28 @@ public static class ScenarioValidator
             errors.Add(new ScenarioError("$.name", "a name has 1 to 64 letters, digits or dashes"));
         }
 
-        var most = MaxNodes(scenario.Node.MembershipKind);
+        var most = MaxNodes(scenario.Node);
         if (scenario.Nodes < 1 || scenario.Nodes > most)
         {
-            var why = most < Scenario.MaxNodes ? " with this membership" : "";
+            var why = most < Scenario.MaxNodes ? $" with {LimitOf(scenario.Node)}" : "";
             errors.Add(new ScenarioError("$.nodes", FormattableString.Invariant(
                 $"{scenario.Nodes} is not in 1 to {most}{why}")));
+        }
+    }
+
+    private static void CheckPayload(Scenario scenario, List<ScenarioError> errors)
+    {
+        var settings = PayloadSetting.OfCatalog.UnionBy(scenario.Payload?.Settings ?? [], setting => setting.Name);
+        foreach (var error in settings.Select(setting => setting.FindError(scenario.Node)).OfType<SettingError>())
+        {
+            errors.Add(new ScenarioError($"$.{error.Setting.Path}", $"{error.Value} is not in {error.Allowed}"));
+        }
+
+        if (scenario.Payload is not null
+            && (scenario.UserCode is not null || scenario.Node.MembershipKind.HandlesWritesWith(scenario.Node)))
+        {
+            errors.Add(new ScenarioError(
+                "$.payload.kind", $"must be {PayloadKind.OneValue}: this membership handles the writes itself"));
         }
     }
 
@@ -119,11 +150,19 @@ public static class ScenarioValidator
 
         var nodes = scenario.Nodes;
         var last = Instant.Zero;
+        var loadWrites = 0L;
         var shared = list == MainList ? 0 : commands.TakeWhile(timed => timed.At <= after).Count();
         for (var index = 0; index < commands.Count; index++)
         {
             var timed = commands[index];
             var path = FormattableString.Invariant($"{list}[{index - shared}]");
+            var error = CommandValidator.ValidateAt(path, timed.Command, nodes)
+                ?? KeyCommandValidator.ValidateAt(path, timed.Command, scenario.Node, loadWrites);
+            if (error is null && timed.Command is ApplyLoad load)
+            {
+                loadWrites += load.Writes;
+            }
+
             if (index < shared)
             {
                 if (timed.Command is AddNode)
@@ -141,7 +180,7 @@ public static class ScenarioValidator
             }
 
             last = timed.At;
-            if (CommandValidator.ValidateAt(path, timed.Command, nodes) is { } error)
+            if (error is not null)
             {
                 errors.Add(error);
             }
@@ -151,7 +190,7 @@ public static class ScenarioValidator
                 nodes++;
             }
 
-            if (nodes == MaxNodes(scenario.Node.MembershipKind) + 1)
+            if (nodes == MaxNodes(scenario.Node) + 1)
             {
                 errors.Add(new ScenarioError(path, $"adds more than {nodes - 1} nodes to the cluster"));
             }

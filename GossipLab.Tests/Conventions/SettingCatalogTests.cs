@@ -48,8 +48,10 @@ public sealed class SettingCatalogTests
         var options = Options.SelectMany(type => type.GetProperties())
             .Count(property => property.SetMethod is { IsStatic: false } && !Excluded.Contains(property.Name));
 
-        // The nodes and the kind of membership are elsewhere, and protocols define their own settings.
-        Assert.Equal(options, RunSettings.All.Count - 2 - ProtocolCatalog.All.Sum(one => one.Settings.Count));
+        // The nodes and the kinds of membership and payload are elsewhere, and protocols define their own settings.
+        var own = ProtocolCatalog.All.Sum(one => one.Settings.Count)
+            + ProtocolCatalog.Payloads.Sum(one => one.Settings.Count);
+        Assert.Equal(options, RunSettings.All.Count - 3 - own);
         Assert.Equal(RunSettings.All.Count, RunSettings.All.Select(setting => setting.Name).Distinct().Count());
     }
 

@@ -228,7 +228,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _isChanged |= what.Rule == Rule.MemberReaped && what.Subject == _member?.Member;
         }
 
-        if (stamp.Protocol?.FindRule(what.Rule) is { EndsProcess: true })
+        if (stamp.Protocols?.FindRule(what.Rule) is { EndsProcess: true })
         {
             OnShutdown(stamp, what);
             return;
@@ -289,7 +289,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     }
 
     private static Pseudocode? CodeOf(in TraceStamp stamp, Rule rule) =>
-        stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule);
+        stamp.Protocols?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule);
 
     private bool IsOld(Remark remark) => remark switch
     {
@@ -440,7 +440,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _rule = (stamp, what.Rule, Tone.Value);
         }
 
-        if (stamp.Protocol?.FindRule(what.Rule) is { Importance: > 0 } own)
+        if (stamp.Protocols?.FindRule(what.Rule) is { Importance: > 0 } own)
         {
             // The value has overwritten another. An older arrow to its sender would point against this one.
             Trees.OnValue(what.From, NodeId.None, round: 0);

@@ -57,7 +57,7 @@ public sealed record RemarkCondition(Func<IClusterFacts, bool> Holds)
         var isAboutOther = IsAboutOther(stamp, what);
         var condition = ProcessStays(present, node) with
         {
-            IsFleeting = stamp.Protocol?.FindRule(what.Rule) is not null
+            IsFleeting = stamp.Protocols?.FindRule(what.Rule) is not null
                 || (isAboutOther && ProcessOf(present, what.Subject) == ProcessState.Running),
         };
         if (what.Kind == NodeEventKind.BeliefChanged)

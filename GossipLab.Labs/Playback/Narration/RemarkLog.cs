@@ -106,7 +106,7 @@ public sealed class RemarkLog
     }
 
     internal static ProtocolRule? RuleOf(in TraceStamp stamp, Rule rule) =>
-        stamp.Protocol?.FindRule(rule) ?? BuiltInRules.Find(rule);
+        stamp.Protocols?.FindRule(rule) ?? BuiltInRules.Find(rule);
 
     internal RemarkLog Copy() => (RemarkLog)MemberwiseClone();
 

@@ -94,7 +94,7 @@ public sealed record ComparePair(
         ComparedSide Side(int index) => new(
             CompareText.Value(axis.Parameter.LabelWithUnit, axis.TextOf(index)),
             axis.Apply(scenario, index));
-        var seconds = scenario.Commands.Count > 0 ? scenario.Commands[^1].At.Seconds + 20 : 20;
+        var seconds = scenario.LastCommandAt.Seconds + 20;
         return new ComparePair(
             "custom", CompareText.Custom, CompareText.CustomQuestion(scenario.Name), Side(0), Side(1),
             Instant.FromMilliseconds(Math.Min(seconds, 60) * 1000))

@@ -75,6 +75,9 @@ internal sealed class NodeNumbering
     private ClusterCommand? Map(ClusterCommand command) => command switch
     {
         SetValue set => IfFound(set.Node, node => set with { Node = node }),
+        KeyCommand write => IfFound(write.Node, node => write with { Node = node }),
+        SetClock clock => IfFound(clock.Node, node => clock with { Node = node }),
+        ApplyLoad load => load with { Writers = Math.Min(load.Writers, _after) },
         KillNode kill => IfFound(kill.Node, node => kill with { Node = node }),
         RestartNode restart => IfFound(restart.Node, node => restart with { Node = node }),
         PauseNode pause => IfFound(pause.Node, node => pause with { Node = node }),

@@ -58,12 +58,14 @@ internal sealed record LogFilter
     private static LogKind KindOf(NodeEventKind kind) => kind switch
     {
         NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored => LogKind.Values,
+        NodeEventKind.ItemChanged or NodeEventKind.ItemIgnored => LogKind.Values,
         NodeEventKind.BeliefChanged => LogKind.Beliefs,
         _ => LogKind.Probes,
     };
 
     private static bool IsChange(TraceEntry entry) => entry.Kind == TraceKind.Command
         || entry is { Kind: TraceKind.Reported, What.Kind: NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged }
+        || entry is { Kind: TraceKind.Reported, What.Kind: NodeEventKind.ItemChanged }
         || entry is { Kind: TraceKind.Reported, What.Rule: Rule.SelfRefuted };
 
     private static bool Concerns(TraceEntry entry, NodeId node) => entry.Kind switch

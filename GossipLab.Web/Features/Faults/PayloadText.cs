@@ -53,6 +53,6 @@ internal static class PayloadText
         TimerKind.LeaveTimeout => "leave timeout",
         TimerKind.ConnectRetry => "next connection attempt",
         TimerKind.QuorumTimeout => "timeout of a majority write",
-        _ => sent.Protocol?.FindTimer(sent.Timer)?.Name ?? "unnamed",
+        _ => sent.Protocols?.FindTimer(sent.Timer)?.Name ?? "unnamed",
     };
 }

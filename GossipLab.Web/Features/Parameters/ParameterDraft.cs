@@ -108,7 +108,7 @@ public sealed class ParameterDraft
     private IEnumerable<ScenarioError> ErrorsIn(Scenario scenario)
     {
         var errors = ScenarioValidator.Validate(scenario);
-        var ofMembership = ScenarioValidator.MaxNodes(scenario.Node.MembershipKind);
+        var ofMembership = ScenarioValidator.MaxNodes(scenario.Node);
         if (scenario.Nodes > ofMembership)
         {
             // The text names the limit alone, because it also explains a button with a number that nobody entered.

@@ -1,0 +1,59 @@
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Checks;
+using GossipLab.Simulation.Items;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.Protocols;
+
+/// <summary>
+/// All that the simulator and the screens know about a payload: a protocol that spreads items over any membership.
+/// Inputs reach it by their numbers, which begin at <see cref="MessageType.FirstOfPayload"/>,
+/// <see cref="TimerType.FirstOfPayload"/> and <see cref="ProtocolRule.FirstOfPayload"/>.
+/// </summary>
+/// <param name="name">The name in files and links: lowercase words with dashes.</param>
+/// <param name="label">The name in forms.</param>
+/// <param name="create">Creates a node that has not started.</param>
+public sealed class PayloadDefinition(string name, string label, Func<PayloadContext, IPayloadNode> create)
+    : PayloadKind(name, label)
+{
+    /// <summary>Maximum of the number of nodes times the number of items.</summary>
+    public const int MaxCopies = 1_000_000;
+
+    /// <summary>Returns the number of items that can be written; 1 to <see cref="ItemNames.MaxCount"/>.</summary>
+    public required Func<GossipNodeOptions, int> ItemCount { get; init; }
+
+    /// <summary>Returns the time between two rounds of a node, in which metrics count.</summary>
+    public required Func<GossipNodeOptions, TimeSpan> Interval { get; init; }
+
+    /// <summary>Creates what the first nodes hold at time zero. Default: nothing.</summary>
+    public Func<Scenario, IInitialItems?> Initial { get; init; } = _ => null;
+
+    /// <summary>Maximum number of nodes of a run. Default 1,000.</summary>
+    public int MaxNodes { get; init; } = 1_000;
+
+    /// <summary>The payload's own settings; see <see cref="PayloadSetting"/>. Default none.</summary>
+    public IReadOnlyList<RunSetting<GossipNodeOptions>> Settings { get; init; } = [];
+
+    /// <summary>The payload's messages. Their bodies are <see cref="ItemMessage"/>s. Default none.</summary>
+    public IReadOnlyList<MessageType> Messages { get; init; } = [];
+
+    /// <summary>The payload's timers. Default none.</summary>
+    public IReadOnlyList<TimerType> Timers { get; init; } = [];
+
+    /// <summary>The payload's rules. Default none.</summary>
+    public IReadOnlyList<ProtocolRule> Rules { get; init; } = [];
+
+    /// <summary>What must hold in every run, whatever its faults. Each run checks copies. Default none.</summary>
+    public IReadOnlyList<ICheck> Invariants { get; init; } = [];
+
+    /// <summary>Creates the payload's part of a node.</summary>
+    /// <param name="context">What the node is given.</param>
+    public IPayloadNode CreateNode(PayloadContext context) => create(context);
+
+    /// <summary>Returns the maximum number of nodes, which falls with the number of items.</summary>
+    /// <param name="options">The settings of the run.</param>
+    public int MaxNodesWith(GossipNodeOptions options) =>
+        Math.Min(MaxNodes, MaxCopies / Math.Clamp(ItemCount(options), 1, ItemNames.MaxCount));
+}
