@@ -48,6 +48,9 @@ public sealed class PayloadDefinition(string name, string label, Func<PayloadCon
     /// <summary>What must hold in every run, whatever its faults. Each run checks copies. Default none.</summary>
     public IReadOnlyList<ICheck> Invariants { get; init; } = [];
 
+    /// <summary>Creates the built-in scenarios that show the payload. Default none.</summary>
+    public Func<IReadOnlyList<LibraryScenario>> Scenarios { get; init; } = () => [];
+
     /// <summary>Creates the payload's part of a node.</summary>
     /// <param name="context">What the node is given.</param>
     public IPayloadNode CreateNode(PayloadContext context) => create(context);

@@ -24,6 +24,7 @@ public static class ProtocolCatalog
     /// <summary>The payloads besides the one value, one per line. Add new ones at the end.</summary>
     public static IReadOnlyList<PayloadDefinition> Payloads { get; } =
     [
+        Store.StoreProtocol.Definition,
     ];
 
     /// <summary>Everything that a scenario can name as its payload.</summary>

@@ -18,6 +18,7 @@ public static partial class ScenarioLibrary
         Hello(), Article(), SimultaneousSets(), FalseSuspicion(), StallFalseDeath(), CrashDetection(),
         PartitionHeal(), SlowNode(), Lossy(), PushPull(), Rumour(1_000, seed: 11), Rumour(10_000, seed: 12),
         SwimThousand(), RingOverlay(), GridOverlay(), RandomOverlay(), ThreeRegions(),
+        .. Protocols.ProtocolCatalog.Payloads.SelectMany(payload => payload.Scenarios()),
     ];
 
     /// <summary>Returns the scenario with a name, or null.</summary>

@@ -1,0 +1,43 @@
+using GossipLab.Core.Primitives;
+
+namespace GossipLab.Simulation.Protocols.Store;
+
+/// <summary>
+/// The shape of a Merkle tree. Its places are numbered level by level: the root is 0, and its children follow it.
+/// </summary>
+/// <param name="Children">The number of children of each place above the leaves.</param>
+/// <param name="Depth">The number of levels below the root; 0 for a tree that is only its root.</param>
+/// <param name="KeysInOrder">The number of keys if they fill the leaves in order; 0 if their hash decides.</param>
+internal sealed record TreeShape(int Children, int Depth, int KeysInOrder)
+{
+    public const int Root = 0;
+
+    public const int MaxLeaves = 1 << 16;
+
+    public int Leaves { get; } = Enumerable.Repeat(Children, Depth).Aggregate(1, (leaves, factor) => leaves * factor);
+
+    /// <summary>The place of the first leaf.</summary>
+    public int FirstLeaf => (Leaves - 1) / (Children - 1);
+
+    public int Places => FirstLeaf + Leaves;
+
+    public bool IsLeaf(int place) => place >= FirstLeaf;
+
+    /// <summary>Returns the place of a key's leaf.</summary>
+    public int LeafOf(int key) => FirstLeaf + (KeysInOrder > 0
+        ? (int)((long)key * Leaves / KeysInOrder)
+        : (int)(KeyedRandom.Mix((ulong)key + 1) % (ulong)Leaves));
+
+    public IEnumerable<int> ChildrenOf(int place) => Enumerable.Range(place * Children + 1, Children);
+
+    /// <summary>Returns the places from a key's leaf up to the root.</summary>
+    public IEnumerable<int> PathOf(int key)
+    {
+        for (var place = LeafOf(key); place != Root; place = (place - 1) / Children)
+        {
+            yield return place;
+        }
+
+        yield return Root;
+    }
+}
