@@ -142,7 +142,9 @@ public static class MetricReport
             RunMetric.WastedShare =>
                 [("lab", (double)view.Counters.Wasted / Math.Max(1, view.Counters.Wasted + view.Counters.Useful))],
             RunMetric.SecondsToHalf or RunMetric.SecondsToMost or RunMetric.RoundsToHalf or RunMetric.RoundsToMost
-                or RunMetric.SecondsToFirstDetection or RunMetric.SecondsToAllDetections => [], // Not shown.
+                or RunMetric.SecondsToFirstDetection or RunMetric.SecondsToAllDetections
+                or RunMetric.BytesPerWrite or RunMetric.StaleItems or RunMetric.LostWrites
+                or RunMetric.ReturnedKeys => [], // Not shown.
             _ => throw Unlisted(metric),
         };
     }
@@ -167,7 +169,10 @@ public static class MetricReport
             RunMetric.RoundsToAll => "rounds_to(1)",
             RunMetric.BytesPerNodeSecond => "bandwidth",
             RunMetric.WastedShare => "wasted / max(1, wasted + useful)",
-            RunMetric.SecondsToAllDetections => null, // No function returns it.
+            RunMetric.StaleItems => "stale",
+            RunMetric.LostWrites => "lost_writes",
+            RunMetric.ReturnedKeys => "returned_keys",
+            RunMetric.SecondsToAllDetections or RunMetric.BytesPerWrite => null, // No function returns it.
             _ => throw Unlisted(metric),
         };
         if (text is null)
@@ -213,7 +218,8 @@ public static class MetricReport
                 [("tune", watch.DatagramBytes + SteadyTraffic.ExchangedPerSecond(scenario.Node, run.Nodes))],
             RunMetric.SecondsToHalf or RunMetric.SecondsToMost or RunMetric.SecondsToAll or RunMetric.RoundsToHalf
                 or RunMetric.RoundsToMost or RunMetric.RoundsToAll or RunMetric.Messages or RunMetric.WastedShare
-                or RunMetric.Residue or RunMetric.Refutations or RunMetric.Disagreement => [], // Not shown.
+                or RunMetric.Residue or RunMetric.Refutations or RunMetric.Disagreement or RunMetric.BytesPerWrite
+                or RunMetric.StaleItems or RunMetric.LostWrites or RunMetric.ReturnedKeys => [], // Not shown.
             _ => throw Unlisted(metric),
         };
 

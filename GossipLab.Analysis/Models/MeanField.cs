@@ -66,7 +66,7 @@ public static class MeanField
     public static bool Covers(Scenario scenario)
     {
         return scenario.Node.Dissemination is { Mode: DisseminationMode.Push, Stop: StopRule.Never }
-            && scenario.Overlay.Kind == OverlayKind.Complete;
+            && scenario.Overlay.Kind == OverlayKind.Complete && scenario.Payload is null;
     }
 
     /// <summary>Returns the effective fan-out: 1 if a node sends to the same peer twice.</summary>

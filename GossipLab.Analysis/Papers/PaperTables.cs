@@ -21,5 +21,10 @@ public static class PaperTables
         () => LifeguardTable.Table(isReduced ? 1 : 3, isReduced),
         () => SerfCurve.Table(0, isReduced ? 100 : 2_000),
         () => SerfCurve.Table(25, isReduced ? 100 : 2_000),
+        () => StoreTables.OneExchange(isReduced ? 2 : 100),
+        () => StoreTables.Burst(isReduced ? 2 : 40),
+        () => StoreTables.Scuttlebutt(isReduced ? 4 : 200),
+        () => StoreTables.Backlog(isReduced ? 1 : 10),
+        () => StoreTables.Skew(isReduced ? 200 : 5_000),
     ];
 }

@@ -1,5 +1,4 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -44,7 +43,7 @@ public sealed class MeasuredRun
     /// <summary>
     /// Whether every running node has the newest value, if one was set, and believes the first crash, if there was one.
     /// </summary>
-    public bool IsSettled => _spread.IsSettled(Cluster.Census) && _detection.IsSettled;
+    public bool IsSettled => _spread.IsSettled(Cluster.Spread) && _detection.IsSettled;
 
     /// <summary>
     /// Simulates a scenario until all commands are done, all running nodes have the newest value and, with a failure
@@ -63,9 +62,9 @@ public sealed class MeasuredRun
         ArgumentNullException.ThrowIfNull(isCancelled);
         var run = new MeasuredRun(scenario, [], pool ?? new ClusterPool());
         var notBefore = Instant.Zero + atLeast;
-        if (scenario.Commands.Count > 0 && scenario.Commands[^1].At > notBefore)
+        if (scenario.LastCommandAt > notBefore)
         {
-            notBefore = scenario.Commands[^1].At;
+            notBefore = scenario.LastCommandAt;
         }
 
         var result = run.Finish(notBefore, Instant.Zero + limit, isCancelled);
@@ -118,7 +117,7 @@ public sealed class MeasuredRun
 
     private void Update()
     {
-        _spread.Update(Cluster.Now, Cluster.Census);
+        _spread.Update(Cluster.Now, Cluster.Spread);
         _detection.Update();
     }
 
@@ -148,11 +147,11 @@ public sealed class MeasuredRun
         Cluster.RunUntil(end); // Counts the answers to pings that were sent before and needed no event.
         return _detection.Read(new()
         {
-            HasValue = Cluster.Census.Newest != Generation.Zero,
+            HasValue = Cluster.Spread.IsWritten,
             ToHalf = _spread.ToHalf,
             ToMost = _spread.ToMost,
             ToAll = _spread.ToAll,
-            Interval = Cluster.Scenario.Node.Dissemination.Interval,
+            Interval = Cluster.Scenario.Rounds.Interval,
             Lasted = end - Instant.Zero,
             Nodes = Cluster.NodeCount,
             Messages = Cluster.Counters.Sent,
@@ -161,7 +160,8 @@ public sealed class MeasuredRun
             Wasted = Cluster.Counters.ValuesIgnored,
             Useful = Cluster.Counters.ValuesAccepted,
             Running = Cluster.Census.Running,
-            Informed = Cluster.Census.Informed,
+            Informed = Cluster.Spread.Informed,
+            Items = ItemResult.Of(Cluster),
         });
     }
 }
@@ -171,7 +171,7 @@ public sealed class MeasuredRun
 /// </summary>
 internal sealed class SpreadMilestones
 {
-    private Generation _newest = Generation.Zero;
+    private long _write;
     private Instant _writtenAt;
 
     public TimeSpan? ToHalf { get; private set; }
@@ -181,27 +181,26 @@ internal sealed class SpreadMilestones
     public TimeSpan? ToAll { get; private set; }
 
     // A run without a write has nothing to wait for.
-    public bool IsSettled(ValueCensus census) =>
-        _newest == Generation.Zero || (ToAll is not null && census.IsConverged);
+    public bool IsSettled(in SpreadProgress spread) => _write == 0 || (ToAll is not null && spread.IsConverged);
 
-    public void Update(Instant now, ValueCensus census)
+    public void Update(Instant now, in SpreadProgress spread)
     {
-        if (census.Newest != _newest)
+        if (spread.Write != _write)
         {
-            _newest = census.Newest;
+            _write = spread.Write;
             _writtenAt = now;
             ToHalf = null;
             ToMost = null;
             ToAll = null;
         }
 
-        if (_newest == Generation.Zero || census.Running == 0)
+        if (!spread.IsWritten || spread.Running == 0)
         {
             return;
         }
 
-        var informed = (long)census.Informed;
-        var running = (long)census.Running;
+        var informed = (long)spread.Informed;
+        var running = (long)spread.Running;
         if (informed * 2 >= running)
         {
             ToHalf ??= now - _writtenAt;
@@ -212,7 +211,7 @@ internal sealed class SpreadMilestones
             ToMost ??= now - _writtenAt;
         }
 
-        if (census.IsConverged)
+        if (spread.IsConverged)
         {
             ToAll ??= now - _writtenAt;
         }

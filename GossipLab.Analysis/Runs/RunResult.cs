@@ -66,6 +66,9 @@ public sealed record RunResult
     /// <summary>Share of pairs of running nodes with different membership lists at the end; 0 to 1.</summary>
     public double Disagreement { get; init; }
 
+    /// <summary>The results that only a run with many keys has; otherwise null.</summary>
+    public ItemResult? Items { get; init; }
+
     /// <summary>
     /// Returns the value of a metric; positive infinity if the metric does not apply to the run or its goal was not
     /// reached.
@@ -81,6 +84,7 @@ public sealed record RunResult
         RunMetric.RoundsToMost => Seconds(ToMost) / Interval.TotalSeconds,
         RunMetric.Messages => Messages,
         RunMetric.BytesPerNodeSecond => BytesPerNodeSecond,
+        RunMetric.WastedShare when Items is not null => double.PositiveInfinity,
         RunMetric.WastedShare => Wasted + Useful > 0 ? (double)Wasted / (Wasted + Useful) : 0,
         RunMetric.FalseSuspicionsPerNodeHour => PerNodeHour(FalseSuspicions),
         RunMetric.FalseDeathsPerNodeHour => PerNodeHour(FalseDeaths),
@@ -88,6 +92,11 @@ public sealed record RunResult
         RunMetric.SecondsToAllDetections => Seconds(ToAllDetections),
         RunMetric.Refutations => Refutations,
         RunMetric.Disagreement => Disagreement,
+        RunMetric.BytesPerWrite =>
+            Items is { Writes: > 0 } ? (double)Items.Bytes / Items.Writes : double.PositiveInfinity,
+        RunMetric.StaleItems => Items?.Stale ?? double.PositiveInfinity,
+        RunMetric.LostWrites => Items?.Lost ?? double.PositiveInfinity,
+        RunMetric.ReturnedKeys => Items?.Returned ?? double.PositiveInfinity,
         _ => HasValue && Running > 0 ? 1 - (double)Informed / Running : double.PositiveInfinity,
     };
 
@@ -153,4 +162,16 @@ public enum RunMetric : byte
 
     /// <summary>Share of pairs of running nodes with different membership lists at the end; 0 to 1.</summary>
     Disagreement,
+
+    /// <summary>With many keys: the bytes of all exchanges of the run, per write.</summary>
+    BytesPerWrite,
+
+    /// <summary>With many keys: the keys that are not up to date at the end, summed over the running nodes.</summary>
+    StaleItems,
+
+    /// <summary>With many keys: the written values that are gone although no later writer had read them.</summary>
+    LostWrites,
+
+    /// <summary>With many keys: the deleted keys that a running node holds again at the end.</summary>
+    ReturnedKeys,
 }

@@ -36,7 +36,7 @@ public sealed class RunObservations(
     public long EntriesRead { get; private set; }
 
     /// <summary>Number of running nodes that hold the newest value; 0 until a value is set.</summary>
-    public int Informed => Cluster.Census.Informed;
+    public int Informed => Cluster.Spread.Informed;
 
     /// <summary>Number of running nodes.</summary>
     public int Running => Cluster.Census.Running;
@@ -108,7 +108,7 @@ public sealed class RunObservations(
 
     private bool IsWritten => Cluster.Census.Newest != Generation.Zero;
 
-    private long Interval => (long)Cluster.Scenario.Node.Dissemination.Interval.TotalMicroseconds;
+    private long Interval => (long)Cluster.Scenario.Rounds.Interval.TotalMicroseconds;
 
     /// <summary>Returns the number of running nodes that hold a value, of any generation.</summary>
     public int Holders(double value)
@@ -140,7 +140,7 @@ public sealed class RunObservations(
     public double RoundsTo(double share)
     {
         var (since, at) = SpreadTo(share);
-        return new GossipRounds(Cluster.Scenario.Node.Dissemination, since).CountUntil(at);
+        return new GossipRounds(Cluster.Scenario.Rounds, since).CountUntil(at);
     }
 
     /// <summary>
@@ -164,7 +164,7 @@ public sealed class RunObservations(
             throw new ExpressionException("no value has been set yet");
         }
 
-        var end = new GossipRounds(Cluster.Scenario.Node.Dissemination, since).EndOf(rounds);
+        var end = new GossipRounds(Cluster.Scenario.Rounds, since).EndOf(rounds);
         return Cluster.Now >= end || Informed == Running ? chronicle.ReachedBefore(end)
             : throw new ExpressionException("the run has not reached this round yet");
     }
@@ -203,7 +203,10 @@ public sealed class RunObservations(
         ? new NodeId((int)number.Number)
         : throw new ExpressionException($"there is no n{number.Number}: nodes are n0 to n{Cluster.NodeCount - 1}");
 
-    private void CountPairs() => EntriesRead += (long)Cluster.NodeCount * Cluster.NodeCount;
+    /// <summary>Adds to <see cref="EntriesRead"/>.</summary>
+    internal void CountEntries(long count) => EntriesRead += count;
+
+    private void CountPairs() => CountEntries((long)Cluster.NodeCount * Cluster.NodeCount);
 
     private (Instant Since, Instant At) SpreadTo(double share)
     {

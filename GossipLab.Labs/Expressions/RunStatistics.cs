@@ -21,7 +21,7 @@ public sealed class RunStatistics : IRewindable
     private Dictionary<int, Tally> _tallies = [];
     private Dictionary<int, Crash> _crashes = [];
     private List<Instant> _reached = [];
-    private Generation _newest = Generation.Zero;
+    private long _newest;
 
     /// <summary>The moment when the newest value was set; null until then.</summary>
     public Instant? NewestSince { get; private set; }
@@ -69,21 +69,21 @@ public sealed class RunStatistics : IRewindable
     public void OnStep(SimulatedCluster cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
-        var census = cluster.Census;
-        if (census.Newest != _newest)
+        var spread = cluster.Spread;
+        if (spread.Write != _newest)
         {
-            _newest = census.Newest;
+            _newest = spread.Write;
             NewestSince = cluster.Now;
             _reached.Clear();
             ConvergedAt = null;
         }
 
-        if (_newest != Generation.Zero && census.IsConverged)
+        if (spread.IsWritten && spread.IsConverged)
         {
             ConvergedAt ??= cluster.Now;
         }
 
-        while (_newest != Generation.Zero && _reached.Count < census.Informed)
+        while (spread.IsWritten && _reached.Count < spread.Informed)
         {
             _reached.Add(cluster.Now);
         }
@@ -93,7 +93,9 @@ public sealed class RunStatistics : IRewindable
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
         Count(KeyOf(what.Rule, -1, false), stamp.At);
-        if (what.Rule is Rule.ValueAccepted or Rule.ValueCaughtUp)
+        var receivesItem = what is { Kind: NodeEventKind.ItemChanged, ItemState: not ItemState.Gone }
+            && what.From != stamp.Node;
+        if (receivesItem || what.Rule is Rule.ValueAccepted or Rule.ValueCaughtUp)
         {
             LastLearner = stamp.Node;
         }
@@ -169,6 +171,6 @@ public sealed class RunStatistics : IRewindable
 
     private sealed record State(
         Dictionary<int, Tally> Tallies, Dictionary<int, Crash> Crashes,
-        List<Instant> Reached, (Generation Newest, Instant? Since, Instant? ConvergedAt, NodeId Learner) Last)
+        List<Instant> Reached, (long Newest, Instant? Since, Instant? ConvergedAt, NodeId Learner) Last)
         : ObserverState(200 + 48L * Tallies.Count + 40L * Crashes.Count + 8L * Reached.Count);
 }

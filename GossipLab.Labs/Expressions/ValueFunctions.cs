@@ -31,11 +31,11 @@ internal static class ValueFunctions
         Count("fanout", "Number of nodes to which a node gossips in each round.", run =>
             run.Cluster.Scenario.Node.Dissemination.FanOut),
         Count("interval", "Seconds between two gossip rounds.",
-            run => run.Cluster.Scenario.Node.Dissemination.Interval.TotalSeconds),
+            run => run.Cluster.Scenario.Rounds.Interval.TotalSeconds),
         Count("stop_after", "Limit of the stop rule: number of rounds or of useless messages.",
             run => run.Cluster.Scenario.Node.Dissemination.StopAfter),
-        Count("informed", "Number of running nodes that hold the newest value; 0 until a value is set.", run =>
-            run.Informed),
+        Count("informed", "Number of running nodes that hold the newest value, or the key that was written last; 0 "
+            + "until then.", run => run.Informed),
         Count("share", "Share of running nodes that hold the newest value, 0 to 1.", run => run.Share),
         Count("generation", "Highest generation that a running node holds; 0 at the start.",
             run => run.Cluster.Census.Newest.Number),

@@ -52,6 +52,10 @@ internal static class SweepChartText
         RunMetric.SecondsToAllDetections => "Seconds until all nodes detect the crash",
         RunMetric.Refutations => "Refutations",
         RunMetric.Disagreement => "Disagreement at the end",
+        RunMetric.BytesPerWrite => "Many keys: bytes per write",
+        RunMetric.StaleItems => "Many keys: stale copies at the end",
+        RunMetric.LostWrites => "Many keys: lost writes",
+        RunMetric.ReturnedKeys => "Many keys: deleted keys that returned",
         _ => "Share of nodes never informed",
     };
 }

@@ -96,6 +96,9 @@ public sealed partial class SimulatedCluster
     /// <summary>Counts which nodes hold which version of each item; null with the one value.</summary>
     public ItemCensus? Items => Payload?.Census;
 
+    /// <summary>How far the last write has spread, whatever the payload.</summary>
+    public SpreadProgress Spread => Payload is null ? SpreadProgress.Of(Census) : SpreadProgress.Of(Payload.Census);
+
     /// <summary>Counters of messages sent, delivered and lost.</summary>
     public ClusterCounters Counters
     {

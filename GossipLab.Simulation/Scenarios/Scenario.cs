@@ -1,3 +1,4 @@
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -73,6 +74,10 @@ public sealed record Scenario
 
     /// <summary>What the nodes spread; null with the one value.</summary>
     public PayloadDefinition? Payload => Node.Payload as PayloadDefinition;
+
+    /// <summary>The interval and the phase by which rounds are counted; those of the payload if there is one.</summary>
+    public DisseminationOptions Rounds =>
+        Payload is { } payload ? new() { Interval = payload.Interval(Node) } : Node.Dissemination;
 
     /// <summary>The protocols of the catalog that the nodes run.</summary>
     public ProtocolStack Protocols => new(Protocol, Payload);

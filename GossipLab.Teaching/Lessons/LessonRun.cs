@@ -207,7 +207,7 @@ public sealed class LessonRun
     // Invariants and the spread of a value are followed event by event. Without them, the engine's own loop is faster.
     private bool TrySkipTo(Instant moment, Func<bool>? goesOn)
     {
-        if (moment == Instant.Zero || _checks.Length > 0
+        if (moment == Instant.Zero || _checks.Length > 0 || _cluster.Items is not null
             || _cluster.Scenario.Commands.Any(timed => timed.Command is SetValue))
         {
             return true;

@@ -50,6 +50,6 @@ internal sealed class EntryIndex : IReadOnlyCollection<StoreEntry>
         }
     }
 
-    // The default dot precedes all others, whose counters begin at 1.
+    // The default dot precedes those of all entries, whose counters begin at 1.
     private sealed record Row(long Rank, Dot Dot = default, StoreEntry? Entry = null);
 }

@@ -5,7 +5,9 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Protocols.Store;
 
-/// <summary>The value 0 for every key, written long ago by the first nodes in turn.</summary>
+/// <summary>
+/// The value 0 for every key, written long ago by the first nodes in turn. Of retired writers only a counter is left.
+/// </summary>
 internal sealed class InitialContent : IInitialItems
 {
     // Earlier than any clock of a run can show.
@@ -25,7 +27,9 @@ internal sealed class InitialContent : IInitialItems
             _entries[key] = new StoreEntry(write, new Dot(new Origin(writer, 0), key / writers + 1), LongAgo, options);
         }
 
-        Replica = new Replica(options.Shape, _entries);
+        var replica = new Replica(options.Shape, _entries);
+        var retired = Enumerable.Range(0, options.RetiredWriters).Select(index => new Dot(Origin.Retired(index), 1));
+        Replica = replica with { Seen = retired.Aggregate(replica.Seen, (seen, dot) => seen.With(dot)) };
     }
 
     public Replica Replica { get; }

@@ -27,6 +27,8 @@ internal sealed record StoreOptions
 
     public required int InitialWriters { get; init; }
 
+    public required int RetiredWriters { get; init; }
+
     public required ExchangeMethod Exchange { get; init; }
 
     public required TimeSpan Interval { get; init; }
@@ -114,6 +116,14 @@ internal static class StoreSettings
         Group = SettingGroup.Advanced,
     };
 
+    private static readonly RunSetting<GossipNodeOptions> RetiredWriters = PayloadSetting.Of(
+        "retiredWriters", ProtocolSetting.Count("StoreRetiredWriters", usual: 0, min: 0, max: 1_000), UsesDigests) with
+    {
+        Label = "Retired writers",
+        Help = "Number of writers whose disks were replaced before the run. Each keeps its line in every digest.",
+        Group = SettingGroup.Advanced,
+    };
+
     private static readonly RunSetting<GossipNodeOptions> ValueBytes = PayloadSetting.Of(
         "valueBytes", ProtocolSetting.Count("StoreValueBytes", usual: 16, min: 0, max: 10_000)) with
     {
@@ -177,7 +187,7 @@ internal static class StoreSettings
     public static IReadOnlyList<RunSetting<GossipNodeOptions>> All { get; } =
     [
         Exchange, Conflicts, Keys, Interval, PacketBytes, HybridClock, Grace, GraceFromReceipt, InitialWriters,
-        ValueBytes, Comparison, Children, Depth, LeavesInOrder,
+        RetiredWriters, ValueBytes, Comparison, Children, Depth, LeavesInOrder,
     ];
 
     public static int KeysOf(GossipNodeOptions node) => (int)Keys.Get(node);
@@ -188,6 +198,7 @@ internal static class StoreSettings
     {
         Keys = KeysOf(node),
         InitialWriters = (int)InitialWriters.Get(node),
+        RetiredWriters = (int)RetiredWriters.Get(node),
         Exchange = (ExchangeMethod)Exchange.Get(node),
         Interval = IntervalOf(node),
         ValueBytes = (int)ValueBytes.Get(node),

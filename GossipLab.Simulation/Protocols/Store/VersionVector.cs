@@ -11,10 +11,19 @@ internal readonly record struct Origin(NodeId Node, int Life) : IComparable<Orig
 {
     public ulong Hash => KeyedRandom.Mix((ulong)Node.Index << 32 | (uint)Life);
 
+    /// <summary>Returns an origin that wrote before the run, and whose node is unknown.</summary>
+    /// <param name="index">Its number, from 0.</param>
+    public static Origin Retired(int index) => new(NodeId.None, index + 1);
+
     public int CompareTo(Origin other) => (Node.Index, Life).CompareTo((other.Node.Index, other.Life));
 
     // A kill and a restart each begin a life.
-    public override string ToString() => Life == 0 ? $"{Node}" : FormattableString.Invariant($"{Node}.{Life / 2}");
+    public override string ToString() => (Node.IsValid, Life) switch
+    {
+        (false, _) => FormattableString.Invariant($"old {Life}"),
+        (_, 0) => $"{Node}",
+        _ => FormattableString.Invariant($"{Node}.{Life / 2}"),
+    };
 }
 
 /// <summary>Identifies a write: each takes the next counter of its origin, whatever its key.</summary>
