@@ -34,7 +34,7 @@ public sealed class WatchCommandTests : IDisposable
         Assert.Equal((ExitCode.NotWhole, ExitCode.NotWhole), (tooFew, broken));
         Assert.StartsWith("Read-only. The cluster does not list GossipLab.", $"{_out}", StringComparison.Ordinal);
         Assert.Contains("HEALTHY: All 3 members answer and agree.", $"{_out}", StringComparison.Ordinal);
-        Assert.Contains("1 fewer members than expected.", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("1 member fewer than expected.", $"{_out}", StringComparison.Ordinal);
         Assert.Matches("(Down:|No answer from) .*n2", $"{_out}");
     }
 

@@ -137,10 +137,13 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         {
             var overlap = facts.Failed.Count > 0 ? " Members that are down can be among them."
                 : " A server that was removed leaves no name in the list: look for it in the logs.";
-            return $"The cluster lists {facts.MissingServers:N0} fewer servers than its bootstrap_expect.{overlap}";
+            return $"The cluster lists {Fewer(facts.MissingServers, "server")} than its bootstrap_expect.{overlap}";
         }
 
         return missing == 0 || facts.IsOutOfSight
-            ? null : $"The cluster lists {missing:N0} fewer members than expected.";
+            ? null : $"The cluster lists {Fewer(missing, "member")} than expected.";
     }
+
+    private static string Fewer(int count, string noun) =>
+        count == 1 ? $"1 {noun} fewer" : $"{count:N0} fewer {noun}s";
 }

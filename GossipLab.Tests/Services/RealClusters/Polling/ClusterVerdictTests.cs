@@ -64,7 +64,7 @@ public sealed class ClusterVerdictTests
         Assert.Equal("Healthy: All 2 members answer and agree.", TextOf(Round([Left])));
         _assessor = new MemberAssessor(_cluster) { Expected = 3 };
         Assert.Equal(
-            "Down: 1 of 3 members is down. The cluster lists 1 fewer members than expected.", TextOf(Round([Left])));
+            "Down: 1 of 3 members is down. The cluster lists 1 member fewer than expected.", TextOf(Round([Left])));
     }
 
     [Fact]
