@@ -9,7 +9,8 @@ namespace GossipLab.Benchmarks.Sequences;
 internal sealed record RecordedProgram(
     string Name, TimeSpan Detection, Func<ProgramNetwork, int, string, string[]> CommandLine)
 {
-    private const int Servers = 3;
+    /// <summary>Number of the servers of Consul. They are the first members, and the contacts of all.</summary>
+    public const int Servers = 3;
 
     /// <summary>Consul has three servers and three clients, the others three primaries with a replica each.</summary>
     public static IReadOnlyList<RecordedProgram> All { get; } =

@@ -87,6 +87,11 @@ internal sealed class SequenceJudge
             return null; // The replica says so itself.
         }
 
+        if (cause.Kind == FaultKind.NeverJoined && cause.Members.All(one => CouldNotJoin(MemberOf(one), cause.Period)))
+        {
+            return null;
+        }
+
         var faults = FaultsOf(cause);
         var isCovered = cause.Kind == FaultKind.Partition
             || cause.Members.All(member => faults.Exists(fault => fault.Stops(MemberOf(member))));
@@ -112,6 +117,24 @@ internal sealed class SequenceJudge
             _ => null,
         };
     }
+
+    // It was started without a contact in reach, and still had none when the answer last claims that.
+    private bool CouldNotJoin(int member, IncidentPeriod period)
+    {
+        var start = _sequence.Steps.Take(_excerpt.Until).LastOrDefault(step =>
+            step.Kind == FaultAction.Start && step.Members[0] == member && step.At <= period.From + Moment);
+        if (start is null)
+        {
+            return false;
+        }
+
+        var last = (period.Until ?? period.LastSeen ?? _end) - _notice;
+        return HasNoContact(member, start.At) && (last < start.At || HasNoContact(member, last));
+    }
+
+    private bool HasNoContact(int member, TimeSpan at) => Enumerable.Range(0, RecordedProgram.Servers).All(server =>
+        server == member
+        || _faults.Exists(fault => fault.Overlaps(at, at) && (fault.Stops(server) || fault.Separates(member, server))));
 
     private List<PlayedFault> FaultsOf(LikelyCause cause)
     {
@@ -139,6 +162,8 @@ internal sealed class SequenceJudge
         var at = Diagnosis.State?.At ?? _end;
         var isTrue = absent.Kind switch
         {
+            Absence.Down when _excerpt.IsComplete
+                && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since + Moment) => false,
             Absence.Down => _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at - Moment, _end)),
             Absence.Left => !_excerpt.IsComplete || _faults.Exists(fault =>
                 fault.Stops(member) && fault.Step.IsExit && fault.Overlaps(at - Moment, _end)),

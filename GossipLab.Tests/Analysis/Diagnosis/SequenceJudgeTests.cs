@@ -4,7 +4,7 @@ using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>The judge of the benchmark "sequences", on a recording in which n3 froze during a partition.</summary>
+/// <summary>The judge of the benchmark "sequences", on recordings of Consul.</summary>
 public sealed class SequenceJudgeTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
@@ -35,11 +35,28 @@ public sealed class SequenceJudgeTests : IDisposable
         Assert.Contains("until-3 | not named at the end: 41:15 Freeze n5", $"{_output}");
     }
 
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(3, true)]
+    public void The_judge_accepts_a_failed_join_only_of_a_member_without_contacts(int cutOff, bool isWrong)
+    {
+        Judge("consul-starts-without-sending", hour: 15,
+        [
+            ("Freeze", [4], 15, 43), ("Resume", [4], 16, 29), ("Kill", [4], 16, 57),
+            ("DropOutgoing", [cutOff], 17, 13), ("Start", [4], 17, 49), ("Remove", [5], 18, 11), ("End", [], 19, 2),
+        ]);
+
+        Assert.Equal(isWrong, $"{_output}".Contains("no such fault: n5 cannot join", StringComparison.Ordinal));
+    }
+
+    private bool Judge(int[] side, int frozen) => Judge("consul-frozen-before-the-healing", hour: 11,
+        [("Divide", side, 40, 48), ("Freeze", [frozen], 41, 15), ("Heal", [], 41, 41), ("End", [], 42, 30)]);
+
     // All lines count as written after the last fault, so that only the last excerpts have any.
-    private bool Judge(int[] side, int frozen)
+    private bool Judge(string recording, int hour, (string Kind, int[] Members, int Minute, int Second)[] played)
     {
         var folder = _folder.CreateSubdirectory("consul-5").FullName;
-        var logs = PartsOf("sequences/consul-frozen-before-the-healing").Select(part => part.Split('\n')[1..]).ToList();
+        var logs = PartsOf($"sequences/{recording}").Select(part => part.Split('\n')[1..]).ToList();
         foreach (var (member, lines) in logs.Index())
         {
             File.WriteAllLines(Path.Combine(folder, $"n{member + 1}.log"), lines);
@@ -49,15 +66,11 @@ public sealed class SequenceJudgeTests : IDisposable
         {
             Kind = kind,
             Members = members,
-            At = new DateTime(2026, 12, 29, 11, minute, second, DateTimeKind.Utc) - DateTime.MinValue,
+            At = new DateTime(2026, 12, 29, hour, minute, second, DateTimeKind.Utc) - DateTime.MinValue,
             Lines = logs.Select(lines => kind == "End" ? lines.Length : 0),
         };
 
-        object[] steps =
-        [
-            Step("Divide", side, 40, 48), Step("Freeze", [frozen], 41, 15), Step("Heal", [], 41, 41),
-            Step("End", [], 42, 30),
-        ];
+        var steps = played.Select(step => Step(step.Kind, step.Members, step.Minute, step.Second));
         File.WriteAllText(Path.Combine(folder, "steps.json"), JsonSerializer.Serialize(steps));
         return SequenceBenchmark.Judge(_folder.FullName, _output);
     }
