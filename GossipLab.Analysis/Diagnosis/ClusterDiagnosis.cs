@@ -89,6 +89,7 @@ public sealed record ClusterDiagnosis
         var search = new IncidentSearch(facts);
         var causes = isQuiet ? [] : search.FindCauses();
         causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
+        causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
             return WithoutEvents(log);
@@ -128,7 +129,11 @@ public sealed record ClusterDiagnosis
             },
             Summary = summary,
             Notes = [.. DataLosses.Describe(facts), .. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
-            Causes = [.. causes.Select(one => DiagnosisNotes.WithConfiguration(Reservations.Add(facts, one), log))],
+            Causes =
+            [
+                .. causes.Select(one => Onsets.Amend(facts, Reservations.Add(facts, one)))
+                    .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
+            ],
             Others = [.. unexplained, .. isExplained ? [] : harmless],
             State = state,
             Interruptions = InterruptionSearch.Find(facts, state),

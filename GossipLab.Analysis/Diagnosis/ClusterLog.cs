@@ -19,6 +19,9 @@ public sealed record ClusterLog
     /// <summary>The lines of clients that miss or find a server. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> ServerSearches { get; init; } = [];
 
+    /// <summary>The lines in which nodes write their own host. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> OwnHosts { get; init; } = [];
+
     /// <summary>The refused connections to the port of Raft. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftRefusals { get; init; } = [];
 

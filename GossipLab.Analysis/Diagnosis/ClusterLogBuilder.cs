@@ -120,29 +120,32 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
-        log = WithRaftApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
 
-    private static ClusterLog WithRaftApart(ClusterLog log)
+    // These lines are not about the membership, so the rules that read all events must not see them.
+    private static ClusterLog WithSideEventsApart(ClusterLog log)
     {
-        LogEvent[] raft = [.. log.Events.Where(IsOfRaft)];
-        return raft.Length == 0 ? log : log with
+        LogEvent[] side = [.. log.Events.Where(IsSideEvent)];
+        return side.Length == 0 ? log : log with
         {
-            Elections = [.. raft.Where(IsOfLeader)],
+            Elections = [.. side.Where(IsOfLeader)],
             ServerSearches =
-                [.. raft.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
-            RaftRefusals = [.. raft.Where(found => found.Kind == LogEventKind.RaftRefused)],
-            RaftTimeouts = [.. raft.Where(found => found.Kind == LogEventKind.RaftTimeout)],
-            Events = [.. log.Events.Where(found => !IsOfRaft(found))],
+                [.. side.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
+            RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
+            RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
+            OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
+            Events = [.. log.Events.Where(found => !IsSideEvent(found))],
         };
 
         static bool IsOfLeader(LogEvent found) =>
             found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
 
-        static bool IsOfRaft(LogEvent found) => IsOfLeader(found) || found.Kind == LogEventKind.RaftTimeout
+        static bool IsSideEvent(LogEvent found) => IsOfLeader(found)
+            || found.Kind is LogEventKind.RaftTimeout or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }
 

@@ -31,7 +31,7 @@ internal static class Consequences
                     .FirstOf(found => IsVerdict(found) && ReasonsOf(facts, down).Contains(found.Subject))?.At ?? from;
                 yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over at "
                     + $"{LogTime.Write(won.At)}, {LogFacts.Seconds(won.At - noticed)} after the failure was noticed. "
-                    + "Clients also waited until it was noticed.", found => found == won);
+                    + "Requests may have failed before it was noticed.", found => found == won);
             }
 
             if (!HasOtherPrimaryFailed(facts, members, from, ok?.At ?? facts.End))

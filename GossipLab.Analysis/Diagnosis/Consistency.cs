@@ -16,7 +16,8 @@ internal static class Consistency
         int[] silent = [.. state.Absent.Where(one => one.Kind == Absence.Silent).Select(one => one.Member)];
         if (Recoveries.HaveRestoredMajority(facts, silent))
         {
-            return $"No line tells whether each of {facts.NamesOf(silent)} runs again: a node that wakes up often "
+            var each = silent.Length == 1 ? "" : "each of ";
+            return $"No line tells whether {each}{facts.NamesOf(silent)} runs again: a node that wakes up often "
                 + "writes none. CLUSTER NODES shows it.";
         }
 

@@ -219,6 +219,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         var isOnlyEnd = cause is { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown, Outages.Count: 1 };
         var since = isOnlyEnd && cause?.Members.Count == 1 ? cause.Period.From : outage.From;
+        var onset = kind == Absence.Down && shutdown is null ? Onsets.Of(facts, outage) : outage.From;
+        if (onset > outage.From)
+        {
+            since = onset;
+        }
+
         if (kind == Absence.Down && shutdown?.At > since)
         {
             since = shutdown.Value.At;
@@ -389,7 +395,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         if (same[0].Kind == Absence.Silent
             && Recoveries.HaveRestoredMajority(facts, [.. same.Select(absent => absent.Member)]))
         {
-            return $"the majority is back, so at least one of {names} runs again, if these are the logs of all nodes";
+            var who = isOne ? $"{names} seems to run" : $"at least one of {names} runs";
+            return $"the majority is back, so {who} again, if these are the logs of all nodes";
         }
 
         if (same[0].Kind == Absence.Silent)

@@ -135,7 +135,8 @@ internal static class FrozenProcesses
         var outage = freezes[0];
         var member = outage.Member;
         var name = facts.NameOf(outage.Member);
-        var duration = LogFacts.Count(Math.Max(1, (int)(outage.End - outage.From).TotalSeconds), "second");
+        var seconds = (int)(outage.End - Onsets.Of(facts, outage)).TotalSeconds;
+        var duration = LogFacts.Count(Math.Max(1, seconds), "second");
         var evidence = new List<LogEvidence>
         {
             facts.Cite($"{LogFacts.Count(outage.Accusers.Count, "member")} got no answer from {name} between "

@@ -282,7 +282,7 @@ internal static class InterruptionSearch
         var mayBeHealthy = facts.AllOutages.Any(outage => (outage.From - all.From).Duration() <= SameEnd
             && Recoveries.FindLossBefore(facts, outage) is not null);
         var before = IsCertain(same) && !mayBeHealthy
-            ? "; clients of the failed primary had also waited until it was missed" : "";
+            ? "; requests to the failed primary may have failed before that" : "";
         return $"{whole}{facts.NamesOf(all.Members)} refused commands {DescribeTime(same)}{before}.";
     }
 
@@ -311,10 +311,10 @@ internal static class InterruptionSearch
     private static string DescribeGap(LogFacts facts, List<Report> same)
     {
         var all = Summarize(same);
-        var first = same[^1].First.At - all.From > SameStart ? ", the first" : "";
-        var start = $"{facts.NamesOf(all.Members)} found no leader{first} at {LogTime.Write(all.From)}";
+        var first = LogTime.Write(all.From);
         var last = LogTime.Write(same.Max(report => report.Last));
-        var again = last == LogTime.Write(all.From) ? "" : $", and again until {last}";
+        var when = last == first ? $"at {first}" : $"at times between {first} and {last}";
+        var start = $"{facts.NamesOf(all.Members)} found no leader {when}";
         var end = all switch
         {
             { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
@@ -322,7 +322,7 @@ internal static class InterruptionSearch
             _ => ". No line tells when that ended.",
         };
         var view = all.Members.Count == 1 ? "its own view" : "their own view";
-        return $"{start}{again}{end} That is {view}, and does not tell when or whether the cluster had none.";
+        return $"{start}{end} That is {view}, and does not tell when or whether the cluster had none.";
     }
 
     private static string DescribeServerless(LogFacts facts, List<Report> same)

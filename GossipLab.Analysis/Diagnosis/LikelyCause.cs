@@ -6,7 +6,7 @@ public enum FaultKind
     /// <summary>A process was stopped for a while and then continued.</summary>
     FrozenProcess,
 
-    /// <summary>A process ended, so the others were right.</summary>
+    /// <summary>A process crashed, was killed, or ended otherwise.</summary>
     StoppedProcess,
 
     /// <summary>Several processes ended or restarted at about the same time.</summary>

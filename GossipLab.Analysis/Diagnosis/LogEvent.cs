@@ -304,4 +304,7 @@ public enum LogEventKind
 
     /// <summary>The author has not heard from the subject for a timeout. No majority has agreed yet.</summary>
     PossiblyFailing,
+
+    /// <summary>The author has learned the host at which another node reaches it.</summary>
+    OwnHost,
 }

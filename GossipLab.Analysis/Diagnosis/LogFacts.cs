@@ -26,6 +26,7 @@ internal sealed class LogFacts
     private readonly EventIndex _written;
     private readonly EventIndex _about;
     private readonly EventIndex _leaves;
+    private readonly ILookup<int, LogOutage> _outagesByMember;
 
     public LogFacts(ClusterLog log)
     {
@@ -42,6 +43,7 @@ internal sealed class LogFacts
         End = log.Members.Max(member => member.Last) ?? TimeSpan.Zero;
         AllOutages = LogOutage.Find(log);
         Outages = AllOutages;
+        _outagesByMember = AllOutages.ToLookup(outage => outage.Member);
         Starts = new ProcessStarts(this);
         Joins = new FailedJoins(this);
         Problems = [.. log.Events.Where(found => IsProblem(found) && !IsOfLeave(found))];
@@ -89,6 +91,9 @@ internal sealed class LogFacts
     /// The member whose log is the only one; -1 if there are more. It reports all problems, so it stands out by itself.
     /// </summary>
     public int OnlyAuthor => Authors is [var only] ? only : -1;
+
+    /// <summary>Returns all outages of a member.</summary>
+    public IEnumerable<LogOutage> OutagesOf(int member) => _outagesByMember[member];
 
     /// <summary>Returns all events of a period.</summary>
     public IEnumerable<LogEvent> Within(TimeSpan from, TimeSpan to) => EventIndex.Within(_events, from, to);

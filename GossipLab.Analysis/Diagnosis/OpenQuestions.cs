@@ -6,6 +6,8 @@ internal static class OpenQuestions
     public const string LongerLogs = "A longer part of the logs, from before the first problem on, may tell it.";
 
     private const int MinRepeats = 2;
+    private const int MaxProblemsOfWork = 1_000;
+    private static readonly TimeSpan MaxWork = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
     public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log)
@@ -49,6 +51,11 @@ internal static class OpenQuestions
         var accused = facts.Problems.Where(found => found.Subject < facts.MemberCount && found.Subject != found.Author)
             .CountBy(found => found.Subject).OrderByDescending(one => one.Value).ThenBy(one => one.Key)
             .Select(one => one.Key).ToList();
+        if (Apart(facts) is null && DescribePossibleWork(facts, accused) is { } work)
+        {
+            return work;
+        }
+
         var signs = Apart(facts) ?? accused switch
         {
             _ when ScatteredLosses.IsEverywhere(facts) => ScatteredLosses.Description,
@@ -64,6 +71,51 @@ internal static class OpenQuestions
     public static string Unencrypted(LogFacts facts, int[] senders) =>
         $"{facts.NamesOf(senders)} is no known member and sends unencrypted data. If it should be a member, give it "
         + "the encryption key. If it is a health check or a scanner, this is harmless.";
+
+    // No line tells whether somebody meant it. So the answer calls it neither a problem nor harmless.
+    private static string? DescribePossibleWork(LogFacts facts, List<int> accused)
+    {
+        if (facts.Problems.Count == 0 || facts.Problems.Count > MaxProblemsOfWork)
+        {
+            return null;
+        }
+
+        if (facts.Problems.TrueForAll(found => IsRemovalAndShutdown(facts, found)))
+        {
+            int[] removed = [.. facts.Problems.Select(found => found.Author).Distinct().Order()];
+            return $"{facts.NamesOf(removed)} refused commands just before a shutdown, and no line takes a node for "
+                + "failed. A planned removal (del-node) causes these lines. If you planned none, check the network.";
+        }
+
+        var outages = facts.AllOutages.Where(outage => !outage.First.IsSecondPool).ToList();
+        var areInTurn = outages is [{ ReturnedAt: not null }] or [_, _, ..]
+            && outages.DistinctBy(outage => outage.Member).Count() == outages.Count
+            && outages.Zip(outages.Skip(1)).All(pair => EndOf(pair.First) < pair.Second.From);
+        if (!areInTurn || !facts.Log.Program.ReportsProbes || !outages.TrueForAll(one => MayBeRestart(facts, one))
+            || !facts.Problems.TrueForAll(found => outages.Exists(outage => IsAccusationIn(found, outage))))
+        {
+            return null;
+        }
+
+        var names = facts.NamesOf([.. outages.Select(outage => outage.Member)]);
+        var what = outages.Count == 1 ? "did not answer for a while, and returned" : "missed pings one after the other";
+        return $"{names} {what}. A planned restart causes these lines, and so does a fault. {NextStep(facts, accused)}";
+    }
+
+    private static bool IsRemovalAndShutdown(LogFacts facts, LogEvent found) =>
+        found is { Kind: LogEventKind.LostMajority, IsUnconfirmed: true }
+        && OwnLines.FindFinalShutdown(facts, found.Author)?.At - found.At <= MaxWork;
+
+    private static bool MayBeRestart(LogFacts facts, LogOutage outage) =>
+        outage is { IsOpen: false, IsListening: false } && EndOf(outage) - outage.From <= MaxWork
+        && !facts.Log.Members[outage.Member].HasFile;
+
+    // No line tells when a suspicion was refuted, so the next one about that member can come much later.
+    private static TimeSpan EndOf(LogOutage outage) => outage.IsFailed ? outage.End : outage.To;
+
+    private static bool IsAccusationIn(LogEvent found, LogOutage outage) => found.Subject == outage.Member
+        && outage.Contains(found.At)
+        && (found.IsFailure || found.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing);
 
     private static string? Apart(LogFacts facts)
     {

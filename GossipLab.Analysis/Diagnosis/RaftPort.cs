@@ -10,6 +10,9 @@ internal static class RaftPort
     // A leader tries a server again after 10 s at the latest.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
 
+    // From the start of a block until its first timeout.
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
+
     /// <summary>Returns the refusals of a member. The port tells the member only if no other has that host.</summary>
     public static IEnumerable<LogEvent> RefusalsOf(LogFacts facts, int member)
     {
@@ -73,15 +76,19 @@ internal static class RaftPort
         }
 
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
+        var loss = FindLossOfLeadership(facts, members, timeouts[0]);
+        var from = loss?.At ?? timeouts[0].At;
+        var before = loss is not { } step ? "" : $" The first timeout came at {LogTime.Write(timeouts[0].At)}, but "
+            + $"{facts.NameOf(step.Author)} had stepped down as the leader before, which a block causes too.";
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
-            Title = $"Connections to the port of Raft timed out between {between}.",
+            Title = $"Connections to the port of Raft timed out between {between}.{before}",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
                 + "network policies. A server that is cut off there cannot vote, and requests to it fail.",
             IsStated = true,
-            From = timeouts[0].At,
+            From = from,
             To = timeouts[^1].At,
-            Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },
+            Period = new IncidentPeriod(from, Until: null) { LastSeen = timeouts[^1].At },
             For =
             [
                 new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no line near them shows "
@@ -100,6 +107,14 @@ internal static class RaftPort
         .. events.Where(found => found.Line >= 0).Take(MaxCited)
             .Select(found => $"{facts.NameOf(found.Author)}: {facts.Log.Texts[found.Line]}"),
     ];
+
+    // A leader notices a block within seconds. A new connection is tried only later, and takes 10 s to time out.
+    private static LogEvent? FindLossOfLeadership(LogFacts facts, int[] members, LogEvent timeout) =>
+        facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipLost && members.Contains(found.Author)
+            && found.At < timeout.At && timeout.At - found.At <= MaxDelay
+            && !GossipTrouble.IsNear(facts, found, MaxPause)
+            && !facts.By(found.Author, found.At - MaxPause, timeout.At)
+                .Any(own => own.Kind == LogEventKind.Stopped || facts.Restarts.Contains(own)));
 
     // The author's log has to show the join: without it, the member can have failed before that log begins.
     private static bool IsInGossip(LogFacts facts, LogEvent timeout)

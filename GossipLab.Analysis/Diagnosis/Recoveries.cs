@@ -104,16 +104,23 @@ internal static class Recoveries
     /// </summary>
     public static bool HaveRestoredMajority(LogFacts facts, IReadOnlyList<int> silent)
     {
+        if (silent.Count == 0)
+        {
+            return false;
+        }
+
+        var ended = RefusingPrimaries.FindStopped(facts, []).SelectMany(cause => cause.Members);
+        var missed = silent.Union(ended).ToList();
         var outages = facts.AllOutages.Reverse().DistinctBy(one => one.Member)
-            .Where(one => silent.Contains(one.Member)).ToList();
-        if (silent.Count < 2 || outages.Count < silent.Count
+            .Where(one => missed.Contains(one.Member)).ToList();
+        if (missed.Count < 2 || outages.Count < missed.Count
             || outages.Exists(one => one.IsOpen || one.First.Kind != LogEventKind.Unheard))
         {
             return false;
         }
 
         var from = outages.Min(one => one.From);
-        return facts.AllOutages.All(one => silent.Contains(one.Member) || (!one.IsOpen && one.End < from))
+        return facts.AllOutages.All(one => missed.Contains(one.Member) || (!one.IsOpen && one.End < from))
             && !facts.Within(from, facts.End).Any(found => found.Kind == LogEventKind.Started)
             && !facts.Within(outages.Max(one => one.End), facts.End).Any(MajorityLosses.IsRefusal);
     }

@@ -34,6 +34,9 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     // A larger cluster is simulated as a sample whose timers are those of the whole.
     private const int SampleSize = 100;
 
+    // So few lines of other faults cannot make a figure differ.
+    private const double MaxForeignShare = 0.1;
+
     private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
@@ -64,6 +67,8 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
 
     private bool IsStated { get; init; }
 
+    private bool IsMixed { get; init; }
+
     private int MemberCount { get; init; }
 
     private string Simulated => MemberCount > SampleSize
@@ -79,10 +84,14 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
                 return "So the cause is withdrawn.";
             }
 
-            return IsStated
-                ? "The cause stands, because lines of the logs state it."
-                : "That neither confirms nor refutes it: the logs may be a part, the settings may differ, or faults "
-                    + "may overlap.";
+            if (IsStated)
+            {
+                return "The cause stands, because lines of the logs state it.";
+            }
+
+            return IsMixed
+                ? "That does not refute it: the logs have other problems at that time, which the runs lack."
+                : "That neither confirms nor refutes it: the logs may be a part, or the settings may differ.";
         }
     }
 
@@ -117,18 +126,15 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         {
             Replay = shown with { Scenario = shown.Scenario with { Seed = 1 } },
             MemberCount = diagnosis.Log.MemberCount,
-            Rivals = rivals,
+            Rivals = trial.IsMixed ? Array.FindAll(rivals, rival => rival.IsMatch) : rivals,
+            IsMixed = trial.IsMixed,
             IsStated = cause.IsStated,
-            IsRefuted = !cause.IsStated && !check.IsMatch && !HasOverlap(diagnosis, cause)
+            IsRefuted = !cause.IsStated && !check.IsMatch && !trial.IsMixed
                 && (check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Direction })
                     || (isWhole && Array.Exists(rivals, rival => rival.IsMatch)
                         && check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Rate }))),
         };
     }
-
-    // The simulation has one fault, so it cannot refute a cause whose figures a second one has changed.
-    private static bool HasOverlap(ClusterDiagnosis diagnosis, LikelyCause cause) => diagnosis.Causes.Skip(1)
-        .Any(other => !other.IsHarmless && other.Period.From <= cause.To && !(other.Period.Until < cause.From));
 
     private static RivalCheck? TryRival(Trial trial, LikelyCause cause, FaultKind kind)
     {
@@ -162,15 +168,29 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
             var longest = cause.Members.Count > SampleSize ? MinDuration : MaxDuration;
             _duration = TimeSpan.FromTicks(Math.Clamp((cause.To - cause.From).Ticks, MinDuration.Ticks, longest.Ticks));
 
-            // What another cause explains says nothing about this one.
-            var others = diagnosis.Causes.Skip(1).SelectMany(other => other.Problems).ToHashSet();
-            _logged =
-            [
-                .. diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + _duration)
-                    .Where(found => !others.Contains(found))
-                    .Select(found => found with { At = found.At - cause.From }),
-            ];
+            // What belongs to another incident says nothing about this one, whether or not that has a cause.
+            var end = cause.From + _duration;
+            var others = diagnosis.Causes.Skip(1).Concat(diagnosis.Others).ToList();
+            var overlapping = others.FindAll(other =>
+                !other.IsHarmless && other.Period.From <= end && !(other.Period.Until < cause.From));
+            var own = cause.Problems.ToHashSet();
+            var foreign = others.SelectMany(other => other.Problems).ToHashSet();
+            var unexplained = overlapping.Where(other => other.Problems.Count == 0)
+                .SelectMany(other => other.Members).ToHashSet();
+            var lines = diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= end && IsKept(found))
+                .ToList();
+            var compared = lines.FindAll(found =>
+                found.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered);
+            IsMixed = overlapping.Count > 0
+                || compared.Count(found => !own.Contains(found)) > MaxForeignShare * compared.Count;
+            _logged = lines.ConvertAll(found => found with { At = found.At - cause.From });
+
+            bool IsKept(LogEvent found) => own.Contains(found) || !(foreign.Contains(found)
+                || unexplained.Contains(found.Author) || unexplained.Contains(found.Subject));
         }
+
+        // Whether a second fault can have changed the figures. The runs have one fault, so they then refute nothing.
+        public bool IsMixed { get; }
 
         // Returns null if the fault cannot be simulated, or if no figure can be compared.
         public ReplayCheck? Run(LikelyCause cause, int delayMs, int seeds)

@@ -154,7 +154,7 @@ internal static class StoppedProcesses
                 " after a hang, with no shutdown in the logs: a crash or a kill.",
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
             EndKind.Stopped when ends.Exists(end => end.IsUnheard) => ", if these are the logs of all nodes.",
-            EndKind.Stopped => ", so the others were right to suspect a failure.",
+            EndKind.Stopped => ".",
             _ when ends.Exists(end => end.Outage?.From < end.Shutdown?.At) =>
                 ", but had been missed before that. Either the clocks differ, or another fault came first.",
             _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
@@ -257,7 +257,8 @@ internal static class StoppedProcesses
             else if (restart is null && HasEnded(facts, outage, outages[outage.Member]))
             {
                 var endedAt = lost.FindEndOf(outage);
-                var isRefusing = outage.IsRefusing || endedAt is not null || RaftPort.During(facts, outage).Any();
+                var isRefusing = outage.IsRefusing || endedAt is not null || RaftPort.During(facts, outage).Any()
+                    || RefusingPrimaries.FindRefusals(facts, outage.Member).Count > 0;
 
                 // Only a member's own probe shows whether a connection was accepted.
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
@@ -399,6 +400,14 @@ internal static class StoppedProcesses
         if (ofRaft.Count > 0)
         {
             yield return RaftPort.Cite(facts, ofRaft);
+        }
+
+        foreach (var end in ends.Where(end => end is { IsRefusing: true, EndedAt: null }).Take(MaxCitedEnds))
+        {
+            if (RefusingPrimaries.FindRefusals(facts, end.Member) is [_, ..] refusals)
+            {
+                yield return RefusingPrimaries.Cite(facts, end.Member, refusals);
+            }
         }
 
         var restarts = ends.Select(end => end.Restart).OfType<LogEvent>().ToHashSet();

@@ -7,6 +7,7 @@ internal sealed class UnheardNodes(ClusterLog log)
 {
     private const int MaxLosses = 200;
     private const int MinMajority = 3;
+    private const int MinMissing = 2;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // Nodes notice a loss up to half of a usual timeout apart, and a primary reports its end 5 s late.
@@ -43,10 +44,15 @@ internal sealed class UnheardNodes(ClusterLog log)
                     .Where(member => IsSilent(member, loss.At) && !MayRefuseAlready(member, loss)),
             ];
 
-            // If the logs end here, a majority that still runs has had no time to name this node.
+            // If the logs end here, a majority that still runs has had no time to name this node. Then only those
+            // count that have reported their end, if they can have taken the majority.
             if (silent.Length >= MinMajority && 2 * silent.Length > files && lastLine - loss.At < Together / 2)
             {
-                continue;
+                silent = Array.FindAll(silent, member => HasJustEnded(member, loss.At) && !IsReplica(member, loss.At));
+                if (silent.Length < MinMissing)
+                {
+                    continue;
+                }
             }
 
             // Replicas do not make the majority. They stay silent also if only the primaries miss each other.
@@ -75,6 +81,9 @@ internal sealed class UnheardNodes(ClusterLog log)
     private LogEvent? FindEndElsewhere(LogEvent loss) => Enumerable.Range(0, log.MemberCount)
         .SelectMany(member => _written.Of(member, loss.At, loss.At + Together))
         .Where(found => found.Kind == LogEventKind.LostMajority).Select(FindEnd).MinBy(end => end?.At);
+
+    private bool HasJustEnded(int member, TimeSpan at) => _written.Of(member, at - 3 * Together, at)
+        .LastOf(OwnLines.IsStartOrStop)?.Kind == LogEventKind.Stopped;
 
     private bool IsReplica(int member, TimeSpan at) => _written.Of(member, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted)?.Kind

@@ -101,6 +101,7 @@ internal static class RedisLog
             OfId(" possibly failing", LogEventKind.PossiblyFailing),
             OfId("mismatching sender ID. About node", LogEventKind.Mentioned),
             new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
+            OfAuthor("IP address for this node updated to ", LogEventKind.OwnHost) with { Read = ReadAddress },
             OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
             OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),

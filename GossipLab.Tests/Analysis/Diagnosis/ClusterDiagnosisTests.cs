@@ -156,6 +156,26 @@ public sealed class ClusterDiagnosisTests
     }
 
     [Fact]
+    public void The_lines_of_a_fault_without_a_cause_are_not_compared()
+    {
+        var diagnosis = Diagnose(Read("sequences/consul-killed-beside-an-unknown-fault")).WithSimulation();
+
+        Assert.Equal("client6 stopped.", Assert.Single(diagnosis.Causes).Title);
+        Assert.True(diagnosis.Check?.IsMatch);
+    }
+
+    [Fact]
+    public void Lines_that_belong_to_no_incident_withdraw_no_cause()
+    {
+        var diagnosis = Diagnose(Read("sequences/consul-killed-beside-an-unknown-fault")) with { Others = [] };
+
+        var check = diagnosis.WithSimulation().Check;
+
+        Assert.False(check?.IsRefuted);
+        Assert.EndsWith("at that time, which the runs lack.", check?.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_cause_whose_figures_differ_is_withdrawn()
     {
         var real = Diagnose(Read("udp-blocked-member"));

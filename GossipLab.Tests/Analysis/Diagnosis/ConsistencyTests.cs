@@ -40,7 +40,7 @@ public sealed class ConsistencyTests
         var diagnosis = Of("consul-crash-within-a-side");
 
         Assert.Contains("n4 and n5 are down", diagnosis.State?.Text);
-        Assert.StartsWith("n5 stopped, so", diagnosis.Incidents[^1].Title);
+        Assert.StartsWith("n5 stopped.", diagnosis.Incidents[^1].Title);
         Assert.Equal("since 10:09:05, still going on", $"{diagnosis.Incidents[^1].Period}");
     }
 

@@ -8,7 +8,7 @@ public sealed class ConsulLifecycleTests
 {
     [Fact]
     public void A_leader_that_is_lost_soon_after_a_restart_is_missed() => Assert.StartsWith(
-        "server2 found no leader at 17:12:52, and again until 17:13:01. No line tells of a new one",
+        "server2 found no leader at times between 17:12:52 and 17:13:01. No line tells of a new one",
         Assert.Single(Of("restarted-without-leader").Interruptions).Text);
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class InterruptionTests
     public void Each_outage_between_restarts_is_reported_with_its_times() => Assert.Equal(
         [
             "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 refused commands for 0.7 s, from 06:59:42 "
-                + "to 06:59:43; clients of the failed primary had also waited until it was missed.",
+                + "to 06:59:43; requests to the failed primary may have failed before that.",
             "The cluster was unavailable, if these are the logs of all nodes: 7411, 7414, 7415 and "
                 + "7416 refused commands for some or all of the 9.5 s from 06:59:55 to 07:00:05.",
         ],
@@ -30,7 +30,7 @@ public sealed class InterruptionTests
     [Fact]
     public void The_loss_of_a_leader_ends_with_the_next_election() => Assert.Equal(
         [
-            "n1 and n3 found no leader at 05:47:41, and again until 05:47:50, then learned of a new one by 05:47:50. "
+            "n1 and n3 found no leader at times between 05:47:41 and 05:47:50, then learned of a new one by 05:47:50. "
                 + "That is their own view, and does not tell when or whether the cluster had none.",
             "n5 knew no server at 05:49:38. None is found later, so that seems to be still going on. Requests that "
                 + "need a server fail there, such as writes and lookups without a cache.",

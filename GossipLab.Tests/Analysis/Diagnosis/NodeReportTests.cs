@@ -53,8 +53,8 @@ public sealed class NodeReportTests
         var diagnosis = Diagnose(Read("sequences/valkey-wiped-at-once"));
         var evidence = Diagnose(Read(Crash)).Causes.SelectMany(cause => cause.For);
 
-        Assert.Contains(diagnosis.Interruptions, one => one.Text.EndsWith("waited until it was missed."));
-        Assert.Contains(evidence, one => one.Text.EndsWith("Clients also waited until it was noticed."));
+        Assert.Contains(diagnosis.Interruptions, one => one.Text.EndsWith("may have failed before that."));
+        Assert.Contains(evidence, one => one.Text.EndsWith("Requests may have failed before it was noticed."));
     }
 
     [Fact]

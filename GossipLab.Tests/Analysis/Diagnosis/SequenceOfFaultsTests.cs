@@ -89,7 +89,7 @@ public sealed class SequenceOfFaultsTests
 
     [Fact]
     public void One_election_ends_one_interruption() => Assert.StartsWith(
-        "c1 and c5 found no leader, the first at 09:12:41, and again until 09:13:03, then learned",
+        "c1 and c5 found no leader at times between 09:12:41 and 09:13:03, then learned",
         Assert.Single(Of("consul-no-leader").Interruptions).Text);
 
     [Fact]

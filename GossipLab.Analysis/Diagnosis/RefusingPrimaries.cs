@@ -1,0 +1,96 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Ties the refused connections of a replica to its primary, by the address that the primary has written into its own
+/// log. That shows the end of a process only if it is also missed and silent, because a firewall can refuse too.
+/// </summary>
+internal static class RefusingPrimaries
+{
+    // A replica that is refused tries again every second.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the attempts that the address of a member refused after the end of its log.</summary>
+    public static List<LogEvent> FindRefusals(LogFacts facts, int member)
+    {
+        if (FindAddress(facts, member) is not { } address || facts.Log.Members[member].Last is not { } last)
+        {
+            return [];
+        }
+
+        var refusals = new List<LogEvent>();
+        var dialed = new Dictionary<int, string>();
+        foreach (var found in facts.Within(last, facts.End))
+        {
+            if (found.Kind == LogEventKind.Following)
+            {
+                dialed[found.Author] = facts.AddressOf(found);
+            }
+            else if (found.Kind == LogEventKind.PrimaryRefused && dialed.GetValueOrDefault(found.Author) == address)
+            {
+                refusals.Add(found);
+            }
+        }
+
+        return refusals;
+    }
+
+    /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>
+    public static List<LikelyCause> FindStopped(LogFacts facts, List<LikelyCause> causes)
+    {
+        var explained = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
+        var outages = facts.Outages.Where(outage => outage.First.Kind == LogEventKind.Unheard)
+            .Where(outage => facts.Log.Members[outage.Member].Last < outage.From && !facts.HasLeft(outage.Member))
+            .ExceptBy(explained, outage => outage.Member);
+        return
+        [
+            .. from outage in outages
+               let refusals = FindRefusals(facts, outage.Member)
+               where refusals.Count > 0 && facts.End - refusals[^1].At <= MaxPause
+               select Describe(facts, outage, refusals),
+        ];
+    }
+
+    /// <summary>Returns the refusals of a member as evidence.</summary>
+    public static LogEvidence Cite(LogFacts facts, int member, List<LogEvent> refusals) => facts.Cite(
+        $"From {LogTime.Write(refusals[0].At)} on, the replica {facts.NameOf(refusals[0].Author)} was refused at "
+        + $"{FindAddress(facts, member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
+        + "firewall rejects the connections.", found => found == refusals[0]);
+
+    private static LikelyCause Describe(LogFacts facts, LogOutage outage, List<LogEvent> refusals)
+    {
+        var first = refusals[0].At;
+        var from = first < outage.From ? first : outage.From;
+        var before = first < outage.From ? "" : " It was missed before that, so it may have hung first.";
+        return new LikelyCause(FaultKind.StoppedProcess, [outage.Member])
+        {
+            Title = $"{facts.NameOf(outage.Member)} had stopped by {LogTime.Write(first)}: the connections of its "
+                + $"replica are refused.{before}",
+            Advice = StoppedProcesses.Advice,
+            IsStated = true,
+            From = from,
+            To = refusals[^1].At,
+            Period = new IncidentPeriod(from, Until: null),
+            For = [Cite(facts, outage.Member, refusals)],
+        };
+    }
+
+    // The line has only the host, so no other node may be known there. After a restart, the host can be another.
+    private static string? FindAddress(LogFacts facts, int member)
+    {
+        if (facts.Log.OwnHosts.LastOf(found => found.Author == member) is not { } own
+            || facts.Next(member, LogEventKind.Started, own.At) is not null)
+        {
+            return null;
+        }
+
+        var host = facts.AddressOf(own);
+        if (facts.Log.OwnHosts.Any(other => other.Author != member && other.Address == own.Address)
+            || LogAddress.IsLocal(host))
+        {
+            return null;
+        }
+
+        var there = facts.Log.Addresses.Where(address => address != host && LogAddress.Host(address) == host);
+        return there.ToList() is [var only] ? only : null;
+    }
+}

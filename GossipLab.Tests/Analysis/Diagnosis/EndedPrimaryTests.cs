@@ -1,0 +1,36 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Primaries of Redis and Valkey whose end the verdicts alone do not show.</summary>
+public sealed class EndedPrimaryTests
+{
+    [Fact]
+    public void Two_shutdowns_explain_a_lost_majority_at_once() => Assert.StartsWith(
+        "redis-2 and redis-3 were shut down",
+        Assert.Single(Diagnose(Read("sequences/valkey-two-shutdowns-just-noticed")).Causes).Title,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void A_silent_primary_whose_address_refuses_its_replica_is_down()
+    {
+        var diagnosis = Diagnose(Read("sequences/redis-two-frozen-one-killed"));
+
+        Assert.StartsWith("redis-2 had stopped by 20:09:51", diagnosis.Summary, StringComparison.Ordinal);
+        Assert.Contains("redis-2 is down", diagnosis.State?.Text, StringComparison.Ordinal);
+        Assert.Contains("redis-1 seems to run again", diagnosis.State?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_host_with_two_nodes_names_neither() => Assert.Empty(Diagnose(
+        Read("sequences/redis-two-frozen-one-killed").Replace("10.131.0.5:6379", "10.131.0.2:6380")).Causes);
+
+    [Fact]
+    public void A_flagged_primary_that_refuses_its_replica_does_not_hang()
+    {
+        var diagnosis = Diagnose(Read("sequences/redis-shard-killed-replica-back"));
+
+        Assert.Contains(diagnosis.Causes, cause => cause.Title == "redis-1 stopped.");
+        Assert.DoesNotContain("may be back", diagnosis.State?.Text, StringComparison.Ordinal);
+    }
+}

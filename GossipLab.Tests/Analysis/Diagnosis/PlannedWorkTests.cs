@@ -1,0 +1,20 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Lines that planned work causes, and a fault too.</summary>
+public sealed class PlannedWorkTests
+{
+    [Theory]
+    [InlineData("redis-removed-and-shut-down", "A planned removal (del-node) causes these lines.")]
+    [InlineData("consul-rolling-restart-seen-by-clients", "A planned restart causes these lines, and so does a fault.")]
+    public void Planned_work_is_called_neither_a_problem_nor_healthy(string recording, string sentence)
+    {
+        var diagnosis = Diagnose(Read($"sequences/{recording}"));
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Contains(sentence, diagnosis.Summary, StringComparison.Ordinal);
+        Assert.DoesNotContain("report problems", diagnosis.Summary, StringComparison.Ordinal);
+    }
+}
