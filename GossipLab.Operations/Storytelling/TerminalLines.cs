@@ -26,7 +26,7 @@ public static class TerminalLines
     /// <param name="slide">A step of a story; one of a lesson has no lines.</param>
     public static IReadOnlyList<TerminalLine> Of(Slide slide)
     {
-        if (slide is not { Story: { } action, Lesson.Story.Steps: var steps })
+        if (slide is not { Story: { } action, Lesson.Story: { CanRunOnProcesses: true, Steps: var steps } })
         {
             return [];
         }

@@ -5,10 +5,13 @@ namespace GossipLab.Screens.Pages;
 
 /// <summary>A lesson or story as the site stores it, with the runs of other seeds.</summary>
 /// <param name="File">The text of the lesson file.</param>
-/// <param name="Following">The slug of the next lesson; null for none.</param>
+/// <param name="Following">The slug of the next lesson, or of the next story; null for none.</param>
 /// <param name="Bands">The answers of other seeds, for each step and variation that has some.</param>
 public sealed record SiteLesson(string File, string? Following, IReadOnlyList<SiteBand> Bands)
 {
+    /// <summary>The title of <see cref="Following"/>; empty for none.</summary>
+    public string FollowingTitle { get; init; } = "";
+
     /// <summary>Returns the path of the file for a lesson, within the files of the engine.</summary>
     public static string PathOf(string slug) => $"lessons/{Uri.EscapeDataString(slug)}.json";
 }

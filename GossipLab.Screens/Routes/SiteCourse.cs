@@ -218,10 +218,22 @@ internal sealed class SiteCourse : SiteScreen
         var inLab = Player.Session is null
             ? null : Blocks.Button(LessonTestIds.InLab, LessonText.InLab, SiteAction.OpenLab);
         return Blocks.Of(
+            slide is { IsLast: true, Phase: SlidePhase.Done, Story: not null } ? LinkToNextStory() : null,
             slide is { Phase: SlidePhase.Done, Attempt: { } attempt } ? SlideBlocks.Variations(slide, attempt) : null,
             slide.Phase == SlidePhase.Waiting ? null : RunBlocks.Rule(Main.View),
             slide is { Phase: SlidePhase.Waiting, Story: null }
                 ? null : Blocks.Fold(LessonTestIds.More, LessonText.More, inLab, embed));
+    }
+
+    private LinkBlock? LinkToNextStory()
+    {
+        if (_lesson.Stored is not { Following: { } slug, FollowingTitle: var title })
+        {
+            return null;
+        }
+
+        var link = Blocks.ToScreen(LessonText.Stories.NextStory(title), PageRoutes.StoryStep(slug, 0));
+        return link with { Id = LessonTestIds.NextStory };
     }
 
     private List<PageBlock> FooterOf(Slide slide)

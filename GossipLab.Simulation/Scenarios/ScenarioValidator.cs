@@ -190,7 +190,7 @@ public static class ScenarioValidator
                 nodes++;
             }
 
-            if (nodes == MaxNodes(scenario.Node) + 1)
+            if (timed.Command is AddNode && nodes == MaxNodes(scenario.Node) + 1)
             {
                 errors.Add(new ScenarioError(path, $"adds more than {nodes - 1} nodes to the cluster"));
             }

@@ -19,8 +19,12 @@ internal static class StoredRuns
     {
         foreach (var lesson in lessons)
         {
-            var following = lessons.SkipWhile(other => other != lesson).Skip(1).FirstOrDefault();
-            var stored = new SiteLesson(lesson.File, following?.Slug, BandsOf(catalog, lesson, cancel));
+            var following = lessons.SkipWhile(other => other != lesson).Skip(1)
+                .FirstOrDefault(other => other.Story is null == lesson.Story is null);
+            var stored = new SiteLesson(lesson.File, following?.Slug, BandsOf(catalog, lesson, cancel))
+            {
+                FollowingTitle = following?.Title ?? "",
+            };
             assets.Add(SiteLesson.PathOf(lesson.Slug), JsonSerializer.Serialize(stored, SiteJson.Default.SiteLesson));
         }
 

@@ -18,12 +18,15 @@ internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
 
     private StoryScene? _before;
     private StoryScene? _own;
+    private List<(string Label, double Number)> _bars = [];
 
     protected internal override Scene? Previous => SceneOf(_before);
 
     protected override StoryState StateBefore => _before?.Outcome.State ?? StoryState.Empty;
 
     protected override StoryOutcome? Outcome => _own?.Outcome;
+
+    protected override IReadOnlyList<(string Label, double Number)> Bars => _bars;
 
     protected internal override void Open(CoursePosition position)
     {
@@ -37,6 +40,10 @@ internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
     {
         base.Begin(prediction);
         _own = Simulate(Index + 1);
+        if (StoryRun.Compare(Step, ChosenAt(Index), out _bars) is { } problem && _own is { Outcome.Problem: null })
+        {
+            _own = _own with { Outcome = _own.Outcome with { Problem = problem } };
+        }
     }
 
     protected internal override Scene? SceneAt(int index) => SceneOf(_own);
@@ -50,12 +57,13 @@ internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
     private static Scene? SceneOf(StoryScene? step) =>
         step is null ? null : new Scene(step.Scenario) { Start = step.Start, End = step.End };
 
-    // Returns the last of the first steps; null if there are none.
+    // Returns the last of the first steps; null if there are none. A new cluster needs no earlier steps.
     private StoryScene? Simulate(int count)
     {
         var run = new StoryRun();
         StoryScene? last = null;
-        foreach (var index in Enumerable.Range(0, count).Where(index => !IsLeftOut(index)))
+        var first = Enumerable.Range(0, count).LastOrDefault(index => Story.Steps[index].NewCluster is not null);
+        foreach (var index in Enumerable.Range(first, count - first).Where(index => !IsLeftOut(index)))
         {
             last = run.Play(Story.Steps[index], ChosenAt(index));
         }

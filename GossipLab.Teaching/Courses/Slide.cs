@@ -2,6 +2,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Questions;
+using GossipLab.Teaching.Lessons.Stories;
 
 namespace GossipLab.Teaching.Courses;
 
@@ -93,6 +94,9 @@ public sealed record Slide(Lesson Lesson, CoursePosition Position, SlidePhase Ph
 
     /// <summary>The explanation, the result or the failure of the step; empty until it has ended.</summary>
     public string Result { get; init; } = "";
+
+    /// <summary>The same as <see cref="Result"/> with bars, if the step compares clusters; otherwise null.</summary>
+    public StoryChart? Chart { get; init; }
 
     /// <summary>The summary to remember; empty until the last step is done.</summary>
     public string KeyPoint => Phase == SlidePhase.Done && IsLast ? Lesson.Takeaway : "";

@@ -61,6 +61,9 @@ public abstract class StoryCourse : Course
     /// <summary>The result of the open step, or the failure of an earlier one; null while it is not known.</summary>
     protected abstract StoryOutcome? Outcome { get; }
 
+    /// <summary>The numbers of the open step's comparison, once it has begun. Default none.</summary>
+    protected virtual IReadOnlyList<(string Label, double Number)> Bars => [];
+
     // The state at the start of the step, with the node that the step is about.
     private StoryState Before => ChosenAt(Index) is { } node ? StateBefore with { Node = node } : StateBefore;
 
@@ -88,6 +91,14 @@ public abstract class StoryCourse : Course
         var before = Before;
         var outcome = slide.Phase is SlidePhase.Done or SlidePhase.Failed ? Outcome : null;
         var commands = Step.Commands.Select(given => given.For(before.Node)).ToList();
+        var result = outcome?.Result ?? outcome?.State.Fill(Step.Result) ?? "";
+        if (slide is { Scene: not null, HasSceneEnded: false })
+        {
+            result = LessonText.Stories.AtTheEnd(result);
+        }
+
+        var chart = outcome is { Problem: null } && Step.Comparison is { } comparison
+            ? new StoryChart(comparison.Title, Bars, result) : null;
         return slide with
         {
             Chapter = Step.Chapter,
@@ -97,10 +108,9 @@ public abstract class StoryCourse : Course
             {
                 null => "",
                 { Problem: { } problem } => LessonText.Stories.Failed(problem),
-                _ when slide is { Scene: not null, HasSceneEnded: false } =>
-                    LessonText.Stories.AtTheEnd(outcome.State.Fill(Step.Result)),
-                _ => outcome.State.Fill(Step.Result),
+                _ => chart?.Text ?? result,
             },
+            Chart = chart,
             Places = Step.Chapter == 0 ? Story.Places : 0,
             Chosen = slide.Phase == SlidePhase.Waiting && Step.SuggestedNode is not null ? before.Node : null,
             Story = new StoryAction(Step, before, commands, outcome, AccessTo),

@@ -30,7 +30,7 @@ public sealed class LessonCatalog
     /// <summary>The valid lessons with questions, built in or from the folder, in order.</summary>
     public IReadOnlyList<Lesson> All => _contents.Value.Lessons;
 
-    /// <summary>The valid stories: the built-in one, then those from the folder.</summary>
+    /// <summary>The valid stories: the built-in ones, then those from the folder.</summary>
     public IReadOnlyList<Lesson> Stories => _contents.Value.Stories;
 
     /// <summary>The errors of the files that could not be used.</summary>
@@ -47,8 +47,9 @@ public sealed class LessonCatalog
     public Lesson? Find(string slug) =>
         All.Concat(Stories).FirstOrDefault(lesson => lesson.Slug == slug) ?? Imported.Find(slug);
 
-    /// <summary>Returns the next lesson; null after the last one and after an imported one.</summary>
-    public Lesson? After(Lesson lesson) => All.SkipWhile(other => other.Slug != lesson.Slug).Skip(1).FirstOrDefault();
+    /// <summary>Returns the next lesson, or the next story; null after the last and after an imported one.</summary>
+    public Lesson? After(Lesson lesson) =>
+        (lesson.Story is null ? All : Stories).SkipWhile(other => other.Slug != lesson.Slug).Skip(1).FirstOrDefault();
 
     /// <summary>
     /// Returns the runs of a step with other seeds. All learners share them, because a class asks the same question at

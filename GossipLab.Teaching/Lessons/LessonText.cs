@@ -182,6 +182,9 @@ internal static class LessonText
         public const string RealTime = "Real time: these processes cannot be paused or rewound.";
         public const string ToLessons = "On to the lessons";
 
+        /// <summary>Returns the link to the story that follows.</summary>
+        public static string NextStory(string title) => $"Next story: {title}";
+
         public static string Place(int chapter, int step, int steps) => $"Chapter {chapter} · step {step} of {steps}";
 
         public static string Preparing(int step, int steps, string title) =>
@@ -282,6 +285,8 @@ internal static class LessonTestIds
     public const string StoryAgain = "story-again";
     public const string StoryTerminal = "story-terminal";
     public const string StoryWhy = "story-why";
+    public const string StoryChart = "story-chart";
+    public const string NextStory = "next-story";
     public const string StoryNext = "story-next";
     public const string StoryBack = "story-back";
     public const string StoryChapterPrefix = "story-chapter-";

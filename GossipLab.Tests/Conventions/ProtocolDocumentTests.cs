@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Conventions;
@@ -10,6 +11,10 @@ public sealed class ProtocolDocumentTests
 
     [Fact]
     public void Every_rule_is_explained() => AssertNamed(Enum.GetValues<Rule>().Select(RuleNames.Of));
+
+    [Fact]
+    public void Every_rule_of_a_payload_is_explained() =>
+        AssertNamed(ProtocolCatalog.Payloads.SelectMany(payload => payload.Rules, (_, rule) => rule.Name));
 
     [Fact]
     public void Every_message_is_explained() => AssertNamed(Enum.GetNames<MessageKind>());

@@ -50,6 +50,18 @@ public sealed class ProtocolFolderTests
         Assert.Equal(allowed.Order(), uses.Order());
     }
 
+    [Fact]
+    public void Only_the_catalog_uses_the_types_of_a_payload()
+    {
+        var folders = ProtocolCatalog.Payloads.Select(payload => payload.Name.Replace("-", "")).ToList();
+        var uses = from path in ProductFiles()
+                   where folders.Exists(folder =>
+                       Repository.Read(path).Contains($"Protocols.{folder}", StringComparison.OrdinalIgnoreCase))
+                   select path;
+
+        Assert.Empty(uses);
+    }
+
     // All but the folders of protocols, which may use each other's words.
     private static IEnumerable<string> ProductFiles() =>
         from root in Directory.GetDirectories(Repository.PathOf(), "GossipLab.*").Append("wwwroot-assets")

@@ -32,7 +32,8 @@ public sealed class ScenarioDocumentTests
     [Fact]
     public void Every_command_is_listed()
     {
-        var all = typeof(ClusterCommand).Assembly.GetTypes().Where(type => type.BaseType == typeof(ClusterCommand))
+        var all = typeof(ClusterCommand).Assembly.GetTypes().Where(type => !type.IsAbstract)
+            .Where(type => type.IsSubclassOf(typeof(ClusterCommand)))
             .Select(type => ScenarioJsonScalar.Word(type.Name));
 
         Faults.AssertNone(all.Where(word => !Document.Contains($"| `{word}` |")).Select(word => $"not listed: {word}"));

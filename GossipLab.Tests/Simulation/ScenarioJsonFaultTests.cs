@@ -63,7 +63,7 @@ public sealed class ScenarioJsonFaultTests
     [InlineData("\"commands\": {}", "$.commands: an object is not a list")]
     [InlineData("\"we ird\": 1",
         "$['we ird']: is unknown; allowed are gossiplab, engine, name, seed, nodes, nodeNames, membership, value, "
-        + "dissemination, network, overlay, contacts, layout, commands, branches, program")]
+        + "dissemination, network, overlay, contacts, layout, commands, branches, payload, program")]
     public void An_error_has_its_path_and_says_what_is_allowed(string member, string error)
     {
         Assert.Equal([error], ErrorsIn($"{{ \"gossiplab\": 1, {member} }}"));

@@ -7,6 +7,7 @@ using GossipLab.Core.Values;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Protocols.Heartbeat;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
@@ -33,7 +34,8 @@ public sealed class ScenarioJsonTests
         new SetNetwork(null, null), new SetNetwork(Ratio.One, new LatencyOptions { SigmaPercent = 70 }),
         new DropMessage(1), new HoldMessage(long.MaxValue), new DeliverMessage(2), new DuplicateMessage(3),
         new SendRequest(new NodeId(1), """{"type":"write","value":7}""") { Follows = 7, IsFinal = true },
-        new ProtectMessage(N1, N0),
+        new ProtectMessage(N1, N0), new PutKey(N1, 15, long.MinValue), new DeleteKey(N0, 0), new AddToKey(N0, 1, -3),
+        new SetClock(N1, TimeSpan.FromSeconds(-5)), new ApplyLoad(40, TimeSpan.FromMinutes(1), 16, 2),
     ];
 
     [Theory]
@@ -106,7 +108,8 @@ public sealed class ScenarioJsonTests
     [MemberData(nameof(Commands))]
     public void Every_command_is_read_as_it_was_written(ClusterCommand command)
     {
-        var scenario = new Scenario { Commands = [new TimedCommand(new Instant(1), command)] };
+        var node = new GossipNodeOptions { Payload = ProtocolCatalog.Payloads[0] };
+        var scenario = new Scenario { Node = node, Commands = [new TimedCommand(new Instant(1), command)] };
 
         Assert.Equal(scenario.Commands, Read(ScenarioJson.Write(scenario)).Commands);
     }
@@ -114,7 +117,8 @@ public sealed class ScenarioJsonTests
     [Fact]
     public void The_round_trip_test_covers_every_kind_of_command()
     {
-        var all = typeof(ClusterCommand).Assembly.GetTypes().Where(type => type.BaseType == typeof(ClusterCommand));
+        var all = typeof(ClusterCommand).Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(ClusterCommand)) && !type.IsAbstract);
 
         Assert.Equal(all.Select(type => type.Name).Order(),
             Commands.Select(row => row.Data.GetType().Name).Distinct().Order());

@@ -16,6 +16,11 @@ public sealed class TraceTests
     public static TheoryData<ClusterCommand, string> Words => new()
     {
         { new SetValue(N0, -7), "set -7 at n0" },
+        { new PutKey(N0, 5, 7), "put f = 7 at n0" },
+        { new DeleteKey(N0, 26), "delete k26 at n0" },
+        { new AddToKey(N0, 0, -3), "add -3 to a at n0" },
+        { new SetClock(N0, TimeSpan.FromSeconds(-5)), "set the clock of n0 5 s back" },
+        { new ApplyLoad(40, TimeSpan.FromSeconds(9), 16, 2), "write 40 times a second for 9 s to a to p at n0, n1" },
         { new KillNode(N0), "kill n0" },
         { new RestartNode(N0, true), "restart n0 with its disk" },
         { new RestartNode(N0, false), "restart n0 with a new disk" },
@@ -59,7 +64,8 @@ public sealed class TraceTests
     [Fact]
     public void Every_kind_of_command_has_a_description()
     {
-        var all = typeof(ClusterCommand).Assembly.GetTypes().Where(type => type.BaseType == typeof(ClusterCommand));
+        var all = typeof(ClusterCommand).Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(ClusterCommand)) && !type.IsAbstract);
 
         Assert.Equal(all.Select(type => type.Name).Order(),
             Words.Select(row => row.Data.Item1.GetType().Name).Distinct().Order());

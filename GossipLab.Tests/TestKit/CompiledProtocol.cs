@@ -13,15 +13,21 @@ internal static partial class CompiledProtocol
     private const string GlobalUsings =
         "global using System; global using System.Collections.Generic; global using System.Linq;";
 
-    private static readonly Lazy<ProtocolDefinition> Guide = new(() => Of(
+    private static readonly Lazy<object[]> Guide = new(() => DefinitionsIn(
         CodeBlocks().Matches(Repository.Read("docs", "guide", "WRITE-A-PROTOCOL.md"))
             .Select(block => block.Groups[1].Value)));
 
-    /// <summary>The protocol of the guide "Write a protocol", made of all its C# blocks.</summary>
-    public static ProtocolDefinition OfGuide => Guide.Value;
+    /// <summary>The membership of the guide "Write a protocol", made of its C# blocks.</summary>
+    public static ProtocolDefinition OfGuide => Guide.Value.OfType<ProtocolDefinition>().Single();
+
+    /// <summary>The payload of the same guide.</summary>
+    public static PayloadDefinition PayloadOfGuide => Guide.Value.OfType<PayloadDefinition>().Single();
 
     /// <summary>Returns the definition in some files. Fails with the errors of the compiler.</summary>
-    public static ProtocolDefinition Of(IEnumerable<string> files)
+    public static TDefinition Of<TDefinition>(IEnumerable<string> files) =>
+        DefinitionsIn(files).OfType<TDefinition>().Single();
+
+    private static object[] DefinitionsIn(IEnumerable<string> files)
     {
         string[] framework =
         [
@@ -40,8 +46,8 @@ internal static partial class CompiledProtocol
         Faults.AssertNone(compilation.Emit(image).Diagnostics
             .Where(found => found.Severity >= DiagnosticSeverity.Warning && found.Id != "CS0436")
             .Select(found => found.ToString()));
-        return Assembly.Load(image.ToArray()).GetTypes()
-            .Select(type => type.GetProperty("Definition")?.GetValue(null)).OfType<ProtocolDefinition>().Single();
+        var types = Assembly.Load(image.ToArray()).GetTypes();
+        return [.. types.Select(type => type.GetProperty("Definition")?.GetValue(null)).OfType<object>()];
     }
 
     [GeneratedRegex("```csharp(.*?)```", RegexOptions.Singleline)]

@@ -44,7 +44,7 @@ public sealed class LabGroup(IReadOnlyList<Lab> labs, Instant until) : IDisposab
     public double Speed { get; private set; } = 1;
 
     /// <summary>Length of one step: half a gossip interval.</summary>
-    public TimeSpan StepLength => labs[0].View.InitialScenario.Node.Dissemination.Interval / 2;
+    public TimeSpan StepLength => labs[0].View.InitialScenario.Rounds.Interval / 2;
 
     /// <summary>Calls a function whenever the view of a lab changes.</summary>
     /// <param name="changed">Renders the latest views; completes when they are rendered.</param>

@@ -54,7 +54,7 @@ internal sealed record StoreOptions
 internal static class StoreSettings
 {
     private const int MaxPacketBytes = 1_000_000;
-    private const decimal MaxGraceMs = 30 * 24 * 3_600_000m;
+    private const decimal MaxGraceMs = 24 * 24 * 3_600_000m;
 
     public static readonly RunSetting<GossipNodeOptions> Keys = PayloadSetting.Of(
         "keys", ProtocolSetting.Count("StoreKeys", usual: 16, min: 1, max: ItemNames.MaxCount)) with
@@ -91,7 +91,7 @@ internal static class StoreSettings
     };
 
     public static readonly RunSetting<GossipNodeOptions> Grace = PayloadSetting.Of(
-        "graceMs", ProtocolSetting.Time("StoreGrace", usualMs: 0, minMs: 100, maxMs: MaxGraceMs)) with
+        "graceMs", ProtocolSetting.Time("StoreGrace", usualMs: 0, minMs: 1, maxMs: MaxGraceMs)) with
     {
         Label = "Grace time",
         Help = "Age at which a node purges a tombstone; 0 for never.",

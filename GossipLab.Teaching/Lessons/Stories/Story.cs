@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Expressions;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Teaching.Lessons.Stories;
@@ -21,6 +22,9 @@ public sealed record Story(IReadOnlyList<string> Chapters, IReadOnlyList<StorySt
     public int Places => (Steps[0].NewCluster?.Nodes ?? 0) + Steps
         .Where(step => step is { Chapter: 0, IsOptional: false })
         .Sum(step => step.Commands.Count(given => given.Command is AddNode));
+
+    /// <summary>Whether real processes can run the story. They have only the one value.</summary>
+    public bool CanRunOnProcesses => Steps.All(step => step.NewCluster?.Payload is null);
 
     /// <summary>Returns the index of the first step of a chapter.</summary>
     /// <param name="chapter">The index of the chapter, from 0.</param>
@@ -71,12 +75,28 @@ public sealed record StoryStep
     /// <summary>The state that ends the step.</summary>
     public StoryGoal Goal { get; init; }
 
+    /// <summary>With many keys, a condition that ends the step in place of <see cref="Goal"/>; or null.</summary>
+    public Expression? Condition { get; init; }
+
+    /// <summary>Other clusters on which the step is measured too; null for none.</summary>
+    public StoryComparison? Comparison { get; init; }
+
+    /// <summary>The node and the key about which the reader can ask "Why?" at the end; null for none.</summary>
+    public (NodeId Node, int Key)? Why { get; init; }
+
     /// <summary>Time for which the step goes on after its goal was reached. The goal must hold then, too.</summary>
     public TimeSpan Hold { get; init; }
 
     /// <summary>Whether a client reads the value from the nodes at the end of the step.</summary>
     public bool Reads { get; init; }
 }
+
+/// <summary>A step that is repeated on several clusters, and a number that is measured at its end in each.</summary>
+/// <param name="Title">The name of the number, with its unit.</param>
+/// <param name="Measure">The number.</param>
+/// <param name="Clusters">The clusters with their labels.</param>
+public sealed record StoryComparison(
+    string Title, Expression Measure, IReadOnlyList<(string Label, Scenario Cluster)> Clusters);
 
 /// <summary>A command of a story.</summary>
 /// <param name="Command">The command.</param>
@@ -87,6 +107,8 @@ public sealed record StoryCommand(ClusterCommand Command, bool IsForChosenNode)
     public ClusterCommand For(NodeId node) => !IsForChosenNode ? Command : Command switch
     {
         SetValue set => set with { Node = node },
+        KeyCommand write => write with { Node = node },
+        SetClock clock => clock with { Node = node },
         KillNode kill => kill with { Node = node },
         RestartNode restart => restart with { Node = node },
         PauseNode pause => pause with { Node = node },

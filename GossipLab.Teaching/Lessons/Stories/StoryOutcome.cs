@@ -13,6 +13,9 @@ public sealed record StoryOutcome(StoryState State, string? Problem)
 
     private const int MaxReads = 4;
 
+    /// <summary>The result text with the values of its expressions; null if the step has only placeholders.</summary>
+    public string? Result { get; init; }
+
     /// <summary>What clients read from the nodes at the end; a null value if the node did not answer.</summary>
     public IReadOnlyList<(NodeId Node, long? Value)> Answers { get; init; } = [];
 

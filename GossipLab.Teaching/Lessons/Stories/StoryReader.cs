@@ -1,4 +1,6 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Expressions;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Teaching.Lessons.Stories;
@@ -12,6 +14,7 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
     private const int MaxSteps = 40;
     private const int MaxCommands = 8;
     private const int MaxHoldSeconds = 60;
+    private const int MaxComparedRuns = 4;
 
     // Real nodes can carry out these commands, too.
     private static readonly string[] OfOneNode =
@@ -19,10 +22,17 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
 
     private static readonly string[] Verbs = [.. OfOneNode, "add-node", "create-partition", "heal-network"];
 
+    // Only with many keys, which are always simulated.
+    private static readonly string[] OfKeys = ["put-key", "delete-key", "add-to-key", "set-clock"];
+
     private static readonly Dictionary<string, StoryGoal> Goals =
         Enum.GetValues<StoryGoal>().ToDictionary(goal => goal.ToString().ToLowerInvariant());
 
     private readonly List<StoryStep> _steps = [];
+
+    // The scenario of the cluster that the steps are about, and whether it has many keys.
+    private YamlPart _cluster = scenario;
+    private bool _hasKeys;
 
     /// <summary>Reads a story. The result must not be used if the reader has errors.</summary>
     public Story Read(YamlPart root)
@@ -65,31 +75,42 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
         }
 
         _steps.AddRange(steps.Where(part => reader.HasOnlyKeys(part, "title", "text", "button", "optional", "node",
-            "change", "do", "until", "hold", "read", "result")).Select(part => ReadStep(part, index)));
+            "change", "do", "until", "hold", "read", "result", "compare", "why"))
+            .Select(part => ReadStep(part, index)));
     }
 
     private StoryStep ReadStep(YamlPart part, int chapter)
     {
+        var cluster = part["change"] is null && _steps.Count > 0 ? null : ReadCluster(part);
+        var hasCondition = _hasKeys && part["until"] is { } until && !Goals.ContainsKey(until.Text ?? "");
         var step = new StoryStep
         {
             Line = part.Line,
             Chapter = chapter,
             Title = reader.ReadText(part, "title"),
             Text = ReadText(part, "text"),
-            Result = part["result"] is null ? "" : ReadText(part, "result"),
+            Result = part["result"] is null ? "" : ReadText(part, "result", hasExpressions: _hasKeys),
             Button = part["button"] is null ? null : ReadText(part, "button"),
             IsOptional = reader.ReadFlag(part, "optional") ?? false,
             SuggestedNode = part["node"] is null
                 ? null : new NodeId((int)reader.ReadInteger(part, "node", 0, Story.MaxNodes - 1)),
-            NewCluster = part["change"] is null && _steps.Count > 0 ? null : ReadCluster(part),
+            NewCluster = cluster,
             Commands = part["do"] is null ? [] : ReadCommands(part),
-            Goal = part["until"] is { } goal ? ReadGoal(goal) : StoryGoal.Done,
+            Goal = part["until"] is { } goal && !hasCondition ? ReadGoal(goal) : StoryGoal.Done,
+            Condition = hasCondition ? reader.ReadExpression(part, "until", ExpressionType.Truth) : null,
+            Comparison = part["compare"] is { } comparison ? ReadComparison(comparison, cluster) : null,
+            Why = part["why"] is { } why ? ReadWhy(why) : null,
             Hold = TimeSpan.FromSeconds(part["hold"] is null ? 0 : reader.ReadInteger(part, "hold", 0, MaxHoldSeconds)),
             Reads = reader.ReadFlag(part, "read") ?? false,
         };
         if (step.IsOptional && (step.Button is null || step.NewCluster is not null))
         {
             reader.AddError(part, "an optional step needs a button, and cannot start a cluster");
+        }
+
+        if (_hasKeys && (step.Reads || step.Goal is StoryGoal.Told or StoryGoal.Informed or StoryGoal.Split))
+        {
+            reader.AddError(part, "with many keys there is no one value to read or wait for: use a condition in until");
         }
 
         return step;
@@ -104,7 +125,50 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
             reader.AddError(part["commands"] ?? step, "the scenario of a story has no commands; give them in \"do\"");
         }
 
+        _cluster = part;
+        _hasKeys = cluster?.Payload is not null;
         return cluster;
+    }
+
+    private StoryComparison? ReadComparison(YamlPart part, Scenario? own)
+    {
+        var runs = reader.HasOnlyKeys(part, "title", "measure", "runs") ? reader.ReadList(part, "runs") : [];
+        if (own?.Payload is null || runs.Count is < 2 or > MaxComparedRuns)
+        {
+            reader.AddError(
+                part, $"compare needs a step that starts a cluster with many keys, and 2 to {MaxComparedRuns} runs");
+            return null;
+        }
+
+        var clusters = new List<(string, Scenario)>();
+        foreach (var run in runs.Where(run => reader.HasOnlyKeys(run, "label", "change")))
+        {
+            var changed = run["change"] is { } change ? ScenarioPatch.Merge(_cluster, change) : _cluster;
+            if (reader.ReadScenario(changed, run) is { Payload: not null, Nodes: <= Story.MaxNodes } cluster)
+            {
+                clusters.Add((reader.ReadText(run, "label"), cluster));
+            }
+            else
+            {
+                reader.AddError(run, $"a compared run needs many keys, and at most {Story.MaxNodes} nodes");
+            }
+        }
+
+        return reader.ReadExpression(part, "measure", ExpressionType.Number) is { } measure
+            ? new StoryComparison(reader.ReadText(part, "title"), measure, clusters) : null;
+    }
+
+    private (NodeId, int)? ReadWhy(YamlPart part)
+    {
+        var cluster = _hasKeys ? reader.ReadScenario(_cluster, part) : null;
+        if (!reader.HasOnlyKeys(part, "node", "key") || cluster?.Payload is not { } payload
+            || ItemNames.Find(reader.ReadText(part, "key")) is not { } key || key >= payload.ItemCount(cluster.Node))
+        {
+            reader.AddError(part, "why needs a node and a key of a cluster with many keys: { node: 0, key: k }");
+            return null;
+        }
+
+        return (new NodeId((int)reader.ReadInteger(part, "node", 0, cluster.Nodes - 1)), key);
     }
 
     private StoryGoal ReadGoal(YamlPart part)
@@ -131,15 +195,17 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
     // A command is written as in a scenario file, but without its time, and its node may be left out.
     private StoryCommand? ReadCommand(YamlPart item)
     {
-        if (item["do"]?.Text is not { } verb || !Verbs.Contains(verb) || item["durationMs"] is not null)
+        string[] verbs = _hasKeys ? [.. Verbs, .. OfKeys, "apply-load"] : Verbs;
+        if (item["do"]?.Text is not { } verb || !verbs.Contains(verb)
+            || (item["durationMs"] is not null && verb != "apply-load"))
         {
-            reader.AddError(item, $"do: use one of {string.Join(", ", Verbs)}, without a duration");
+            reader.AddError(item, $"do: use one of {string.Join(", ", verbs)}, without a duration");
             return null;
         }
 
         YamlPart Number(int number) => new(item.Line) { Text = FormattableString.Invariant($"{number}") };
         var defaults = new YamlPart(item.Line) { Map = [("atMs", Number(0))] };
-        if (OfOneNode.Contains(verb))
+        if (OfOneNode.Contains(verb) || OfKeys.Contains(verb))
         {
             defaults.Map.Add(("node", Number(0)));
         }
@@ -150,16 +216,25 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
 
         var commands = new YamlPart(item.Line) { List = [ScenarioPatch.Merge(defaults, item)] };
         var file = new YamlPart(item.Line) { Map = [("nodes", Number(Story.MaxNodes)), ("commands", commands)] };
+        if (_cluster["payload"] is { } payload)
+        {
+            file.Map.Add(("payload", payload));
+        }
+
         return reader.ReadScenario(file, item) is { Commands: [var timed] }
             ? new StoryCommand(timed.Command, item["node"] is null) : null;
     }
 
-    private string ReadText(YamlPart part, string key)
+    private string ReadText(YamlPart part, string key, bool hasExpressions = false)
     {
         var text = reader.ReadText(part, key);
         var rest = StoryState.Placeholders.Aggregate(
             text, (left, placeholder) => left.Replace(placeholder, "x", StringComparison.Ordinal));
-        if (rest.Contains('{', StringComparison.Ordinal))
+        if (hasExpressions && Phrase.Parse(rest, out _) is { } error)
+        {
+            reader.AddError(part[key] ?? part, $"{key}: {error}");
+        }
+        else if (!hasExpressions && rest.Contains('{', StringComparison.Ordinal))
         {
             reader.AddError(part[key] ?? part, $"{key}: a story knows {string.Join(", ", StoryState.Placeholders)}");
         }

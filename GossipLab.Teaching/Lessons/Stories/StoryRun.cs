@@ -1,7 +1,10 @@
+using System.Diagnostics;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Expressions;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Teaching.Lessons.Stories;
@@ -22,6 +25,7 @@ public sealed class StoryRun
     private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(40);
 
     private SimulatedCluster _cluster = null!; // The first step of a story starts a cluster.
+    private RunObservations? _observations; // Only a cluster with many keys has expressions.
     private NodeId _node = new(0);
     private long _events;
 
@@ -35,7 +39,8 @@ public sealed class StoryRun
             var run = new StoryRun();
             foreach (var step in story.Steps.Where(step => withOptional || !step.IsOptional))
             {
-                if (run.Play(step, step.SuggestedNode).Outcome.Problem is { } problem)
+                var outcome = run.Play(step, step.SuggestedNode).Outcome;
+                if ((outcome.Problem ?? Compare(step, step.SuggestedNode, out _)) is { } problem)
                 {
                     return [new LessonError(step.Line, $"\"{step.Title}\": {problem}")];
                 }
@@ -43,6 +48,37 @@ public sealed class StoryRun
         }
 
         return [];
+    }
+
+    /// <summary>Plays a step on each cluster of its comparison.</summary>
+    /// <param name="step">The step.</param>
+    /// <param name="chosen">The node that the step is about; null for n0.</param>
+    /// <param name="bars">The measured numbers; empty without a comparison.</param>
+    /// <returns>The reason why a number is missing; null if none is.</returns>
+    public static string? Compare(StoryStep step, NodeId? chosen, out List<(string Label, double Number)> bars)
+    {
+        ArgumentNullException.ThrowIfNull(step);
+        bars = [];
+        if (step.Comparison is not { } comparison)
+        {
+            return null;
+        }
+
+        foreach (var (label, cluster) in comparison.Clusters)
+        {
+            var run = new StoryRun();
+            var number = 0.0;
+            var problem = run.Play(step with { NewCluster = cluster, Result = "" }, chosen).Outcome.Problem
+                ?? run.Evaluate(observations => number = comparison.Measure.ValueIn(observations).Number);
+            if (problem is not null)
+            {
+                return $"{label}: {problem}";
+            }
+
+            bars.Add((label, number));
+        }
+
+        return null;
     }
 
     /// <summary>Plays the next step.</summary>
@@ -53,21 +89,76 @@ public sealed class StoryRun
         ArgumentNullException.ThrowIfNull(step);
         if (step.NewCluster is { } scenario)
         {
-            _cluster = new SimulatedCluster(scenario);
-            _node = new NodeId(0);
+            Start(scenario);
         }
 
         _node = chosen ?? _node;
         var start = _cluster.Now;
         var problem = _node.Index >= _cluster.NodeCount ? $"the cluster has no {_node}" : Post(step) ?? RunTo(step);
         var state = Observe();
+        string? result = null;
+        problem ??= Evaluate(observations => result = PhraseOf(state.Fill(step.Result)).Format(observations));
         var outcome = new StoryOutcome(state, problem)
         {
+            Result = result,
             Answers = step.Reads && problem is null
                 ? [.. StoryOutcome.NodesToRead(state).Select(node => (node, state.ValueOf(node)?.Value))] : [],
         };
         return new StoryScene(_cluster.Scenario, start, _cluster.Now, outcome);
     }
+
+    // The reader has checked the expressions, and placeholders become no braces.
+    private static Phrase PhraseOf(string text) =>
+        Phrase.Parse(text, out var phrase) is { } error ? throw new UnreachableException(error) : phrase;
+
+    private void Start(Scenario scenario)
+    {
+        _node = new NodeId(0);
+        if (scenario.Payload is null)
+        {
+            _cluster = new SimulatedCluster(scenario);
+            _observations = null;
+            return;
+        }
+
+        var statistics = new RunStatistics();
+        var beliefs = new BeliefCensus(id => _cluster.Condition(id).IsUp);
+        _cluster = new SimulatedCluster(scenario, beliefs, statistics);
+        _observations = new RunObservations(() => _cluster, beliefs, statistics);
+    }
+
+    // Returns why an expression has no value; null if all have one, or the cluster has no expressions.
+    private string? Evaluate(Action<RunObservations> read)
+    {
+        try
+        {
+            if (_observations is { } observations)
+            {
+                read(observations);
+            }
+
+            return null;
+        }
+        catch (ExpressionException error)
+        {
+            return error.Message;
+        }
+    }
+
+    private bool HasReached(StoryStep step)
+    {
+        if (step.Condition is not { } condition)
+        {
+            return Observe().Has(step.Goal);
+        }
+
+        var holds = false;
+        Evaluate(observations => holds = condition.ValueIn(observations).Number != 0);
+        return holds;
+    }
+
+    private string DescribeMiss(StoryStep step) => step.Condition is { } condition
+        ? $"\"{condition.Text}\" did not hold" : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
 
     private string? Post(StoryStep step)
     {
@@ -80,6 +171,7 @@ public sealed class StoryRun
         var at = _cluster.Now;
         commands.ForEach(command => at = _cluster.Post(command).At);
         _ = _cluster.RunUntil(at);
+        _observations?.Statistics.OnStep(_cluster);
         if (commands.Exists(command => command is AddNode))
         {
             _node = new NodeId(_cluster.NodeCount - 1);
@@ -91,12 +183,11 @@ public sealed class StoryRun
     private string? RunTo(StoryStep step)
     {
         var deadline = _cluster.Now + MaxWait;
-        while (!Observe().Has(step.Goal))
+        while (!HasReached(step))
         {
             if (!AdvanceOneMoment(deadline))
             {
-                return _events >= MaxEvents
-                    ? StoryOutcome.TooManyEvents : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
+                return _events >= MaxEvents ? StoryOutcome.TooManyEvents : DescribeMiss(step);
             }
         }
 
@@ -111,7 +202,7 @@ public sealed class StoryRun
             return StoryOutcome.TooManyEvents;
         }
 
-        return Observe().Has(step.Goal) ? null : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
+        return HasReached(step) ? null : DescribeMiss(step);
     }
 
     private bool AdvanceOneMoment(Instant end)
@@ -123,6 +214,7 @@ public sealed class StoryRun
 
         var before = _cluster.EventCount;
         _ = _cluster.RunUntil(_cluster.NextDue < end ? _cluster.NextDue : end);
+        _observations?.Statistics.OnStep(_cluster);
         _events += Math.Max(1, _cluster.EventCount - before);
         return true;
     }

@@ -60,12 +60,52 @@ public sealed class PaperTablesTests
     }
 
     [Fact]
+    public void An_exchange_of_many_keys_has_the_bytes_and_messages_of_the_reference()
+    {
+        var lines = Tables[7].Value.Lines;
+
+        Assert.All(lines.SelectMany(line => line.Figures.Take(2)), one => Assert.Equal(one.Published, one.Mean));
+        Assert.All(lines, line => IsNear(line.Figures[2], within: 0.25));
+    }
+
+    [Fact]
+    public void Digests_need_a_minute_for_1000_writes_and_the_other_exchanges_three_seconds()
+    {
+        var lines = Tables[8].Value.Lines;
+
+        Assert.All(lines[0].Figures, figure => IsNear(figure, within: 0.15));
+        IsNear(lines[1].Figures[1], within: 0.1);
+        Assert.All([lines[1].Figures[0], lines[1].Figures[2]], figure => Assert.InRange(figure.Mean, 2, 4.5));
+    }
+
+    [Fact]
+    public void Digests_need_the_rounds_of_the_library_scuttlebutt() =>
+        Assert.All(Tables[9].Value.Lines.SelectMany(line => line.Figures), figure => IsNear(figure, within: 0.15));
+
+    [Fact]
+    public void Digests_carry_40_writes_a_second_and_fall_behind_at_50()
+    {
+        var growth = Tables[10].Value.Lines.Select(line => line.Figures[1].Mean / line.Figures[0].Mean).ToList();
+
+        Assert.InRange(growth[1], 0.8, 1.2);
+        Assert.InRange(growth[2], 1.3, 1.8);
+    }
+
+    [Fact]
+    public void The_later_write_loses_as_often_as_the_formula_says() => Assert.All(
+        Tables[11].Value.Lines.SelectMany(line => line.Figures),
+        figure => Assert.Equal(figure.Published!.Value, figure.Mean, tolerance: 8));
+
+    [Fact]
     public void The_document_has_every_table_and_line()
     {
         var document = Repository.Read("docs/reference/PAPERS.md").ReplaceLineEndings("\n");
 
         Assert.All(Tables, table => Assert.Contains($"## {table.Value.Title}\n", document, StringComparison.Ordinal));
     }
+
+    private static void IsNear(PaperFigure figure, double within) =>
+        Assert.InRange(figure.Mean / figure.Published!.Value, 1 - within, 1 + within);
 
     private static void ResidueIsAsPrinted(PaperTable table, double within, int lines)
     {

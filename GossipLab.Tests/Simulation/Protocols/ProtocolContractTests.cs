@@ -161,7 +161,9 @@ public sealed class ProtocolContractTests
     {
         var files = Repository.FilesBelow(ProtocolFolders.Of(Find(name))).Where(path => path.EndsWith(".cs"));
 
-        Assert.Equal(name, CompiledProtocol.Of(files.Select(path => Repository.Read(path))).Name);
+        var compiled = CompiledProtocol.Of<ProtocolDefinition>(files.Select(path => Repository.Read(path)));
+
+        Assert.Equal(name, compiled.Name);
     }
 
     private static ProtocolDefinition Find(string name) =>

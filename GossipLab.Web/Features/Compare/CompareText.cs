@@ -39,6 +39,18 @@ internal static class CompareText
     public const string InformedAxis = "Informed nodes:";
     public const string DisagreementAxis = "Pairs of nodes that disagree about members (%):";
     public const string Never = "never";
+    public const string Exchanges = "Full state, digest or Merkle tree";
+    public const string ExchangesQuestion =
+        "Three clusters get the same writes, and differ in how they find them. Which sends the fewest bytes?";
+    public const string Writes = "Writes";
+    public const string BytesUntilUpToDate = "Bytes until all nodes are up to date, and the time since the writes";
+    public const string LostWrites = "Lost writes";
+    public const string ReturnedKeys = "Deleted keys that returned";
+
+    public static string SoFar(string bytes) => $"{bytes} so far";
+
+    public static string DoneWith(string bytes, TimeSpan took) =>
+        string.Create(CultureInfo.InvariantCulture, $"{bytes}, {took.TotalSeconds:0.0} s");
 
     public static string OutcomesUntil(string end) => $"Results after {end}";
 
@@ -112,4 +124,7 @@ internal static class CompareTestIds
     public const string DivergenceGo = "divergence-go";
     public const string Curves = "compare-curves";
     public const string Outcomes = "outcomes";
+    public const string Exchanges = "compare-exchanges";
+    public const string ExchangeBytes = "exchange-bytes";
+    public const string CasePrefix = "exchange-case-";
 }

@@ -30,6 +30,12 @@ internal sealed record OutcomeRow(string Name, string First, string Second, stri
             ChangeOf(first.Bytes, second.Bytes)));
         rows.Add(Of(CompareText.FalseSuspicions, first.FalseSuspicions, second.FalseSuspicions));
         rows.Add(Of(CompareText.FalseDeaths, first.FalseDeaths, second.FalseDeaths));
+        if (first.Items is { } left && second.Items is { } right)
+        {
+            rows.Add(Of(CompareText.LostWrites, left.Lost, right.Lost));
+            rows.Add(Of(CompareText.ReturnedKeys, left.Returned, right.Returned));
+        }
+
         if (first.HasCrash || second.HasCrash)
         {
             rows.Add(Of(CompareText.FirstDetection, first.ToFirstDetection, second.ToFirstDetection));

@@ -20,6 +20,9 @@ public enum PictureKind
 
     /// <summary>Three nodes that vote on a silent one.</summary>
     Vote,
+
+    /// <summary>A tombstone that spreads, and a node that still has the key.</summary>
+    Keys,
 }
 
 /// <summary>A node of an illustration.</summary>
@@ -57,6 +60,9 @@ internal sealed record PictureDrawing(PictureNode[] Nodes, (int From, int To, st
         PictureKind.Vote => new(
             [new(150, 40, "?", "silent"), new(40, 140, "n0"), new(150, 154, "n1"), new(260, 140, "n2")],
             [(1, 0, "ping"), (2, 0, "ping"), (3, 0, "ping")]),
+        PictureKind.Keys => new(
+            [new(40, 90, "×"), new(140, 34, "×"), new(140, 146, "×"), new(262, 90, "k", "second")],
+            [(0, 1, "ping"), (0, 2, "ping"), (3, 1, "second")]),
         _ => new(
             [
                 new(30, 90, "7", "first"), new(100, 28, "7", "first"), new(200, 28, "42"),

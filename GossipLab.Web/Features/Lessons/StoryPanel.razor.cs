@@ -42,6 +42,10 @@ public sealed partial class StoryPanel(IJSRuntime js)
     [Parameter]
     public string WhyText { get; set; } = "";
 
+    /// <summary>The story that is offered at the end of this one; null for none.</summary>
+    [Parameter]
+    public Lesson? Following { get; set; }
+
     /// <summary>Content below the result, such as the rule that is running.</summary>
     [Parameter]
     public RenderFragment? ChildContent { get; set; }

@@ -23,7 +23,7 @@ public sealed partial class ComparePage(
     private LabGroup? _duo;
     private Comparison? _comparison;
     private string? _problem;
-    private bool _showsDetectors;
+    private string? _race; // The key of a comparison with more than two runs; null for a pair.
     private CancellationTokenSource _closing = new();
 
     /// <summary>The key of a built-in comparison.</summary>
@@ -35,9 +35,17 @@ public sealed partial class ComparePage(
 
     private IEnumerable<SelectOption<string>> Pairs => ComparePair.BuiltIn.Append(_pair).DistinctBy(pair => pair.Key)
         .Select(pair => new SelectOption<string>(pair.Key, pair.Title))
-        .Prepend(new(DetectorChoice.PairKey, DetectorText.Title));
+        .Prepend(new(DetectorChoice.PairKey, DetectorText.Title))
+        .Append(new(ExchangeRace.PairKey, CompareText.Exchanges));
 
-    private string Key => _showsDetectors ? DetectorChoice.PairKey : _pair.Key;
+    private string Key => _race ?? _pair.Key;
+
+    private string Question => _race switch
+    {
+        DetectorChoice.PairKey => DetectorText.Question,
+        ExchangeRace.PairKey => CompareText.ExchangesQuestion,
+        _ => _pair.Question,
+    };
 
     public void Dispose()
     {
@@ -49,8 +57,8 @@ public sealed partial class ComparePage(
     protected override async Task OnParametersSetAsync()
     {
         var wanted = ComparePair.Read(new Uri(navigation.Uri).Query);
-        _showsDetectors = PairKey == DetectorChoice.PairKey;
-        if (_showsDetectors)
+        _race = IsRace(PairKey) ? PairKey : null;
+        if (_race is not null)
         {
             Close();
         }
@@ -64,13 +72,15 @@ public sealed partial class ComparePage(
         }
     }
 
+    private static bool IsRace(string? key) => key is DetectorChoice.PairKey or ExchangeRace.PairKey;
+
     private async Task OpenAsync(ComparePair pair)
     {
         Close();
         _closing.Dispose();
         _closing = new CancellationTokenSource();
         _pair = pair;
-        _showsDetectors = false;
+        _race = null;
         var own = new PageLab(labs, visitor);
         Lab? Open(Scenario scenario) => own.Open(new Scene(scenario) { End = pair.Until }, LabStart.Paused);
         if (Open(pair.First.Scenario) is not { } first || Open(pair.Second.Scenario) is not { } second)
@@ -100,7 +110,7 @@ public sealed partial class ComparePage(
     private async Task ChooseAsync(string key)
     {
         navigation.NavigateTo($"{PageRoutes.Compare}?pair={key}", replace: true);
-        if (Key == "custom" && key != DetectorChoice.PairKey)
+        if (Key == "custom" && !IsRace(key))
         {
             await OpenAsync(ComparePair.Find(key));
         }

@@ -82,7 +82,8 @@ public sealed partial class CourseScreen(
 
     private string Chosen => (_player?.Slide.Position ?? Linked).Choices ?? "";
 
-    private bool MayStartProcesses => Lesson.Story is not null && visitor.IsTeacher && Clusters.Limits.MaxClusters > 0;
+    private bool MayStartProcesses =>
+        Lesson.Story is { CanRunOnProcesses: true } && visitor.IsTeacher && Clusters.Limits.MaxClusters > 0;
 
     private EventCallback InLab => EventCallback.Factory.Create(this, OpenInLab);
 
