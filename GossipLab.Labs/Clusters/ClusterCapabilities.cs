@@ -1,6 +1,6 @@
 namespace GossipLab.Labs.Clusters;
 
-/// <summary>The actions on a node.</summary>
+/// <summary>The actions on a node. Those from <see cref="PutKey"/> on need a payload.</summary>
 public enum NodeActionKind
 {
     /// <summary>Sets a value at the node.</summary>
@@ -35,6 +35,21 @@ public enum NodeActionKind
 
     /// <summary>Lets the node leave the cluster.</summary>
     Leave,
+
+    /// <summary>Gives a key a value at the node.</summary>
+    PutKey,
+
+    /// <summary>Deletes a key at the node.</summary>
+    DeleteKey,
+
+    /// <summary>Adds an amount to a key at the node.</summary>
+    AddToKey,
+
+    /// <summary>Sets the clock of the node ahead or back.</summary>
+    SetClock,
+
+    /// <summary>Lets clients write at a steady rate.</summary>
+    ApplyLoad,
 }
 
 /// <summary>What the source of a cluster knows and can do. The default is a cluster that can only be watched.</summary>
@@ -46,7 +61,14 @@ public sealed record ClusterCapabilities
         KnowsTruth = true,
         HasValues = true,
         CanAddNodes = true,
-        NodeActions = Enum.GetValues<NodeActionKind>(),
+        NodeActions = [.. Enum.GetValues<NodeActionKind>().Where(kind => kind < NodeActionKind.PutKey)],
+    };
+
+    /// <summary>The capabilities of a simulated run with a payload, whose keys replace the one value.</summary>
+    public static ClusterCapabilities ManyKeys { get; } = Simulation with
+    {
+        HasValues = false,
+        NodeActions = [.. Enum.GetValues<NodeActionKind>().Where(kind => kind != NodeActionKind.SetValue)],
     };
 
     /// <summary>The capabilities of a run of user nodes, whose challenge decides which nodes there are.</summary>
@@ -58,7 +80,7 @@ public sealed record ClusterCapabilities
     /// </summary>
     public bool KnowsTruth { get; init; }
 
-    /// <summary>Whether nodes hold a value that spreads by gossip. Otherwise only membership is shown.</summary>
+    /// <summary>Whether nodes hold the one value. Otherwise the keys of a payload are shown, or only membership.</summary>
     public bool HasValues { get; init; }
 
     /// <summary>Whether nodes can be added while the cluster runs.</summary>

@@ -78,6 +78,12 @@ public sealed record ClusterNode(NodeId Id)
     /// <summary>Number of the color of the value, 1 to 3; 0 if it is not a newest value.</summary>
     public int Slot { get; init; }
 
+    /// <summary>The number of keys for which it is not up to date; null with the one value.</summary>
+    public int? StaleKeys { get; init; }
+
+    /// <summary>The clock of a simulated machine minus the true time; normally zero.</summary>
+    public TimeSpan ClockOffset { get; init; }
+
     /// <summary>The node from which it learned the value; the node itself if the value was set there.</summary>
     public NodeId? LearnedFrom { get; init; }
 

@@ -31,7 +31,7 @@ public record ClusterView
         init;
     }
 
-    /// <summary>Number of running nodes that are known to hold a newest value.</summary>
+    /// <summary>Number of running nodes that are known to hold a newest value, or all newest keys.</summary>
     public int Informed { get; init; }
 
     /// <summary>Number of running nodes whose value is unknown.</summary>
@@ -51,6 +51,9 @@ public record ClusterView
 
     /// <summary>The newest values and the number of nodes that hold each.</summary>
     public IReadOnlyList<ValueCensus.HeldValue> Values { get; init; } = [];
+
+    /// <summary>The keys of a payload; null with the one value.</summary>
+    public ItemsView? Items { get; init; }
 
     /// <summary>The failure detector of the nodes.</summary>
     public virtual MembershipKind Membership => MembershipKind.Swim;
@@ -118,7 +121,8 @@ public record ClusterView
     public int LinksChanged { get; init; }
 
     /// <summary>A value to set that differs from the present ones: the newest plus one, or 7 as the first.</summary>
-    public long ProposedValue => !IsWritten || Values.Count == 0 ? 7 : unchecked(Values[0].Value + 1);
+    public long ProposedValue =>
+        !IsWritten || Values.Count == 0 ? 7 + (Items?.Writes ?? 0) : unchecked(Values[0].Value + 1);
 
     /// <summary>Returns a node; null if it is not known. In a large simulation only the selected one is.</summary>
     public ClusterNode? Find(NodeId node) => Selected?.Id == node ? Selected : NodeRows.ElementAtOrDefault(node.Index);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Labs.Clusters;
 
@@ -23,6 +24,10 @@ public static class Quantity
     /// <summary>The same for nodes that may keep several values: <c>2 nodes have the values 7 and 5</c>.</summary>
     public static string Holders(ValueCensus.HeldValue held) => held.Others.Count == 0
         ? Holders(held.Holders, held.Value) : $"{Of(held.Holders, "node has", "nodes have")} the values {held.Name()}";
+
+    /// <summary>Writes the offset of a clock with its sign, for example <c>+5 s</c>.</summary>
+    public static string Offset(TimeSpan offset) =>
+        $"{(offset < TimeSpan.Zero ? '−' : '+')}{CommandText.Span(offset.Duration())}";
 
     /// <summary>Writes a duration for a sentence: <c>40 ms</c> or <c>6.2 s</c>.</summary>
     public static string Of(TimeSpan span) => span.TotalSeconds < 1

@@ -10,6 +10,7 @@ namespace GossipLab.Labs.Playback;
 
 /// <summary>
 /// Records the number of running nodes that know the newest value over time, and the cost of informing all of them.
+/// With a payload, it records those that are up to date for all items, and no cost.
 /// </summary>
 public sealed class CurveRecorder : IRewindable
 {
@@ -54,6 +55,7 @@ public sealed class CurveRecorder : IRewindable
             Messages = cluster.Counters.SentAboutValue() - _messagesAtSet;
         }
 
+        informed = cluster.Items?.CountUpToDateNodes() ?? informed;
         if (_points.Last is not { } last || informed != last.Informed || census.Running != last.Running)
         {
             _points.Add(new CurvePoint(cluster.Now, informed, census.Running));

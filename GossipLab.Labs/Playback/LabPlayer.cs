@@ -42,6 +42,7 @@ public sealed class LabPlayer
         run.Cue = scene.Cue;
         run.Lens = scene.Lens;
         run.Selected = scene.Selected;
+        run.Narration.WantsExchange = scene.ShowsExchange;
         if (scene.Subject is { } subject)
         {
             run.Narrator.Choice = (subject, null);
@@ -143,6 +144,7 @@ public sealed class LabPlayer
         else if (State is Playing playing && !WaitsForStage)
         {
             PlayTick(wall, playing.Until, budget);
+            Run.Narrator.Items?.Exchanges.Hold(wall, timeWaits: Pace.Kind is PaceKind.Watchable or PaceKind.Narrated);
             if (Run.Cluster.Now >= playing.Until || Run.Rules.ShouldPause)
             {
                 Run.Rules.ConfirmPause();
@@ -159,6 +161,11 @@ public sealed class LabPlayer
     /// <summary>Continues a step or a jump until it has arrived or the budget is used up.</summary>
     public void Continue(WorkBudget budget)
     {
+        if (IsMoving)
+        {
+            Run.Narrator.Items?.Exchanges.Release();
+        }
+
         switch (State)
         {
             case Jumping jumping:

@@ -29,6 +29,7 @@ public sealed class LabRun : IStageSource
     private readonly TraceHash _hash = new();
     private readonly RunStatistics _statistics = new();
     private readonly List<TimeSpan> _durations = [];
+    private readonly ItemPicture? _items;
     private MemberNames _names = MemberNames.None;
 
     /// <summary>Creates a run at its start.</summary>
@@ -61,6 +62,7 @@ public sealed class LabRun : IStageSource
         History = history;
         Flights.IsEnabled = scenario.Nodes <= FrameBuilder.MaxWithFlights;
         Options = scenario;
+        _items = scenario.Payload is null ? null : new ItemPicture(this);
         Layout = scenario.Overlay.Kind is OverlayKind.Grid or OverlayKind.Star or OverlayKind.Tree
             && scenario.Layout is { Nodes.Count: 0, Zones.Count: 0 } && scenario.Nodes <= FrameBuilder.MaxWithFlights
                 ? OverlayLayout.Of(scenario.Overlay, scenario.Nodes) : scenario.Layout;
@@ -143,7 +145,7 @@ public sealed class LabRun : IStageSource
     public NodeId? Lens { get => FindNode(Narration.Lens); set => Narration.Lens = value; }
 
     /// <summary>The node that is selected for the inspector; null also while it does not exist.</summary>
-    public NodeId? Selected { get => FindNode(field); set; }
+    public NodeId? Selected { get => Narration.Selected; set => Narration.Selected = value; }
 
     /// <summary>The id of the selected message in flight.</summary>
     public long? SelectedFlight { get; set; }
@@ -152,17 +154,19 @@ public sealed class LabRun : IStageSource
     public int? Cue { get; set; }
 
     /// <summary>Whether nodes push the value to others. Only then can a node stop spreading it.</summary>
-    public bool IsPushMode => Options.Node.Dissemination.Mode == DisseminationMode.Push
+    public bool IsPushMode => Options.Node.Dissemination.Mode == DisseminationMode.Push && Options.Payload is null
         && !Options.Node.MembershipKind.HandlesWritesWith(Options.Node);
 
     /// <summary>The trace hash of the run so far, as text.</summary>
     public string HashText => _hash.ToString();
 
     /// <inheritdoc/>
-    public int InformedShown => Cluster.Census.Informed;
+    public int InformedShown => Cluster.Items?.CountUpToDateNodes() ?? Cluster.Census.Informed;
 
-    /// <summary>Whether all running nodes hold the same value and that value was set in this run.</summary>
-    public bool IsConverged => Cluster.Census.Newest != Generation.Zero && Cluster.Census.IsConverged;
+    /// <summary>Whether all running nodes hold the same data, and a client has written in this run.</summary>
+    public bool IsConverged => Cluster.Items is { } items
+        ? items is { IsConverged: true, LastWrite: not null }
+        : Cluster.Census.Newest != Generation.Zero && Cluster.Census.IsConverged;
 
     int IStageSource.NodeCount => Cluster.NodeCount;
 
@@ -172,8 +176,11 @@ public sealed class LabRun : IStageSource
 
     IReadOnlyList<GaugeMark> IStageSource.Gauges() => GaugeMark.AllOf(this);
 
+    string? IStageSource.DescribeItems() => _items?.Describe();
+
     /// <inheritdoc/>
-    public NodeMark MarkOf(NodeId id) => NodeMark.Of(this, id, Lens, Cue);
+    public NodeMark MarkOf(NodeId id) =>
+        _items is null ? NodeMark.Of(this, id, Lens, Cue) : _items.Complete(NodeMark.Of(this, id, Lens, Cue), id);
 
     /// <summary>Returns a node if it exists now, or else null. Going back in time removes added nodes.</summary>
     public NodeId? FindNode(NodeId? id) => id?.Index >= 0 && id?.Index < Cluster.NodeCount ? id : null;

@@ -34,8 +34,8 @@ public sealed record LabView : ClusterView
     public LabView() => Capabilities = ClusterCapabilities.Simulation;
 
     /// <inheritdoc/>
-    public override bool ExpectsValue =>
-        IsWritten || Scenario.Commands.Any(timed => timed.Command is SetValue or SendRequest { Follows: not null });
+    public override bool ExpectsValue => IsWritten || Items is not null
+        || Scenario.Commands.Any(timed => timed.Command is SetValue or SendRequest { Follows: not null });
 
     /// <inheritdoc/>
     public override MembershipKind Membership => Scenario.Node.MembershipKind;
@@ -207,10 +207,10 @@ public sealed record CounterView
     public IReadOnlyList<KindCount> Kinds { get; init; } = [];
 
     /// <summary>Reads the counters of a cluster.</summary>
-    public static CounterView Of(ClusterCounters counters, ProtocolDefinition? protocol)
+    public static CounterView Of(ClusterCounters counters, ProtocolStack protocols)
     {
         var kinds = new List<KindCount>();
-        var own = protocol?.Messages ?? [];
+        var own = protocols.Messages;
         foreach (var kind in Enum.GetValues<MessageKind>().Concat(own.Select(type => type.Kind)))
         {
             if (counters.SentOf(kind) > 0)

@@ -34,8 +34,8 @@ public sealed class LabViewBuilder
         var beliefs = run.Beliefs.Summarize();
         var view = AddSelection(run, new LabView
         {
-            Capabilities = run.Options.UserCode is null
-                ? ClusterCapabilities.Simulation : ClusterCapabilities.UserNodes,
+            Capabilities = CapabilitiesOf(run.Options),
+            Items = ItemsOf(run),
             Epoch = epoch,
             Now = cluster.Now,
             Event = cluster.EventCount,
@@ -61,7 +61,7 @@ public sealed class LabViewBuilder
             Values = [.. cluster.Census.Values],
             Mode = FrameBuilder.ModeFor(cluster.NodeCount),
             Lens = run.Lens,
-            Counters = CounterView.Of(cluster.Counters, run.Options.Protocol),
+            Counters = CounterView.Of(cluster.Counters, cluster.Protocols),
             BytesPerNodeSecond = SteadyTraffic.BytesPerNodeSecond(cluster, cluster.Now - Instant.Zero),
             Beliefs = beliefs,
             Observers = cluster.Census.Running - (IsRunning(cluster, beliefs.MostBelievedDead) ? 1 : 0),
@@ -91,6 +91,29 @@ public sealed class LabViewBuilder
         });
         view = captionWriter.AddTo(view, run.Narrator, run.Narration.Moments);
         return player.IsPlaying || player.IsMoving ? view : AddFlights(cluster, view);
+    }
+
+    private static ClusterCapabilities CapabilitiesOf(Scenario scenario) => scenario switch
+    {
+        { UserCode: not null } => ClusterCapabilities.UserNodes,
+        { Payload: not null } => ClusterCapabilities.ManyKeys,
+        _ => ClusterCapabilities.Simulation,
+    };
+
+    private static ItemsView? ItemsOf(LabRun run)
+    {
+        if (run is not { Cluster.Items: { } census, Options.Payload: { } payload })
+        {
+            return null;
+        }
+
+        return new ItemsView(payload, census.Count)
+        {
+            Writes = census.Writes.Count,
+            StaleCopies = census.StaleCopies,
+            ShowsExchange = run.Narration.ShowsExchange,
+            SelectedKeys = run.Selected is { } node ? KeyRow.ListOf(census, node, run.Narrator.Subject.Key) : [],
+        };
     }
 
     private static LabView AddSelection(LabRun run, LabView view)
@@ -148,6 +171,8 @@ public sealed class LabViewBuilder
             Value = node.Store.IsWritten || run.Narration.HasInitialValue ? node.Store.Current : null,
             OtherNumbers = node.Store.OtherNumbers(),
             Slot = condition.IsUp ? run.Cluster.Census.SlotOf(node.Store) : 0,
+            StaleKeys = run.Cluster.Items?.CountStale(id),
+            ClockOffset = run.Cluster.ClockOffsetOf(id),
             Incarnation = node.Detector?.Incarnation.Number,
             Suspecting = run.Beliefs.Suspecting(id),
             BelievingDead = run.Beliefs.BelievingDead(id),

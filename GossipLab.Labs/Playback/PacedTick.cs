@@ -13,6 +13,9 @@ internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Ca
 {
     private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
 
+    // An exchange that is shown large could not be followed at the usual speed of a lesson.
+    private bool WatchesMessages => Pace.Kind == PaceKind.Watchable || Run.Narration.ShowsExchange;
+
     /// <summary>Advances the run. The tick ends early at the moment of a reason to slow down.</summary>
     /// <param name="wall">The wall-clock time since the last tick.</param>
     /// <param name="mayWork">Returns whether the tick may take another event.</param>
@@ -22,7 +25,7 @@ internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Ca
         var run = Run;
         var end = FindEnd(wall);
         var watchedUntil = run.SendCauses.WatchedUntil;
-        var awaitsMessage = Pace.Kind == PaceKind.Watchable && run.WatchedFlights().Count == 0;
+        var awaitsMessage = WatchesMessages && run.WatchedFlights().Count == 0;
         var notable = run.Narrator.Log.LastNotable;
         bool IsCalm() => run.Narrator.Log.LastNotable == notable
             && (!awaitsMessage || run.SendCauses.WatchedUntil == watchedUntil);
@@ -43,6 +46,11 @@ internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Ca
         var speed = Pace.Kind == PaceKind.Watchable
             ? Pacing.SpeedFor(ReadState(), Run.WatchedFlights())
             : Pacing.NarratedSpeedFor(ReadState(), Pace.Speed);
+        if (Pace.Kind == PaceKind.Narrated && WatchesMessages && Run.WatchedFlights() is [_, ..] flights)
+        {
+            speed = Math.Min(speed, Pacing.SpeedFor(ReadState(), flights));
+        }
+
         if (speed == 0)
         {
             return now;

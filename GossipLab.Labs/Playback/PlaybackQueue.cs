@@ -229,6 +229,9 @@ public sealed class PlaybackQueue
                 Run.Narrator.Choose(set.Subject);
                 _host.OnPictureReplaced(); // Other messages in flight are shown.
                 break;
+            case ShowExchange show:
+                Run.Narration.WantsExchange = show.IsShown;
+                break;
             case ShowNames show:
                 Run.NodeNames = show.Names;
                 break;

@@ -108,6 +108,9 @@ public sealed record SetLens(NodeId? Observer) : DisplayRequest;
 /// <summary>Chooses the subject of the stage until the next command, or follows the run again for null.</summary>
 public sealed record SetSubject(StageSubject? Subject) : DisplayRequest;
 
+/// <summary>Shows or folds the exchange of a payload that is drawn large.</summary>
+public sealed record ShowExchange(bool IsShown) : DisplayRequest;
+
 /// <summary>Shows other names for the nodes of the present run. Its scenario stays as it is.</summary>
 /// <param name="Names">The names by node; an empty one stands for the number of the node.</param>
 public sealed record ShowNames(IReadOnlyList<string> Names) : DisplayRequest;

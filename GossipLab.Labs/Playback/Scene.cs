@@ -27,6 +27,9 @@ public sealed record Scene(Scenario Scenario)
     /// <summary>The subject of the stage for the whole run; null to follow the commands.</summary>
     public StageSubject? Subject { get; init; }
 
+    /// <summary>Whether one exchange of a payload is shown large. Default true.</summary>
+    public bool ShowsExchange { get; init; } = true;
+
     /// <summary>The node whose view is shown; null for the actual state.</summary>
     public NodeId? Lens { get; init; }
 

@@ -33,9 +33,10 @@ internal sealed class StepLog(LabRun run)
 
     private NodeId Prober => run.Selected ?? new NodeId(0);
 
-    private TimeSpan Interval => run.Options.Node.Dissemination.Interval;
+    private TimeSpan Interval =>
+        run.Options.Payload?.Interval(run.Options.Node) ?? run.Options.Node.Dissemination.Interval;
 
-    private bool InLockStep => run.Options.Node.Dissemination.Phase == TickPhase.LockStep;
+    private bool InLockStep => run.Options is { Payload: null, Node.Dissemination.Phase: TickPhase.LockStep };
 
     /// <summary>Returns the step forward from the present position.</summary>
     public Stepping Forward(StepKind kind)

@@ -64,8 +64,8 @@ public sealed class TimelineRecorder(Func<Branch?> branch) : IRewindable
         if (cluster.EventCount > timeline.LastEvent)
         {
             timeline.LastEvent = cluster.EventCount;
-            timeline.Record(cluster.Now, new TimelineSegment(
-                cluster.Census.Informed, cluster.Census.Running, null, null, null));
+            var informed = cluster.Items?.CountUpToDateNodes() ?? cluster.Census.Informed;
+            timeline.Record(cluster.Now, new TimelineSegment(informed, cluster.Census.Running, null, null, null));
         }
     }
 

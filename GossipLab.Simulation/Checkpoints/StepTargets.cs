@@ -62,7 +62,7 @@ internal sealed class StepTargets : IRewindable
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (what.Kind is NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged)
+        if (what.Kind is NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged or NodeEventKind.ItemChanged)
         {
             Changes++;
             _hasChanged = true;

@@ -15,6 +15,7 @@ public sealed class ItemCensus
     // An item has a record from its first change on. Until then all nodes hold the initial content.
     private Dictionary<int, ItemRecord> _records = [];
     private List<(bool IsRunning, int Behind)> _nodes;
+    private (long Revision, int Nodes) _upToDate = (-1, 0);
 
     /// <summary>Creates the census of running nodes that all hold the initial content.</summary>
     internal ItemCensus(int nodes, int items, IInitialItems? initial)
@@ -90,7 +91,16 @@ public sealed class ItemCensus
         .Count(node => _nodes[node].IsRunning && meets(Of(new NodeId(node), item)));
 
     /// <summary>Returns the number of running nodes that are up to date for all items.</summary>
-    public int CountUpToDateNodes() => _nodes.Count(node => node is (true, 0));
+    public int CountUpToDateNodes()
+    {
+        // The lab asks after every event.
+        if (_upToDate.Revision != Revision)
+        {
+            _upToDate = (Revision, _nodes.Count(node => node is (true, 0)));
+        }
+
+        return _upToDate.Nodes;
+    }
 
     /// <summary>Returns the number of items for which a node is not up to date.</summary>
     /// <param name="node">The node, running or not.</param>

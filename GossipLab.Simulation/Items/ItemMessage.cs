@@ -16,6 +16,11 @@ public abstract record ItemMessage(ExchangeId Exchange) : MessageBody
     /// <summary>The versions that the message carries. Default none.</summary>
     public virtual IReadOnlyCollection<ItemVersion> Versions => [];
 
+    /// <summary>
+    /// Names the content on the stage, where the size follows it. Default null: the stage lists the items.
+    /// </summary>
+    public virtual string? Label => null;
+
     /// <summary>Returns whether the message carries a version of an item.</summary>
     /// <param name="item">The number of the item.</param>
     public virtual bool Carries(int item) => Versions.Any(version => version.Item == item);

@@ -48,6 +48,11 @@ public sealed class PayloadDefinition(string name, string label, Func<PayloadCon
     /// <summary>What must hold in every run, whatever its faults. Each run checks copies. Default none.</summary>
     public IReadOnlyList<ICheck> Invariants { get; init; } = [];
 
+    /// <summary>
+    /// Describes an exchange for the stage, also one without messages. Default null: no exchange is shown large.
+    /// </summary>
+    public Func<GossipNodeOptions, ExchangeCourse, ExchangeSketch>? Sketch { get; init; }
+
     /// <summary>Creates the built-in scenarios that show the payload. Default none.</summary>
     public Func<IReadOnlyList<LibraryScenario>> Scenarios { get; init; } = () => [];
 

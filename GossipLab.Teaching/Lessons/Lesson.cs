@@ -149,6 +149,9 @@ public sealed record LessonView
     /// <summary>What the stage is about; null if the subject follows the commands.</summary>
     public StageSubject? Subject { get; init; }
 
+    /// <summary>Whether one exchange of a payload is shown large. Default false.</summary>
+    public bool ShowsExchange { get; init; }
+
     /// <summary>The numbers above the stage, which change while the run plays.</summary>
     public IReadOnlyList<LessonCounter> Counters { get; init; } = [];
 }

@@ -241,6 +241,7 @@ public sealed class LessonAttempt
             End = end,
             Pace = PaceOf(scenario, end - start, isOneOfSeveral),
             Subject = Step.View.Subject,
+            ShowsExchange = Step.View.ShowsExchange,
             Lens = Step.View.Lens,
             Selected = Step.View.Node,
         };

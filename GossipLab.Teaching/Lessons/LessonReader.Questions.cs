@@ -1,6 +1,7 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Expressions;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons.Questions;
 
@@ -13,9 +14,10 @@ internal sealed partial class LessonReader
 
     private static readonly string[] Panels = ["node", "log", "messages", "matrix", "rules", "traffic", "space-time"];
 
-    private LessonView ReadView(YamlPart show, int nodes)
+    private LessonView ReadView(YamlPart show, Scenario scenario)
     {
-        if (!HasOnlyKeys(show, "lens", "node", "panel", "subject", "count"))
+        var nodes = scenario.Nodes;
+        if (!HasOnlyKeys(show, "lens", "node", "panel", "subject", "exchange", "count"))
         {
             return new LessonView();
         }
@@ -35,10 +37,44 @@ internal sealed partial class LessonReader
             {
                 "all" => StageSubject.AllMessages,
                 "value" => StageSubject.Value,
+                ['k', 'e', 'y', ' ', .. var name] => ReadKey(show, name, scenario),
                 _ => NodeOf("subject") is { } member ? StageSubject.Of(member) : null,
             },
+            ShowsExchange = ReadExchange(show, scenario),
             Counters = show["count"] is { } counters ? ReadCounters(counters) : [],
         };
+    }
+
+    private StageSubject? ReadKey(YamlPart show, string name, Scenario scenario)
+    {
+        var keys = scenario.Payload?.ItemCount(scenario.Node) ?? 0;
+        if (ItemNames.Find(name) is { } key && key < keys)
+        {
+            return StageSubject.OfKey(key);
+        }
+
+        var problem = keys == 0 ? "the run has only one value" : $"keys are {ItemNames.RangeOf(keys)}";
+        AddError(show["subject"] ?? show, $"subject names no key: {problem}");
+        return null;
+    }
+
+    private bool ReadExchange(YamlPart show, Scenario scenario)
+    {
+        if (show["exchange"] is not { Text: not "false" } part)
+        {
+            return false;
+        }
+
+        if (part.Text != "true")
+        {
+            AddError(part, "exchange must be true or false");
+        }
+        else if (scenario.Payload is null)
+        {
+            AddError(part, "exchange needs a run with many keys: set payload.kind");
+        }
+
+        return true;
     }
 
     private List<LessonCounter> ReadCounters(YamlPart part)

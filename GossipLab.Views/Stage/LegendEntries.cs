@@ -69,9 +69,10 @@ internal static class LegendEntries
         // A phone shows only the first entries, so those about the subject come first.
         return
         [
-            .. Beliefs(view, protocol?.Words ?? MemberWords.Default), .. Values(view), .. Rings(view),
+            .. Beliefs(view, protocol?.Words ?? MemberWords.Default),
+            .. view.Items is { } items ? Keys(view, items) : Values(view), .. Rings(view),
             .. Gauges(view, protocol?.Gauges ?? []), .. Messages,
-            .. from type in protocol?.Messages ?? []
+            .. from type in new ProtocolStack(protocol, view.Items?.Payload).Messages
                select Of($"own-{type.Number}", type.Name, type.Kind) with { Shape = type.Mark },
             .. Others,
             new("neighbors", protocol is UserNodeProtocol ? StageText.SuggestedNeighbors : StageText.Neighbors),
@@ -128,6 +129,32 @@ internal static class LegendEntries
         }
 
         yield return new("believes-nothing", StageText.DoesNotList(name));
+    }
+
+    // A phone shows only the first entries, so those of the work that is left come first.
+    private static IEnumerable<LegendEntry> Keys(ClusterView view, ItemsView items)
+    {
+        var same = view.Running < view.Nodes ? KeyText.SameWhereRunning : KeyText.Same;
+        LegendEntry[] discs = view.Subject.Key is { } key
+            ?
+            [
+                new("a", KeyText.NewestOf(key)), new("stale", KeyText.Stale), new("lacks-key", KeyText.Missing),
+                new("b", KeyText.Returned), new("none", KeyText.UnwrittenOf(key)),
+            ]
+            : [new("a", KeyText.AllCurrent), new("level", KeyText.ShareCurrent), new("none", same)];
+        return
+        [
+            .. discs, new("cell-newest", KeyText.Newest), new("cell-stale", KeyText.Stale),
+            new("cell-missing", KeyText.Missing), new("cell-returned", KeyText.Returned),
+            new("cell-new-siblings", KeyText.NewSiblings), new("cell-some-siblings", KeyText.SomeSiblings),
+            new("cell-siblings", KeyText.Siblings), new("cell-new-tombstone", KeyText.NewTombstone),
+            new("cell-old-tombstone", KeyText.OldTombstone), new("cell-tombstone", KeyText.Tombstone),
+            new("cell-same", same), new("cell-empty", KeyText.Empty),
+            new("ranges", KeyText.Ranges((items.Count + ItemCells.MaxCount - 1) / ItemCells.MaxCount)),
+            new("place-different", KeyText.Different), new("place-equal", KeyText.Equal),
+            new("place-open", KeyText.OnItsWay), new("place-unsent", KeyText.NotSent), new("cell-sent", KeyText.Sent),
+            new("cell-gap", KeyText.Gap),
+        ];
     }
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>

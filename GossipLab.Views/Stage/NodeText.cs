@@ -19,6 +19,16 @@ internal static class NodeText
             words.AddRange(node.OtherNumbers.Select(StageText.AlsoKeeps));
         }
 
+        if (node is { IsUp: true, StaleKeys: { } stale })
+        {
+            words.Add(KeyText.StaleKeys(stale));
+        }
+
+        if (node.ClockOffset != TimeSpan.Zero)
+        {
+            words.Add(KeyText.Clock(node.ClockOffset));
+        }
+
         if (node.Value is null || node.Process != ProcessState.Running || node.Slowness > TimeSpan.Zero)
         {
             words.Add(ProcessText.Of(node));

@@ -21,6 +21,11 @@ internal sealed record ClusterSummary(string Figure, string Text)
             return OfValues(view);
         }
 
+        if (view.Items is { } items && (items.Writes > 0 || view.Beliefs.BelievedDead == 0))
+        {
+            return new(Numbers.Of(view.Informed), UiText.Caption.UpToDateOf(Numbers.Of(view.Running)));
+        }
+
         if (view.ExpectsValue && (view.IsWritten || view.Beliefs.BelievedDead == 0))
         {
             return new(Numbers.Of(view.Informed), UiText.Caption.OfRunning(Numbers.Of(view.Running)));

@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.UserNodes;
@@ -35,13 +36,16 @@ public readonly record struct FlightMark(
     long Id, NodeId From, NodeId To, Instant SentAt, Instant DueAt, MessageKind Kind, byte Color, byte Pips,
     FlightFate Fate, byte FateAt)
 {
-    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4, Reconnects = 8, NamesType = 16;
+    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4, Reconnects = 8, NamesType = 16, HasWeight = 32;
 
     /// <summary>The bits of the frame format that say how the message is labeled.</summary>
     public byte Traits { get; init; }
 
     /// <summary>The index of the member that the label names, or of its type in the scene.</summary>
     public int Member { get; init; }
+
+    /// <summary>The content of a payload's message; null for other messages.</summary>
+    public ItemCargo? Cargo { get; init; }
 }
 
 /// <summary>
@@ -184,6 +188,11 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     // Returns null if the message is not about the subject.
     private FlightMark? Mark(in Flight flight, in Message message)
     {
+        if (message.Body is ItemMessage body)
+        {
+            return MarkOfItems(flight, message, body);
+        }
+
         // Also for a hidden message: the scene must have its type when the subject changes.
         var type = message.Body is UserNodeMessage sent ? Types.PlaceOf(sent) : null;
         var relevance = _filter.Judge(flight, message, out var update);
@@ -200,6 +209,24 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
                 | JoinTraitOf(flight, message) | (update is null ? 0 : FlightMark.NamesUpdate)
                 | (type is null ? 0 : FlightMark.NamesType)),
             Member = type ?? Math.Max(0, (update?.Subject ?? message.Subject).Index),
+        };
+    }
+
+    private FlightMark? MarkOfItems(in Flight flight, in Message message, ItemMessage body)
+    {
+        var relevance = _filter.JudgeItems(flight, body, out var news);
+        if (relevance == Relevance.None)
+        {
+            return null;
+        }
+
+        var cargo = new ItemCargo(body, MessageSize.Of(message, flight.From), _filter.Subject.Key);
+        return new FlightMark(
+            flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, (byte)news, cargo.Weight,
+            FlightFate.Arrives, byte.MaxValue)
+        {
+            Traits = (byte)(FlightMark.HasWeight | (relevance == Relevance.Redundant ? FlightMark.Redundant : 0)),
+            Cargo = cargo,
         };
     }
 
@@ -251,5 +278,5 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         _ => 8,
     };
 
-    private sealed record State(DrawnFlight[] Drawn) : ObserverState(48 + 88L * Drawn.Length);
+    private sealed record State(DrawnFlight[] Drawn) : ObserverState(48 + 104L * Drawn.Length);
 }

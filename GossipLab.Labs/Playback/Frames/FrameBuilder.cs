@@ -33,6 +33,8 @@ public sealed class FrameBuilder
     private readonly List<uint> _changedAt = [];
     private readonly List<int> _changed = [];
     private readonly List<PastFrame> _past = [];
+    private string? _items;
+    private uint _itemsChangedAt;
 
     /// <summary>Returns the drawing mode of the stage for a number of nodes: "ring", "cloud" or "grid".</summary>
     public static string ModeFor(int nodes) => nodes switch
@@ -84,6 +86,7 @@ public sealed class FrameBuilder
         Arcs(source);
         Flights(whole);
         Gauges(gauges);
+        Items(source, whole.Departed, hasState: Sequence - _itemsChangedAt < Sequence - last);
         return _writer.ToArray();
     }
 
@@ -103,8 +106,10 @@ public sealed class FrameBuilder
         Labels(source, _changed);
         Arcs(source);
         var inFlight = source.MessagesInFlight();
-        Flights(new PastFrame(span, Sample(source, inFlight, MaxFlights), inFlight.Count));
+        var drawn = Sample(source, inFlight, MaxFlights);
+        Flights(new PastFrame(span, drawn, inFlight.Count));
         Gauges(gauges);
+        Items(source, drawn, hasState: true);
         return _writer.ToArray();
     }
 
@@ -141,6 +146,12 @@ public sealed class FrameBuilder
 
     private void Update(IStageSource source)
     {
+        if (source.DescribeItems() is var items && items != _items)
+        {
+            _items = items;
+            _itemsChangedAt = Sequence;
+        }
+
         for (var index = 0; index < source.NodeCount; index++)
         {
             var mark = source.MarkOf(new NodeId(index));
@@ -187,7 +198,7 @@ public sealed class FrameBuilder
     private void Header(IStageSource source, byte kind, in FrameSpan span, int missed, bool hasGauges)
     {
         var flags = (span.IsPlaying ? 1 : 0) | (source.Lens is null ? 0 : 2) | (span.IsJump ? 4 : 0)
-            | (hasGauges ? 8 : 0);
+            | (hasGauges ? 8 : 0) | (_items is null ? 0 : 16);
         _writer.Clear();
         _writer.WriteByte(kind);
         _writer.WriteByte(Version);
@@ -273,6 +284,21 @@ public sealed class FrameBuilder
             _writer.WriteUInt16(gauge);
             _writer.WriteDouble(value);
             _writer.WriteDouble(limit);
+        }
+    }
+
+    // The state is left out while it is the same. Each message has a text, which may be empty.
+    private void Items(IStageSource source, IReadOnlyList<FlightMark> flights, bool hasState)
+    {
+        if (_items is null)
+        {
+            return;
+        }
+
+        _writer.WriteCountedText(hasState ? _items : "");
+        foreach (var flight in flights)
+        {
+            _writer.WriteCountedText(source.NodeCount <= MaxLabelled ? flight.Cargo?.Label ?? "" : "");
         }
     }
 

@@ -36,6 +36,13 @@ public sealed class FrameWriter
     /// <summary>Writes text as UTF-8, without its length.</summary>
     public void WriteText(string text) => Encoding.UTF8.GetBytes(text, Take(Encoding.UTF8.GetByteCount(text)));
 
+    /// <summary>Writes the length of a text in bytes, and then the text.</summary>
+    public void WriteCountedText(string text)
+    {
+        WriteUInt32(Encoding.UTF8.GetByteCount(text));
+        WriteText(text);
+    }
+
     /// <summary>Reserves four bytes for a count that is set later.</summary>
     /// <returns>The position of the count, for <see cref="SetCount"/>.</returns>
     public int ReserveCount()

@@ -34,6 +34,9 @@ public interface IStageSource
 
     /// <summary>Returns the gauges, at most one for each node. Default none, as for a real cluster.</summary>
     IReadOnlyList<GaugeMark> Gauges() => [];
+
+    /// <summary>Returns what the nodes hold of a payload, as JSON. Default null, as with the one value.</summary>
+    string? DescribeItems() => null;
 }
 
 /// <summary>The timer of a suspicion.</summary>

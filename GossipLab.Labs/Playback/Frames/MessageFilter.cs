@@ -2,6 +2,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.UserNodes;
 
@@ -41,6 +42,12 @@ public sealed class MessageFilter(RunNarration run)
     public bool IsWatched(in Flight flight, in Message message)
     {
         var narrator = run.Narrator;
+        if (narrator.Items is { } items && message.Body is ItemMessage body)
+        {
+            return (run.ShowsExchange && items.Exchanges.IsWatched(body.Exchange))
+                || (!items.IsRoutine && JudgeItems(flight, body, out _) == Relevance.Decisive);
+        }
+
         var subject = narrator.Subject.IsAllMessages ? narrator.Followed : narrator.Subject;
         return (subject.Member is not null ? !narrator.IsRoutine : message.IsAboutValue || message.Type is not null)
             && run.NodeCount <= FrameBuilder.MaxWithFlights
@@ -63,9 +70,44 @@ public sealed class MessageFilter(RunNarration run)
         return Relevance.Related;
     }
 
+    /// <summary>Returns what a message of a payload means for the subject of the stage.</summary>
+    /// <param name="flight">The sender and the receiver.</param>
+    /// <param name="body">The content.</param>
+    /// <param name="news">What it brings the receiver; with a key as the subject, only of that key.</param>
+    public Relevance JudgeItems(in Flight flight, ItemMessage body, out ItemNews news)
+    {
+        var subject = Subject;
+        news = ItemNews.None;
+        if (run.Items is not { } census || flight.To.Index >= run.NodeCount
+            || (subject.Key is { } key && !body.Carries(key)))
+        {
+            return Relevance.None;
+        }
+
+        news = ItemCargo.NewsOf(census, flight, body, subject.Key);
+        if (news != ItemNews.None)
+        {
+            var canArrive = run.ProcessOf(flight.To) == ProcessState.Running
+                && !run.AreSeparated(flight.From, flight.To);
+            return canArrive ? Relevance.Decisive : Relevance.Related;
+        }
+
+        return subject switch
+        {
+            { Key: not null } => Relevance.Redundant,
+            { Member: not null } => Relevance.None,
+            _ => Relevance.Related,
+        };
+    }
+
     private Relevance Judge(StageSubject subject, in Flight flight, in Message message, out MemberUpdate? update)
     {
         update = null;
+        if (subject.Member is null && run.Narrator.Items is not null)
+        {
+            return Relevance.None; // The membership carries no item.
+        }
+
         if (subject.Member is not { } member)
         {
             // A protocol that handles writes spreads the value by its own messages.

@@ -43,7 +43,8 @@ public static class SceneText
             ["text"] = held.Text,
         }),
         ["siblings"] = ListOf(scene.Siblings),
-        ["marks"] = ListOf(scene.Protocol?.Messages ?? [], MarkOf),
+        ["marks"] = ListOf([.. scene.Protocol?.Messages ?? [], .. scene.Items?.Payload.Messages ?? []], MarkOf),
+        ["items"] = scene.Items is { } items ? ItemsOf(items) : null,
         ["gauges"] = ListOf(
             scene.Protocol?.Gauges ?? [], one => new JsonObject { ["kind"] = (int)one.Kind, ["name"] = one.Name }),
         ["generation"] = scene.Generation,
@@ -64,6 +65,15 @@ public static class SceneText
     private static JsonArray ListOf(IEnumerable<int> numbers) => ListOf(numbers, number => number);
 
     private static JsonArray ListOf(IEnumerable<string?> texts) => ListOf(texts, text => text);
+
+    private static JsonObject ItemsOf(ItemScene items) => new()
+    {
+        ["form"] = (int)items.Form,
+        ["count"] = items.Count,
+        ["names"] = ListOf(items.CellNames),
+        ["exchangeLines"] = items.ExchangeLines,
+        ["hasFigure"] = items.HasFigure,
+    };
 
     private static JsonObject LinkOf(LinkLabel link) =>
         new() { ["from"] = link.From, ["to"] = link.To, ["isBothWays"] = link.IsBothWays, ["text"] = link.Text };

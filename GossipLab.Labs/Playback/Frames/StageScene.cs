@@ -71,8 +71,11 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The labels of the messages of user nodes; see <see cref="MessageTypeNames"/>.</summary>
     public IReadOnlyList<string> MessageTypes { get; init; } = [];
 
-    /// <summary>The state of each user node or the role in a cluster with replicas; otherwise no entries.</summary>
+    /// <summary>The state of each user node, the role in a cluster with replicas, or a wrong clock.</summary>
     public IReadOnlyList<string> States { get; init; } = [];
+
+    /// <summary>How the items of a payload are drawn; null with the one value.</summary>
+    public ItemScene? Items { get; init; }
 
     /// <summary>Returns the scene of a run.</summary>
     /// <param name="run">The run.</param>
@@ -111,9 +114,15 @@ public sealed record StageScene(int Nodes, int Epoch)
             Subject = run.Narrator.Subject,
             Generation = run.Cluster.Census.Newest.Number,
             HasGenerations = run.Narration is { HasGenerations: true, Storage: ValueStorage.DiskOfEveryNode },
+            Items = ItemScene.Of(run),
             PastMessages = [.. run.Narrator.PastMessages],
             MessageTypes = run.Flights.Types.All,
-            States = run.Options.UserCode is null ? RolesOf(run) : StatesOf(run),
+            States = run.Options switch
+            {
+                { UserCode: not null } => StatesOf(run),
+                { Payload: not null } => ClocksOf(run),
+                _ => RolesOf(run),
+            },
         };
     }
 
@@ -125,7 +134,7 @@ public sealed record StageScene(int Nodes, int Epoch)
     public bool Equals(StageScene? other) => other is not null
         && (Nodes, Epoch, Lens, Cue) == (other.Nodes, other.Epoch, other.Lens, other.Cue)
         && ReferenceEquals(Names, other.Names) && ReferenceEquals(Overlay, other.Overlay)
-        && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol
+        && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol && Items == other.Items
         && Links.SequenceEqual(other.Links) && PastMessages.SequenceEqual(other.PastMessages)
         && MessageTypes.SequenceEqual(other.MessageTypes) && States.SequenceEqual(other.States)
         && (Subject, Generation, HasGenerations) == (other.Subject, other.Generation, other.HasGenerations)
@@ -163,6 +172,13 @@ public sealed record StageScene(int Nodes, int Epoch)
             };
         }
     }
+
+    private static string[] ClocksOf(LabRun run) => run.Cluster.NodeCount > FrameBuilder.MaxLabelled ? [] :
+    [
+        .. from index in Enumerable.Range(0, run.Cluster.NodeCount)
+           let offset = run.Cluster.ClockOffsetOf(new NodeId(index))
+           select offset == TimeSpan.Zero ? "" : $"clock {Quantity.Offset(offset)}",
+    ];
 
     private static string[] RolesOf(LabRun run)
     {

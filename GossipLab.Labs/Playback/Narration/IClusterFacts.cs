@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 
@@ -42,6 +43,12 @@ public interface IClusterFacts
 
     /// <summary>One side of each partition that is known, as indexes of nodes.</summary>
     IEnumerable<IReadOnlySet<int>> PartitionSides => [];
+
+    /// <summary>What the nodes hold of each item; null with the one value.</summary>
+    ItemCensus? Items => null;
+
+    /// <summary>The exchange that the stage shows large; null if it shows none.</summary>
+    ExchangeId? ShownExchange => null;
 
     /// <summary>The rule for two values of one generation; null if it is unknown.</summary>
     TieBreak? TieBreak { get; }

@@ -4,7 +4,6 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Simulation.UserNodes;
 using static System.FormattableString;
 
 namespace GossipLab.Labs.Playback.Narration;
@@ -22,7 +21,8 @@ public sealed record StateSentence(StageSentence Sentence, string Claim);
 /// </summary>
 /// <param name="facts">The present state of the cluster.</param>
 /// <param name="words">The protocol's words for the states of members.</param>
-public sealed class Narrator(IClusterFacts facts, MemberWords words)
+/// <param name="items">The narrator of a payload; null with the one value.</param>
+public sealed class Narrator(IClusterFacts facts, MemberWords words, ItemNarrator? items = null)
 {
     // Without a command, time slows for this many accused members. Further ones are routine.
     private const int MaxNotableMembers = 2;
@@ -39,12 +39,12 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private static readonly TimeSpan MaxEventAge = TimeSpan.FromSeconds(10);
 
     private ValueNarrator _value = new(facts);
+    private CommandNarrator _commands = new(facts);
     private MemberNarrator? _member;
     private (TraceStamp Stamp, Rule Rule, Tone Tone)? _rule;
     private (Instant At, int Importance) _event;
     private Instant? _followedAt;
     private int _adopted;
-    private (Type? Kind, int Remark, int Count) _repeated;
     private bool _isChanged;
     private bool _isPartitionShown;
     private NodeId? _shutsDown;
@@ -54,6 +54,9 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
 
     /// <summary>Who told whom.</summary>
     public InfectionTrees Trees { get; private set; } = new();
+
+    /// <summary>The narrator of a payload; null with the one value.</summary>
+    public ItemNarrator? Items { get; private set; } = items;
 
     /// <summary>The protocol's words for the states of members.</summary>
     public MemberWords Words => words;
@@ -71,7 +74,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     public StageSubject Followed => _member is null ? StageSubject.Value : StageSubject.Of(_member.Member);
 
     /// <summary>Whether an ending is still to come.</summary>
-    public bool IsOpen => _value.IsOpen || _member is { IsOpen: true, IsRoutine: false };
+    public bool IsOpen => IsDataOpen || _member is { IsOpen: true, IsRoutine: false };
 
     /// <summary>Whether a suspicion of the followed member counts down.</summary>
     public bool HasTimer => _member is { HasTimer: true, IsRoutine: false };
@@ -100,9 +103,11 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         ? new RunningRule(stamp.Node, stamp.NameOf(rule), code, tone)
         : null;
 
+    private bool IsDataOpen => Items?.IsOpen ?? _value.IsOpen;
+
     private StageSubject? Chosen =>
         Choice is var (chosen, commands) && (commands ?? Commands) == Commands
-        && !(chosen.Member?.Index >= facts.NodeCount) ? chosen : null;
+        && !(chosen.Member?.Index >= facts.NodeCount) && !(chosen.Key >= (facts.Items?.Count ?? 0)) ? chosen : null;
 
     private StageSubject Described => Subject.IsAllMessages ? Followed : Subject;
 
@@ -122,22 +127,31 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
 
         if (Described.Member is not { } member)
         {
-            return _value.Describe();
+            return Items?.Describe(Described.Key) ?? _value.Describe();
         }
 
         return _member?.Member == member ? _member.Describe()
             : new BeliefTally(facts, member).Describe(words, spreading: null);
     }
 
-    /// <summary>Chooses the subject until the next command; null or an unknown member follows the run again.</summary>
-    public void Choose(StageSubject? subject) =>
-        Choice = subject is { } chosen && !(chosen.Member?.Index < 0) ? (chosen, Commands) : null;
+    /// <summary>
+    /// Chooses the subject until the next command, and a key until the next choice. Null or an unknown member or key
+    /// follows the run again.
+    /// </summary>
+    public void Choose(StageSubject? subject) => Choice = subject switch
+    {
+        null or { Member.Index: < 0 } or { Key: < 0 } => null,
+        { Key: not null } key => (key, null),
+        { } chosen => (chosen, Commands),
+    };
 
     /// <summary>Returns an independent copy.</summary>
     public Narrator Copy()
     {
         var copy = (Narrator)MemberwiseClone();
         copy._value = _value.Copy();
+        copy._commands = _commands.Copy();
+        copy.Items = Items?.Copy();
         copy._member = _member?.Copy();
         copy.Log = Log.Copy();
         copy.Trees = Trees.Copy();
@@ -161,11 +175,17 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return; // Nobody has killed it.
         }
 
+        Items?.OnCommand(at, command);
+        if (command is PutKey { IsOfLoad: true })
+        {
+            return;
+        }
+
         Log.EndBy(command);
         _isPartitionShown &= command is not CreatePartition;
         if (command is SendRequest request)
         {
-            OnRequest(at, request);
+            _commands.OnRequest(at, request, Log);
             return;
         }
 
@@ -174,6 +194,13 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _adopted = 0;
             _rule = null;
             Commands++;
+        }
+
+        if (Items is { } payload && command is KeyCommand or ApplyLoad or SetClock)
+        {
+            FollowValue(at);
+            payload.Say(at, command, Log);
+            return;
         }
 
         if (command is SetValue set)
@@ -193,7 +220,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _member?.OnHealed();
         }
 
-        Say(at, command, node);
+        _commands.Say(at, command, node, Log);
         var member = command is CutLink cut ? cut.To : node;
         if (member.IsValid && facts.DetectsFailures)
         {
@@ -216,6 +243,18 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         if (what.Kind == NodeEventKind.ValueChanged || what.Rule == Rule.ValueTieLost)
         {
             OnValue(stamp, what);
+            return;
+        }
+
+        if (what.IsAboutItem)
+        {
+            Items?.OnItem(stamp, what);
+            if (what.Kind == NodeEventKind.ItemChanged && _member is null && (Subject.Key ?? what.Item) == what.Item)
+            {
+                _rule = (stamp, what.Rule, Tone.Value);
+                Log.NoteChange(stamp.At);
+            }
+
             return;
         }
 
@@ -280,6 +319,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     /// <param name="isChanged">Whether the facts may have changed without an event.</param>
     public void Settle(Instant at, bool isChanged = false)
     {
+        Items?.Settle(at, Log);
         if (_isChanged || isChanged)
         {
             _isChanged = false;
@@ -303,7 +343,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     {
         if (remark.Member is not { } member)
         {
-            return true;
+            return remark.Key is null || (Subject.Key ?? remark.Key) == remark.Key;
         }
 
         if (facts.Lens is { } lens)
@@ -312,23 +352,6 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
 
         return Chosen?.Member is not { } shown || shown == member;
-    }
-
-    // The clients of a failure detector ask all the time.
-    private void OnRequest(Instant at, SendRequest request)
-    {
-        if (!facts.DetectsFailures)
-        {
-            var body = NodeLine.ShortenRequest(request.Body);
-            var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
-            var rank = request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable;
-            Log.Add(new Remark(at, rank, sentence, RemarkCondition.ProcessStays(facts, request.Node)));
-        }
-        else if (facts.LastRequest == new TimedCommand(at, request))
-        {
-            StageSentence sentence = new("The clients stop asking.", Tone.Plain, "The badges keep the last replies.");
-            Log.Add(new Remark(at, RemarkRank.Command, sentence, RemarkCondition.Until(later => later is SendRequest)));
-        }
     }
 
     private void FollowValue(Instant at)
@@ -350,33 +373,6 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         return _member;
     }
 
-    private void Say(Instant at, ClusterCommand command, NodeId node)
-    {
-        var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
-        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart, facts.Storage);
-        if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
-            && Log.Last is { } last && last.Number == _repeated.Remark && Log.HasJustSaid(last.Topic, at))
-        {
-            _repeated.Count++;
-            var count = Quantity.Of(_repeated.Count, "node");
-            var (verb, action) = command is KillNode ? ("are killed", "kill") : ("start", "start");
-            var joined = new StageSentence($"{count} {verb}.", sentence.Lead[0].Tone, sentence.Detail);
-            var undone = RemarkCondition.Until(later => command is KillNode ? later is RestartNode : later is KillNode);
-            Log.Amend(joined, undone, $"{action} {count}");
-            return;
-        }
-
-        if (command is LeaveNode && !facts.HasGenerations)
-        {
-            sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
-        }
-
-        sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
-        Log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() });
-        Log.Mark(new Moment(at, label, sentence.Lead[0].Tone) { Network = CommandSentences.ChangeOf(command) });
-        _repeated = (command.GetType(), Log.LastNotable, 1);
-    }
-
     private void AdoptIfAccused(in TraceStamp stamp, in NodeEvent what)
     {
         if (what.State == MemberState.Alive || what.Rule == Rule.MemberReaped || !what.Subject.IsValid
@@ -385,7 +381,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return;
         }
 
-        var isBusy = _member?.IsOpen ?? _value.IsOpen;
+        var isBusy = _member?.IsOpen ?? IsDataOpen;
         var isEarly = stamp.At - _followedAt < MinSubjectTime;
         var isAdopted = _member?.Member == what.Subject
             ? !isBusy && what.State == MemberState.Suspect

@@ -37,6 +37,9 @@ public sealed record Remark(Instant At, RemarkRank Rank, StageSentence Sentence,
     /// <summary>The member about which the sentence tells the opinion of others; null if it tells none.</summary>
     public NodeId? Member { get; init; }
 
+    /// <summary>The only key that the sentence is about; null if there is no such key.</summary>
+    public int? Key { get; init; }
+
     /// <summary>The node that has this opinion; null if the sentence counts several.</summary>
     public NodeId? Observer { get; init; }
 
@@ -93,16 +96,22 @@ public sealed class RemarkLog
             return null;
         }
 
-        var parts = Capitalize(rule.Describe(stamp, what)).Split(": ", 2);
-        var sentence = parts is [var lead, var detail]
-            ? new StageSentence($"{lead}:", tone, $"{detail}.")
-            : new StageSentence($"{parts[0]}.", tone);
         var condition = RemarkCondition.Of(facts, rule, stamp, what);
-        return new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }, condition)
+        return new Remark(stamp.At, RemarkRank.Notable, SentenceOf(rule, stamp, what, tone), condition)
         {
             Member = RemarkCondition.IsAboutOther(stamp, what) ? what.Subject : null,
             Observer = stamp.Node,
         };
+    }
+
+    /// <summary>Returns the sentence of a rule for an event. The part before a colon is colored.</summary>
+    internal static StageSentence SentenceOf(ProtocolRule rule, in TraceStamp stamp, in NodeEvent what, Tone tone)
+    {
+        var parts = Capitalize(rule.Describe(stamp, what)).Split(": ", 2);
+        var sentence = parts is [var lead, var detail]
+            ? new StageSentence($"{lead}:", tone, $"{detail}.")
+            : new StageSentence($"{parts[0]}.", tone);
+        return sentence with { Node = stamp.Node };
     }
 
     internal static ProtocolRule? RuleOf(in TraceStamp stamp, Rule rule) =>

@@ -6,6 +6,7 @@ using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
@@ -31,7 +32,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     {
         _scenario = scenario;
         _history = history;
-        Narrator = new Narrator(this, scenario.Protocol?.Words ?? MemberWords.Default);
+        var items = scenario.Payload is null ? null : new ItemNarrator(this, scenario);
+        Narrator = new Narrator(this, scenario.Protocol?.Words ?? MemberWords.Default, items);
     }
 
     /// <summary>The narrator at the present moment of the run.</summary>
@@ -54,6 +56,21 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <inheritdoc/>
     public NodeId? Lens { get => field?.Index < NodeCount ? field : null; set; }
 
+    /// <summary>The selected node, whose exchanges are preferred; null also while it does not exist.</summary>
+    public NodeId? Selected { get => field?.Index >= 0 && field?.Index < NodeCount ? field : null; set; }
+
+    /// <summary>Whether one exchange of a payload is to be shown large. Default true.</summary>
+    public bool WantsExchange { get; set; } = true;
+
+    /// <summary>Whether the stage has the panel for an exchange. It has none while one key is the subject.</summary>
+    public bool ShowsExchange => WantsExchange && _scenario.Payload?.Sketch is not null && Narrator.Subject.Key is null;
+
+    /// <inheritdoc/>
+    public ExchangeId? ShownExchange => ShowsExchange ? Narrator.Items?.Exchanges.Shown?.Course.Id : null;
+
+    /// <inheritdoc/>
+    public ItemCensus? Items => Cluster.Items;
+
     /// <inheritdoc/>
     public bool DetectsFailures => _scenario.Node.MembershipKind.DetectsFailures;
 
@@ -61,7 +78,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public ValueStorage Storage => _scenario.Node.MembershipKind.StorageWith(_scenario.Node);
 
     /// <inheritdoc/>
-    public bool HasInitialValue => _scenario.Protocol is null;
+    public bool HasInitialValue => _scenario is { Protocol: null, Payload: null };
 
     /// <inheritdoc/>
     public TieBreak? TieBreak => _scenario.Node.Value.TieBreak;
@@ -126,6 +143,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
         {
             Narrator.OnCommand(stamp.At, (command is SetValue set ? _scenario.Protocol?.RequestOf(set) : null) switch
             {
+                null when command is SetValue put && Items is not null => new PutKey(put.Node, 0, put.Value),
                 null when command is SendRequest { Follows: { } value } request => new SetValue(request.Node, value),
                 { Follows: null } request => request,
                 _ => command,
@@ -144,21 +162,29 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
         else if (what.Rule is not (Rule.ValueKnown or Rule.ValueOlder or Rule.ProbeStarted)
             && (stamp.At > Instant.Zero || stamp.CauseKind != CauseKind.Start))
         {
+            Narrator.Items?.Exchanges.OnReported(stamp, what);
             Narrator.OnReported(stamp, what, stamp.Cause == _arrival.Event ? _arrival.Sender : NodeId.None);
         }
     }
 
     /// <inheritdoc/>
-    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message) =>
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+        Narrator.Items?.Exchanges.OnSent(flight, message);
         Narrator.OnSent(flight, message, stamp.Cause == _arrival.Event ? _arrival.Sender : NodeId.None);
+    }
 
     /// <inheritdoc/>
-    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message) =>
+    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message)
+    {
         _arrival = (stamp.Id, flight.From);
+        Narrator.Items?.Exchanges.OnArrived(flight, message);
+    }
 
     /// <inheritdoc/>
     public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
     {
+        Narrator.Items?.Exchanges.OnLost(flight, message, lostAt);
         if (reason is LossReason.Network or LossReason.Partition or LossReason.Cut or LossReason.Dropped)
         {
             Narrator.OnLost(flight, message);
@@ -218,5 +244,6 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     private static Instant LastOf(ImmutableList<Moment> moments) =>
         moments.IsEmpty ? Instant.Zero : moments.Max(static moment => moment.Until ?? moment.At);
 
-    private sealed record State(Narrator Narrator) : ObserverState(NarratorBytes + Narrator.Trees.Bytes);
+    private sealed record State(Narrator Narrator)
+        : ObserverState(NarratorBytes + Narrator.Trees.Bytes + (Narrator.Items?.Exchanges.Bytes ?? 0));
 }

@@ -40,7 +40,8 @@ internal sealed class MerkleExchange(LocalStore store) : IExchangeMethod
         if (replica.Shape.IsLeaf(differing[0]))
         {
             var entries = differing.SelectMany(replica.EntriesOfLeaf);
-            turn.Send(from, StoreMessages.Leaves.Create(new EntriesBody(theirs.Exchange, differing, [.. entries])));
+            var body = new EntriesBody(theirs.Exchange, differing, [.. entries]) { Held = replica.Entries.Count };
+            turn.Send(from, StoreMessages.Leaves.Create(body));
             return;
         }
 

@@ -73,6 +73,8 @@ internal sealed record DigestBody(ExchangeId Exchange, VersionVector Seen, ulong
 
     public override string Text => StoreMessages.Count(Seen.Count, "counter", "counters");
 
+    public override string Label => "digest";
+
     public override ulong? Hash => Seen.Hash ^ HashOfValues;
 }
 
@@ -122,6 +124,8 @@ internal sealed record StateBody(ExchangeId Exchange, Replica State, bool HasCou
 
     public override string Text => StoreMessages.Count(State.Entries.Count, "entry", "entries");
 
+    public override string Label => Text;
+
     public override ulong? Hash => State.Hashes[TreeShape.Root] + (HasCounters ? State.Seen.Hash : 0);
 
     public override bool Carries(int item) => State.EntriesOf(item).Any();
@@ -138,6 +142,8 @@ internal sealed record HashesBody(ExchangeId Exchange, int Parents, IReadOnlyLis
 
     public override string Text => Parents == 0 ? "the root hash" : StoreMessages.Count(Hashes.Count, "hash", "hashes");
 
+    public override string Label => Parents == 0 ? "root hash" : Text;
+
     public override ulong? Hash => StoreMessages.HashOf(Hashes.Select(one => one.Hash + (ulong)one.Place));
 }
 
@@ -145,6 +151,9 @@ internal sealed record HashesBody(ExchangeId Exchange, int Parents, IReadOnlyLis
 internal sealed record EntriesBody(ExchangeId Exchange, IReadOnlyList<int> Leaves, IReadOnlyList<StoreEntry> Entries)
     : ItemMessage(Exchange)
 {
+    /// <summary>With leaves, the number of entries that the sender held. For observers; it is not sent.</summary>
+    public int Held { get; init; }
+
     public override IReadOnlyCollection<StoreEntry> Versions => Entries;
 
     public override int Bytes => Leaves.Count * StoreSizes.Place + Entries.Sum(entry => entry.Bytes);

@@ -28,12 +28,17 @@ internal sealed record TreeShape(int Children, int Depth, int KeysInOrder)
         ? (int)((long)key * Leaves / KeysInOrder)
         : (int)(KeyedRandom.Mix((ulong)key + 1) % (ulong)Leaves));
 
+    /// <summary>Returns the first key of a leaf, counted from the left, if the keys are in order.</summary>
+    public int FirstKeyOf(int leaf) => (int)(((long)leaf * KeysInOrder + Leaves - 1) / Leaves);
+
+    public int ParentOf(int place) => (place - 1) / Children;
+
     public IEnumerable<int> ChildrenOf(int place) => Enumerable.Range(place * Children + 1, Children);
 
     /// <summary>Returns the places from a key's leaf up to the root.</summary>
     public IEnumerable<int> PathOf(int key)
     {
-        for (var place = LeafOf(key); place != Root; place = (place - 1) / Children)
+        for (var place = LeafOf(key); place != Root; place = ParentOf(place))
         {
             yield return place;
         }

@@ -50,6 +50,11 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
     [JSInvokable]
     public Task NodePressed(int index) => stageHandlers.Node(new NodeId(index));
 
+    /// <summary>Handles a click on the cell of a key in the tile of a node.</summary>
+    [JSInvokable]
+    public Task KeyPressed(int key, int index) =>
+        stageHandlers.Key?.Invoke(key, new NodeId(index)) ?? Task.CompletedTask;
+
     /// <summary>Handles a click on a message of the stage.</summary>
     [JSInvokable]
     public Task FlightPressed(long id) => stageHandlers.Flight(id);
@@ -82,6 +87,9 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
     internal sealed record StageHandlers(
         Func<NodeId, Task> Node, Func<long, Task> Flight, Func<Task> Ground, Func<MenuRequest, Task> Menu)
     {
+        /// <summary>Called with the key and the node of a cell; null if not needed.</summary>
+        public Func<int, NodeId, Task>? Key { get; init; }
+
         /// <summary>Called when the first frame was drawn; null if not needed.</summary>
         public Func<Task>? Shown { get; init; }
 

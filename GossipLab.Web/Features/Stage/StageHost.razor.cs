@@ -138,6 +138,7 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
             node => NodeChosen.InvokeAsync(node), id => FlightChosen.InvokeAsync(id),
             () => GroundChosen.InvokeAsync(), wish => MenuWanted.InvokeAsync(wish))
         {
+            Key = ChooseKeyAsync,
             Shown = () => Session.BeginAsync().AsTask(),
             MarksChanged = marks => InvokeAsync(() =>
             {
@@ -154,6 +155,17 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
         }
 
         StateHasChanged(); // The selection and the places can be sent now.
+    }
+
+    // Without tools there would be no way back to all keys. While nodes are marked, a click adds one.
+    private Task ChooseKeyAsync(int key, NodeId node)
+    {
+        if (ShowsTools && Marked is null)
+        {
+            return Session.SetSubjectAsync(StageSubject.OfKey(key)).AsTask();
+        }
+
+        return NodeChosen.InvokeAsync(node);
     }
 
     private Task FilterAsync(StageFilter? filter) => _bridge?.FilterAsync(filter) ?? Task.CompletedTask;

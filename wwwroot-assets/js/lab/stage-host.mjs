@@ -10,15 +10,15 @@ if (hubOfPage) connectEarly(hubOfPage);
 /**
  * The element of a stage. Tests read its texts and the places of its nodes, and "Save the stage" its drawing.
  * @typedef {HTMLElement & Partial<Pick<ReturnType<typeof createStage>, "textBoxes" | "placeOf" | "report"
- *   | "toDrawing">>} StageElement
+ *   | "toDrawing" | "cellsOf">>} StageElement
  */
 
 /**
  * @param {StageElement} root    the element in which the stage draws
  * @param {HTMLElement} frame    the element around it that also contains the list of nodes
  * @param {{watchId: string, hub: string, isStill: boolean, isRow?: boolean}} options
- * @param {object} component implements NodePressed, FlightPressed, GroundPressed, MenuWanted, FlightMenuWanted,
- * MarksDrawn and StageShown
+ * @param {object} component implements NodePressed, FlightPressed, KeyPressed, GroundPressed, MenuWanted,
+ * FlightMenuWanted, MarksDrawn and StageShown
  */
 export function create(root, frame, options, component) {
   const tell = (method, ...values) => component.invokeMethodAsync(method, ...values).catch(() => {});
@@ -26,6 +26,7 @@ export function create(root, frame, options, component) {
   const stage = createStage(root, { ...motion, layout: options.isRow ? "row" : "auto" }, {
     onSelect: (index) => (index === null ? tell("GroundPressed") : tell("NodePressed", index)),
     onFlight: (id) => tell("FlightPressed", id),
+    onKey: (key, index) => tell("KeyPressed", key, index),
     onMarks: (marks) => tell("MarksDrawn", marks),
     onShown: () => {
       frame.dataset.shown = ""; // Hides the placeholder without waiting for the server.
@@ -51,6 +52,7 @@ export function create(root, frame, options, component) {
   document.fonts.addEventListener("loadingdone", onFont);
   root.textBoxes = () => stage.textBoxes();
   root.placeOf = (index) => stage.placeOf(index);
+  root.cellsOf = (index) => stage.cellsOf(index);
   root.report = () => stage.report();
   root.toDrawing = () => stage.toDrawing();
   const showActions = followActions(root, frame, stage);

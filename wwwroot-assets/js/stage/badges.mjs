@@ -16,7 +16,7 @@ export function drawBadges(ctx, palette, disc) {
 
 /**
  * Returns the room that the badges of faults take.
- * @param {{ x: number, y: number, r: number, badges: number }} disc
+ * @param {{ x: number, y: number, r: number, badges: number, isSquare?: boolean }} disc
  * @returns {import('./labels.mjs').Box[]}
  */
 export function faultBoxesOf(disc) {
@@ -26,9 +26,11 @@ export function faultBoxesOf(disc) {
 
 const faultsOf = ({ badges }) => Faults.filter(fault => badges & fault.badge);
 
-function place({ x, y, r }, dx, dy) {
+/** On a tile, a badge stands at the corner. */
+function place({ x, y, r, isSquare = false }, dx, dy) {
   const size = Math.min(r * MaxShare, Math.max(5.5, Math.min(10, r * 0.31)));
-  return { x: x + dx * r, y: y + dy * r, size };
+  const reach = isSquare ? 1.3 * r : r;
+  return { x: x + dx * reach, y: y + dy * reach, size };
 }
 
 function plate(ctx, palette, { x, y, size }, color) {

@@ -23,6 +23,10 @@ const Sides = [
   [0.1, -0.58], [0.48, -0.4], [-0.1, -0.58], [-0.48, -0.4], [0, -0.66],
   [0.8, 0], [-0.8, 0], [0.1, 0.74], [-0.1, 0.74], [0, 0.76],
 ];
+/** The same at the frame of a tile, whose cells stay visible. @type {[number, number][]} */
+const TileSides = [[0.45, -0.94], [0.45, 0.94], [0.1, 0.94], [0.1, -0.94], [-0.1, 0.94], [-0.1, -0.94], [0.9, 0]];
+
+const sidesOf = layout => (layout.isSquare ? TileSides : Sides);
 
 /**
  * Finds a place for the badge of each node. It does not depend on the belief, so that no badge moves when that changes.
@@ -42,13 +46,14 @@ export function placeBeliefs(ctx, picture, board) {
   }
   const diameter = Math.max(8, Math.min(20, layout.r * 0.9));
   const size = { width: diameter, height: diameter };
-  const signs = placeAll(picture, board, size).map((box, index) => box ?? atRim(layout, index, Sides[0], size));
+  const sides = sidesOf(layout);
+  const signs = placeAll(picture, board, size).map((box, index) => box ?? atRim(layout, index, sides[0], size));
   if (layout.r < MinRadiusWithName) return { boxes: signs, name, fontSize: MinFont };
 
   // A cross alone can be taken for the state of its own disc, so each badge that has room still gets the name.
   const named = sizeWithName(ctx, palette, name, MinFont);
   const boxes = signs.map((box, index) =>
-    board.replace(box, Sides.map(side => atRim(layout, index, side, named)), index));
+    board.replace(box, sides.map(side => atRim(layout, index, side, named)), index));
   return { boxes, name, fontSize: MinFont };
 }
 
@@ -65,7 +70,7 @@ function placeAll({ cluster, layout }, board, size) {
   const boxes = [];
   for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
     if (index === cluster.scene.member) continue;
-    boxes[index] = board.place(Sides.map(side => atRim(layout, index, side, size)), index);
+    boxes[index] = board.place(sidesOf(layout).map(side => atRim(layout, index, side, size)), index);
   }
   return boxes;
 }

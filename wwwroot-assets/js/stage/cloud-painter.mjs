@@ -6,6 +6,7 @@ import { drawBeliefDot } from './belief-badges.mjs';
 import { Badge, FillBit, Ring } from './frame-format.mjs';
 import { drawDisc, haltOf } from './disc.mjs';
 import { drawHealthRing } from './health-rings.mjs';
+import { itemPartsOf } from './items.mjs';
 import { easeOut } from './motion.mjs';
 
 /** Maximum number of cached appearances. The cache is cleared above it. */
@@ -118,10 +119,11 @@ export class CloudPainter {
     const ring = picture.cluster.ring[index];
     const badges = picture.cluster.badges[index] & ShownBadges;
     const belief = picture.cluster.belief[index];
-    const key = `${fill & ~FillBit.Hot} ${ring} ${badges} ${belief}`;
+    const { level, isMissing } = picture.cluster.scene.items ? itemPartsOf(picture.cluster, index) : {};
+    const key = `${fill & ~FillBit.Hot} ${ring} ${badges} ${belief} ${level} ${isMissing}`;
     let sprite = this.#sprites.get(key);
     if (!sprite) {
-      sprite = drawSprite(picture, { fill: fill & ~FillBit.Hot, ring, badges, belief }, half);
+      sprite = drawSprite(picture, { fill: fill & ~FillBit.Hot, ring, badges, belief, level, isMissing }, half);
       this.#sprites.set(key, sprite);
     }
     return sprite;

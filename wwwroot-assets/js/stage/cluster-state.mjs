@@ -4,6 +4,7 @@
  */
 import { Badge, Fill, FillMask, Ring } from './frame-format.mjs';
 import { toGauge } from './gauges.mjs';
+import { toItemState } from './items.mjs';
 import { EmptyScene, toScene } from './scene.mjs';
 
 /** Maximum number of frames that wait to be applied; above it the oldest ones are applied at once. */
@@ -41,6 +42,8 @@ export class ClusterState {
   labels = [];
   /** The lines that user nodes show. Unlike the scene, they wait for the playhead. @type {string[]} */
   states = [];
+  /** What the nodes hold of a payload. */
+  items = toItemState(null);
   fill = new Uint8Array(0);
   ring = new Uint8Array(0);
   badges = new Uint8Array(0);
@@ -75,6 +78,7 @@ export class ClusterState {
     this.arcs = [];
     this.gauges = new Map();
     this.states = [];
+    this.items = toItemState(null);
     this.informed = 0;
     this.changed.push(-1);
   }
@@ -177,6 +181,10 @@ export class ClusterState {
     this.arcs = frame.arcs;
     this.#applyGauges(frame.gauges);
     this.#applyStates(batch.states);
+    if (frame.items) {
+      this.items = toItemState(frame.items);
+      this.changed.push(-1);
+    }
     this.lensIsNode = frame.lensIsNode;
     if (frame.flights.length === 0) return;
     this.flightsTotal = frame.flightsTotal;
@@ -245,7 +253,7 @@ export class ClusterState {
 /** @param {import('./frame-decoder.mjs').Frame} frame @returns {Batch} */
 function timed(frame, arrivalOf) {
   const count = frame.nodeIndex.length;
-  if (!arrivalOf || frame.isJump || frame.isSnapshot || count === 0 || count > MaxTimed) {
+  if (!arrivalOf || frame.isJump || frame.isSnapshot || frame.items || count === 0 || count > MaxTimed) {
     return { frame, times: null, order: null, done: 0 };
   }
   const times = new Float64Array(count);

@@ -50,6 +50,9 @@ export const isUnseen = (fill, ring) => ring === Ring.Unknown && (fill & FillBit
  * @property {number} generation
  * @property {boolean} [holdsNothing] whether the node is known to have no value
  * @property {import('./gauges.mjs').ShownGauge} [gauge]
+ * @property {string} [below]     the second line, in place of the generation
+ * @property {number} [level]     the share up to which a pale disc is filled, 0..1
+ * @property {boolean} [isMissing] whether the node lacks the key that is the subject
  */
 
 /**
@@ -110,8 +113,11 @@ function drawBody(ctx, palette, disc, fill) {
   ctx.fill();
   ctx.lineWidth = r < 6 ? 1 : 1.5;
   if (isSolid(slot)) ctx.strokeStyle = ctx.fillStyle;
-  else ctx.strokeStyle = palette.css('none');
+  else ctx.strokeStyle = palette.css(disc.isMissing ? 'a' : 'none');
+  ctx.setLineDash(disc.isMissing ? [r / 4, r / 5] : []);
   ctx.stroke();
+  ctx.setLineDash([]);
+  if (slot === Fill.Stale && disc.level > 0) drawLevel(ctx, palette, disc);
   if (fill & FillBit.Quiet) drawInnerRing(ctx, palette, disc, name);
   if (r >= MinRadiusWithText && disc.text !== '') return;
   ctx.save();
@@ -121,6 +127,15 @@ function drawBody(ctx, palette, disc, fill) {
   if (slot === Fill.B) stripes(ctx, x, y, r, palette.ink(name));
   if (slot === Fill.C) dots(ctx, x, y, r, palette.ink(name));
   ctx.restore();
+}
+
+/** Fills a disc from the bottom. Behind a text the color is lighter, so that the text stays readable. */
+function drawLevel(ctx, palette, { x, y, r, level, text }) {
+  const angle = Math.asin(1 - 2 * level);
+  ctx.beginPath();
+  ctx.arc(x, y, r - 1, angle, Math.PI - angle);
+  ctx.fillStyle = palette.css('a', r >= MinRadiusWithText && text !== '' ? 0.4 : 0.8);
+  ctx.fill();
 }
 
 /** A single stripe would cross the node out, as if it were down. */
@@ -232,7 +247,8 @@ function drawTexts(ctx, palette, disc) {
 }
 
 /** @param {Disc} disc */
-function secondLineOf({ gauge, generation }) {
+function secondLineOf({ gauge, generation, below }) {
+  if (below !== undefined && !gauge) return below;
   if (gauge) return gauge.kind === GaugeKind.Timer ? gaugeText(gauge, '/') : `${gaugeText(gauge, '/')} ${gauge.name}`;
   return generation === null ? '' : `gen ${shortValue(BigInt(generation))}`;
 }
@@ -240,7 +256,7 @@ function secondLineOf({ gauge, generation }) {
 /** @param {string} below a second line, or '' */
 function drawValue(ctx, palette, { x, y, r, text }, below) {
   const size = r * (TextShare[r >= MinRadiusWithLines || below !== '' ? 0 : 1][text.length] ?? 0.36);
-  write(ctx, palette, text, { x, y: y - (below === '' ? 0 : r * 0.16), size, weight: 700 });
+  write(ctx, palette, text, { x, y: y - (below === '' ? 0 : r * 0.16), size, weight: 700, maxWidth: r * 1.8 });
   if (below === '') return;
   write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500, maxWidth: r * 1.5 });
 }

@@ -41,6 +41,8 @@ const TailLength = 5;
 const maxLabeled = ({ r, width, height }) => Math.max(3, Math.floor(Math.min(10, r / 3.5, width / 70, height / 80)));
 
 const sizeOf = ({ layout }) => Math.max(5, Math.min(9, layout.r * 0.26));
+/** The line of a payload's message grows with the logarithm of its bytes: 1 px for 16 B, and 7 px for 64 KB. */
+const widthOf = ({ traits, pips }) => (traits & Trait.HasWeight ? Math.max(1, Math.min(9, pips / 2 - 1)) : null);
 const isRedundant = flight => (flight.traits & Trait.Redundant) !== 0;
 
 /**
@@ -95,7 +97,7 @@ function collect(picture) {
     // A message of another node may have been faster. That of a real node is drawn after it has arrived.
     const isValue = flight.color >= Color.A && flight.color <= Color.C;
     const isKnown = isValue && cluster.slotOf(flight.to) === flight.color;
-    if (isKnown && cluster.labels[flight.to]?.informedBy !== flight.from) {
+    if (isKnown && !cluster.scene.items && cluster.labels[flight.to]?.informedBy !== flight.from) {
       flight.traits |= Trait.Redundant;
     }
     flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
@@ -169,7 +171,9 @@ function drawWay(ctx, picture, { flight, link, box }) {
   const head = Math.max(6, Math.min(10, layout.r * 0.28));
   const width = layout.r >= 24 ? 2 : 1.4;
   const until = shareBeforePartition(layout, flight, link, 1);
-  drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head, until } : { width: 1, until });
+  const weight = widthOf(flight);
+  if (isStrong && weight) drawLink(ctx, link, { width: weight, head: head + weight, until });
+  else drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head, until } : { width: 1, until });
 }
 
 /** Without a line behind it, a symbol would look like a loose arrowhead. */
@@ -181,7 +185,7 @@ function drawTail(ctx, picture, { flight, link, drawnShare, x, y }) {
   ctx.beginPath();
   ctx.moveTo(start.x, start.y);
   ctx.lineTo(x, y);
-  ctx.lineWidth = 1.6;
+  ctx.lineWidth = widthOf(flight) ?? 1.6;
   ctx.strokeStyle = palette.css(palette.messageColors[flight.color] ?? 'text2');
   ctx.stroke();
 }

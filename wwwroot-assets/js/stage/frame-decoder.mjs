@@ -41,6 +41,7 @@ import {
  * @property {number} member     the node that its label names
  * @property {number} fate
  * @property {number} fateAt     share of the link at which it ends, 0..1
+ * @property {string} [text]     its label, if the server has one for it
  * @typedef {object} Frame
  * @property {boolean} isSnapshot
  * @property {boolean} isPlaying
@@ -60,6 +61,7 @@ import {
  * @property {FlightRecord[]} flights
  * @property {number} flightsTotal  before the server's sampling
  * @property {GaugeRecord[]} gauges
+ * @property {object} [items]       what the nodes hold of a payload, if that has changed
  *
  * @typedef {{ frame: Frame } | { scene: import('./scene.mjs').Scene } | { error: string }} Decoded
  */
@@ -137,7 +139,9 @@ function readSections(view, frame) {
   frame.flightsTotal = view.getUint32(cursor.at, true);
   cursor.at += 4;
   const gaugeError = view.getUint8(2) & FrameFlag.HasGauges ? readGauges(view, cursor, frame) : null;
-  return gaugeError ?? (cursor.at === view.byteLength ? null : 'trailing-bytes');
+  if (gaugeError) return gaugeError;
+  const itemError = view.getUint8(2) & FrameFlag.HasItems ? readItems(view, cursor, frame) : null;
+  return itemError ?? (cursor.at === view.byteLength ? null : 'trailing-bytes');
 }
 
 /**
@@ -217,6 +221,25 @@ function readGauges(view, cursor, frame) {
     frame.gauges.push(gauge);
   }
   return null;
+}
+
+/** The state of the items as JSON, or an empty text, and then a text for each message. */
+function readItems(view, cursor, frame) {
+  const spans = [];
+  while (spans.length <= frame.flights.length) {
+    const length = openSection(view, cursor, 1, Infinity);
+    if (length < 0) return 'short-items';
+    spans.push(new Uint8Array(view.buffer, view.byteOffset + cursor.at, length));
+    cursor.at += length;
+  }
+  try {
+    const [state, ...texts] = spans.map(span => utf8.decode(span));
+    if (state !== '') frame.items = JSON.parse(state);
+    texts.forEach((text, place) => { frame.flights[place].text = text; });
+    return null;
+  } catch {
+    return 'items-json';
+  }
 }
 
 function readFlights(view, cursor, frame) {

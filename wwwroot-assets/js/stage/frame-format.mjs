@@ -7,7 +7,7 @@ export const FormatVersion = 2;
 
 export const FrameKind = Object.freeze({ Snapshot: 0, Delta: 1, Scene: 2 });
 
-export const FrameFlag = Object.freeze({ Playing: 1, LensIsNode: 2, Jump: 4, HasGauges: 8 });
+export const FrameFlag = Object.freeze({ Playing: 1, LensIsNode: 2, Jump: 4, HasGauges: 8, HasItems: 16 });
 
 export const HeaderBytes = 40;
 export const NodeBytes = 8;
@@ -44,7 +44,9 @@ export const Color = Object.freeze({
   Neutral: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7, Left: 8,
 });
 
-/** Bits that say how a message is labeled. */
-export const Trait = Object.freeze({ Redundant: 1, Joins: 2, NamesUpdate: 4, Reconnects: 8, NamesType: 16 });
+/** Bits that say how a message is labeled. With HasWeight, its pips are the logarithm of its size. */
+export const Trait = Object.freeze({
+  Redundant: 1, Joins: 2, NamesUpdate: 4, Reconnects: 8, NamesType: 16, HasWeight: 32,
+});
 
 export const Fate = Object.freeze({ Arrives: 0, LostOnLink: 1, Stopped: 2, Dropped: 3, ReceiverDown: 4, Held: 5 });

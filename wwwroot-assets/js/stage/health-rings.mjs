@@ -4,6 +4,7 @@
  */
 import { isUnseen } from './disc.mjs';
 import { Ring } from './frame-format.mjs';
+import { cornerOf } from './key-tiles.mjs';
 
 const Turn = 2 * Math.PI;
 const Top = -Math.PI / 2;
@@ -38,9 +39,35 @@ export function drawHealthRing(ctx, palette, disc) {
   ctx.globalAlpha = base;
 }
 
-function line(ctx, { x, y, r }, wide, dash, share = 1) {
+/**
+ * Begins a path around a disc or a tile, clockwise from the top.
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {{ x: number, y: number, r: number, isSquare?: boolean }} node
+ * @param {number} reach the distance of the path from the center
+ * @param {number} [share] of the whole way
+ */
+export function traceAround(ctx, { x, y, r, isSquare }, reach, share = 1) {
   ctx.beginPath();
-  ctx.arc(x, y, ringRadius(r), Top, Top + Turn * share);
+  if (!isSquare) {
+    ctx.arc(x, y, reach, Top, Top + Turn * share);
+    return;
+  }
+
+  // A point in a direction is on a side, or on the arc of a corner.
+  const inner = r - cornerOf(r);
+  const steps = Math.ceil(160 * share);
+  for (let step = 0; step <= steps; step++) {
+    const angle = Top + (Turn * share * step) / steps;
+    const scale = reach / Math.max(Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle)));
+    const far = [Math.cos(angle) * scale, Math.sin(angle) * scale];
+    const near = far.map(part => Math.max(-inner, Math.min(inner, part)));
+    const out = (reach - inner) / Math.hypot(far[0] - near[0], far[1] - near[1]);
+    ctx.lineTo(x + near[0] + (far[0] - near[0]) * out, y + near[1] + (far[1] - near[1]) * out);
+  }
+}
+
+function line(ctx, disc, wide, dash, share = 1) {
+  traceAround(ctx, disc, ringRadius(disc.r), share);
   ctx.lineWidth = wide;
   ctx.lineCap = dash.length > 0 && dash[0] < 1 ? 'round' : 'butt';
   ctx.setLineDash(dash);
@@ -68,17 +95,16 @@ function drawDead(ctx, disc, wide) {
  * @param {{ x: number, y: number, r: number, isWitness: boolean }} disc
  * @param {number} gone elapsed share, 0..1
  */
-export function drawCountdown(ctx, palette, { x, y, r, isWitness }, gone) {
+export function drawCountdown(ctx, palette, disc, gone) {
+  const { r, isWitness } = disc;
   const radius = ringRadius(r);
   const wide = Math.max(2.5, Math.min(7, r * 0.16)) * (isWitness ? WitnessWidth : 1);
-  ctx.beginPath();
-  ctx.arc(x, y, radius, 0, Turn);
+  traceAround(ctx, disc, radius);
   ctx.lineWidth = wide;
   ctx.strokeStyle = palette.css('suspect', 0.25);
   ctx.stroke();
   if (gone >= 1) return;
-  ctx.beginPath();
-  ctx.arc(x, y, radius, Top, Top + Turn * (1 - gone));
+  traceAround(ctx, disc, radius, 1 - gone);
   ctx.lineCap = 'round';
   ctx.strokeStyle = palette.css('suspect');
   ctx.stroke();

@@ -62,7 +62,9 @@ export class Interaction {
 
   #click(x, y, additive) {
     const { node, flight } = this.#picker.at(x, y);
-    if (node < 0 && flight !== null) this.#callbacks.onFlight?.(flight);
+    const key = this.#callbacks.onKey && !additive ? this.#picker.keyAt(x, y) : null;
+    if (key !== null) this.#callbacks.onKey(key, node);
+    else if (node < 0 && flight !== null) this.#callbacks.onFlight?.(flight);
     else this.#callbacks.onSelect?.(node < 0 ? null : node, additive);
   }
 

@@ -70,8 +70,9 @@ export class LabelBoard {
     }
     const beyond = (distance, size) => Math.max(0, Math.abs(distance) - size / 2);
     const clear = layout.r + (owner < 0 ? 1 : BadgeGap);
+    const distanceOf = layout.isSquare ? Math.max : Math.hypot;
     return layout.x.every((discX, i) =>
-      i === owner || Math.hypot(beyond(discX - x, width), beyond(layout.y[i] - y, height)) > clear);
+      i === owner || distanceOf(beyond(discX - x, width), beyond(layout.y[i] - y, height)) > clear);
   }
 }
 

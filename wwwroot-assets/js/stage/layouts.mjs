@@ -13,7 +13,8 @@
  * @property {number} [columns] of squares
  * @property {import('./partition-field.mjs').Field[]} [partitionLines] the partitions that are drawn as lines
  * @property {import('./partition-field.mjs').Field[]} [partitionAreas] the groups that are drawn as hatched areas
- * @property {boolean} [isRow] whether the stage is one cluster of a race, which shows only members and beliefs
+ * @property {boolean} [isRow] whether the nodes stand in one row, without messages, as in a race
+ * @property {boolean} [isSquare] whether the nodes are tiles; the radius is then half their side
  *
  * @typedef {{ width: number, height: number, surround?: number }} Size
  */
@@ -55,12 +56,12 @@ export function layOut(name, n, size, zones = null, before = null) {
 }
 
 /** Returns the order of the nodes with those of one zone next to each other. */
-function byZone(n, zones) {
+export function byZone(n, zones) {
   const order = Array.from({ length: n }, (_, i) => i);
   return zones ? order.sort((a, b) => zones[a] - zones[b] || a - b) : order;
 }
 
-function empty(name, n, size) {
+export function empty(name, n, size) {
   return {
     name, x: new Float64Array(n), y: new Float64Array(n), r: 11, lx: new Float64Array(n), ly: new Float64Array(n),
     zones: [], width: size.width, height: size.height,
@@ -110,7 +111,7 @@ function frame(n, size, r) {
 }
 
 /** Returns points at equal distances along an ellipse, clockwise from the top (two points are left and right). */
-function aroundEllipse(rx, ry, count) {
+export function aroundEllipse(rx, ry, count) {
   const steps = 1440;
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   const lengths = new Float64Array(steps + 1);

@@ -2,7 +2,10 @@
 import { lacksName } from './belief-badges.mjs';
 import { Badge, FillBit, FillMask, Ring } from './frame-format.mjs';
 import { haltOf, isUnseen, MinRadiusWithWord } from './disc.mjs';
+import { marksOfFigure } from './exchange-figures.mjs';
 import { hasRoomForGauge } from './gauges.mjs';
+import { Form, Look } from './items.mjs';
+import { markOfLook } from './key-cells.mjs';
 import { treeOf } from './tree-painter.mjs';
 
 /** A message stays in the legend for this time after it was drawn, so that the legend does not flicker. */
@@ -10,6 +13,7 @@ const LingerMs = 4_000;
 const ReportMs = 200;
 
 const FillMarks = ['none', 'a', 'b', 'c', 'stale'];
+const ShareMarks = ['none', 'a', '', '', 'level'];
 const BeliefMarks = ['', 'believes-0', 'believes-1', 'believes-2', 'believes-3', '', 'believes-nothing'];
 const DotMarks = ['', '', 'heard-1', 'heard-2', 'heard-3'];
 const RingMarks = ['', 'alive', 'suspect', 'dead', 'left', '', 'unknown'];
@@ -78,11 +82,24 @@ function hasRing(mode, ring, halt) {
   return ring !== Ring.Alive && !(mode === 'grid' && halt);
 }
 
-function marksOf({ cluster, layout, labels, partitions }, mode) {
-  const marks = new Set();
+/** The cells of tiles and of an exchange, and the discs that lack a key. */
+function marksOfItems({ cluster, layout, panel }) {
+  const { cells, looks } = cluster.items;
+  const exchange = panel ? cluster.items.exchange : null;
+  const drawn = [...layout.isSquare ? cells : [], ...exchange?.rows ?? []].flat();
+  const isMissing = looks.some((look, index) => look === Look.Missing && !haltOf(cluster.badges[index]));
+  const marks = [...drawn.map(markOfLook), isMissing ? 'lacks-key' : ''];
+  if (drawn.length > 0 && cluster.scene.items.names[0] === '') marks.push('ranges');
+  return exchange ? [...marks, ...marksOfFigure(exchange), exchange.sent.length > 0 ? 'cell-sent' : ''] : marks;
+}
+
+function marksOf(picture, mode) {
+  const { cluster, layout, labels, partitions } = picture;
+  const marks = new Set(cluster.scene.items ? marksOfItems(picture) : []);
   const { scene } = cluster;
   const isRing = mode === 'ring';
   const hasWords = isRing && layout.r >= MinRadiusWithWord;
+  const fillMarks = scene.items?.form === Form.Shares ? ShareMarks : FillMarks;
   const timed = new Set(cluster.arcs.map(arc => arc.subject));
   for (let index = 0; index < cluster.count; index++) {
     const fill = cluster.fill[index];
@@ -90,8 +107,10 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
     const badges = cluster.badges[index];
     const belief = cluster.belief[index];
     const halt = haltOf(badges);
-    if (halt) marks.add(hasWords ? '' : halt.mark);
-    else if (!isUnseen(fill, ring)) marks.add(FillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
+    const isSaid = layout.isSquare ? labels?.names[index]?.text.includes(halt?.word) : hasWords;
+    const hasFill = !layout.isSquare && !isUnseen(fill, ring) && cluster.items.looks[index] !== Look.Missing;
+    if (halt) marks.add(isSaid ? '' : halt.mark);
+    else if (hasFill) marks.add(fillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
     if (!isRing) marks.add(DotMarks[belief]);
     else if (labels?.beliefs) marks.add(BeliefMarks[belief]);
     if (isRing && BeliefMarks[belief] && lacksName(labels?.beliefs?.boxes[index])) marks.add('unnamed');

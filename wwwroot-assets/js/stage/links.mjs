@@ -130,11 +130,14 @@ function curve(layout, from, to, margin, bend) {
   const leftY = (x1 - x2) / distance;
   const viaX = (x1 + x2) / 2 + leftX * bend;
   const viaY = (y1 + y2) / 2 + leftY * bend;
-  const trim = Math.min(0.85, (layout.r + margin) / Math.hypot(distance / 2, bend));
+  const trimAt = (right, down) => Math.min(0.85, (layout.r + margin)
+    / (layout.isSquare ? Math.max(Math.abs(right), Math.abs(down)) : Math.hypot(distance / 2, bend)));
+  const trim = trimAt(viaX - x1, viaY - y1);
+  const endTrim = trimAt(viaX - x2, viaY - y2);
   const x = x1 + (viaX - x1) * trim;
   const y = y1 + (viaY - y1) * trim;
-  const endX = x2 + (viaX - x2) * trim;
-  const endY = y2 + (viaY - y2) * trim;
+  const endX = x2 + (viaX - x2) * endTrim;
+  const endY = y2 + (viaY - y2) * endTrim;
   return { x, y, viaX, viaY, endX, endY, length: Math.hypot(endX - x, endY - y) };
 }
 

@@ -56,8 +56,9 @@ const StateOfColor = { [Color.Alive]: 0, [Color.Suspect]: 1, [Color.Dead]: 2, [C
  * @param {import('./cluster-state.mjs').ClusterState} cluster
  * @param {import('./frame-decoder.mjs').FlightRecord} flight
  */
-export function labelOf({ scene, labels }, { kind, color, traits, member, from, pips }) {
+export function labelOf({ scene, labels }, { kind, color, traits, member, from, pips, text }) {
   const shape = markOf(scene, kind);
+  if (text) return text;
   if (traits & Trait.NamesType) return scene.types[member] ?? shape.name;
   if (traits & Trait.NamesUpdate) {
     const update = `${nameOf(scene, member)}: ${scene.words[StateOfColor[color] ?? 0]}`;

@@ -3,6 +3,7 @@ import { faultBoxesOf } from './badges.mjs';
 import { placeBeliefs } from './belief-badges.mjs';
 import { Ring } from './frame-format.mjs';
 import { ringRadius } from './health-rings.mjs';
+import { titlesOf } from './key-tiles.mjs';
 import { beside, LabelBoard, measurePill, pillFontOf } from './labels.mjs';
 import { MaxTightRadius } from './layouts.mjs';
 import { nameOf } from './scene-names.mjs';
@@ -16,7 +17,7 @@ const FirstIncarnation = 1;
 /**
  * @typedef {object} NodeLabels
  * @property {LabelBoard} board
- * @property {(import('./labels.mjs').Box | undefined)[]} names
+ * @property {((import('./labels.mjs').Box & { text?: string }) | undefined)[]} names a tile's with its text
  * @property {import('./belief-badges.mjs').BeliefPlan | null} beliefs null if the subject is no member
  * @property {import('./labels.mjs').Box | undefined} note the place for the timer and incarnation of the subject
  * @property {(import('./labels.mjs').Box | undefined)[]} states the places of the lines that user nodes show
@@ -26,13 +27,14 @@ const FirstIncarnation = 1;
 export function planLabels(ctx, picture) {
   const { cluster, layout } = picture;
   const board = new LabelBoard(layout);
-  const names = placeNames(ctx, picture, board);
+  const names = layout.isSquare ? placeTitles(ctx, picture, board) : placeNames(ctx, picture, board);
   const { member } = cluster.scene;
   if (member === null || member >= layout.x.length) {
     return { board, names, beliefs: null, note: undefined, states: placeStates(ctx, picture, board, names) };
   }
   for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
-    board.reserve(faultBoxesOf({ ...centerOf(layout, index), r: layout.r, badges: cluster.badges[index] }));
+    const { r, isSquare } = layout;
+    board.reserve(faultBoxesOf({ ...centerOf(layout, index), r, isSquare, badges: cluster.badges[index] }));
   }
   const beliefs = cluster.scene.lens === null ? placeBeliefs(ctx, picture, board) : null;
   const note = placeNote(ctx, picture, board);
@@ -75,6 +77,22 @@ function placeNames(ctx, picture, board) {
   return names;
 }
 
+/** The title of a tile stands above or below it, and is no wider than the room that is its own. */
+function placeTitles(ctx, picture, board) {
+  const { cluster, layout } = picture;
+  const height = setNameFont(ctx, picture) * 0.9;
+  const most = layout.name === 'squares' ? 2.25 * layout.r : Infinity;
+  return [...layout.x.keys()].map(index => {
+    const side = layout.ly[index] < 0 ? -1 : 1;
+    const boxes = titlesOf(cluster, index).flatMap(text => [side, -side].map(down => {
+      const size = { width: ctx.measureText(text).width, height };
+      const box = beside(centerOf(layout, index), [0, down], ringRadius(layout.r) + 3, size);
+      return { ...keptInside(layout, box), text };
+    }));
+    return board.place(boxes.filter(box => box.width <= most || box.text === boxes.at(-1).text));
+  });
+}
+
 /** Returns the boxes outside the ring that a text of a node may have, the nearest first. */
 function outside(layout, index, size) {
   const lx = layout.lx[index];
@@ -99,7 +117,7 @@ function setStateFont(ctx, picture) {
 /** A state stands beside the name of its node, or else at its disc. Without room, only the inspector has it. */
 function placeStates(ctx, picture, board, names) {
   const { cluster, layout } = picture;
-  if (cluster.states.length === 0) return [];
+  if (cluster.states.length === 0 || layout.isSquare) return [];
   const height = setStateFont(ctx, picture);
   return cluster.states.slice(0, layout.x.length).map((text, index) => {
     if (text === '') return undefined;
@@ -171,8 +189,9 @@ export function drawNames(ctx, picture) {
     if (!box) return;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
     ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
-    if (picture.layout.name !== 'ring') ctx.strokeText(nameOf(cluster.scene, index), box.x, box.y); // hides arrows
-    ctx.fillText(nameOf(cluster.scene, index), box.x, box.y);
+    const text = box.text ?? nameOf(cluster.scene, index);
+    if (picture.layout.name !== 'ring') ctx.strokeText(text, box.x, box.y); // hides arrows
+    ctx.fillText(text, box.x, box.y);
   });
 }
 

@@ -3,7 +3,7 @@
  * cloud.
  */
 import { Badge, Ring } from './frame-format.mjs';
-import { drawCountdown, ringRadius } from './health-rings.mjs';
+import { drawCountdown, ringRadius, traceAround } from './health-rings.mjs';
 import { drawPill, measurePill } from './labels.mjs';
 import { clamp01, Lasts } from './motion.mjs';
 import { fullNameOf, nameOf } from './scene-names.mjs';
@@ -54,7 +54,8 @@ function drawTags(ctx, picture) {
 
 function placeOf(picture, index) {
   const { layout } = picture;
-  return index < layout.x.length ? { x: layout.x[index], y: layout.y[index], r: layout.r } : null;
+  return index < layout.x.length ? { x: layout.x[index], y: layout.y[index], r: layout.r, isSquare: layout.isSquare }
+    : null;
 }
 
 function rimOf(picture, index) {
@@ -68,8 +69,7 @@ function outline(ctx, picture, index, { width, gap, alpha, dash }) {
   // The marks keep their line width when the view is zoomed.
   const px = 1 / Math.max(1, picture.camera.scale);
   const near = picture.layout.name === 'cloud' ? 1 : Math.min(1, place.r / 36); // stays clear of the name
-  ctx.beginPath();
-  ctx.arc(place.x, place.y, rimOf(picture, index) + (gap * near + width / 2) * px, 0, 2 * Math.PI);
+  traceAround(ctx, place, rimOf(picture, index) + (gap * near + width / 2) * px);
   ctx.lineWidth = width * px;
   ctx.setLineDash(dash.map(length => length * px));
   ctx.strokeStyle = picture.palette.css('accent', alpha);

@@ -1,9 +1,14 @@
 /** Finds the element under the pointer and the position of a node, for all painters. */
 import { cellAt, cornerOf, nodesIn } from './heat-grid.mjs';
 import { nearestMark, nearestNode } from './hit-test.mjs';
+import { cellBoxesOf } from './key-tiles.mjs';
 
 /** Maximum distance between a click and a small node or a message, CSS px. */
 const ReachPx = 12;
+/** A smaller cell cannot be aimed at, so a click there means its node. CSS px. */
+const MinCellPx = 10;
+/** The title of a tile is a part of it, CSS px. */
+const TitlePx = 24;
 
 export class Picker {
   #picture;
@@ -21,12 +26,27 @@ export class Picker {
     if (this.#renderer.mode === 'grid') return { node: this.#gridNode(x, y), flight: null };
     const point = camera.toPlan(x, y);
     const reach = ReachPx / camera.scale;
-    const inside = nearestNode(layout, point.x, point.y, layout.r + 2);
+    const inside = layout.isSquare ? this.#tileAt(point) : nearestNode(layout, point.x, point.y, layout.r + 2);
     const existing = node => (node < cluster.count ? node : -1);
     if (inside >= 0) return { node: existing(inside), flight: null };
     const flight = nearestMark(this.#renderer.marks, point.x, point.y, reach);
     if (flight !== null) return { node: -1, flight };
     return { node: existing(nearestNode(layout, point.x, point.y, layout.r + reach * 0.75)), flight: null };
+  }
+
+  /** Returns the key of the cell at a point, or null. @param {number} x CSS px @param {number} y */
+  keyAt(x, y) {
+    const { cluster } = this.#picture;
+    const isHit = box => Math.min(box.width, box.height) >= MinCellPx
+      && Math.abs(box.x - x) <= box.width / 2 + 1 && Math.abs(box.y - y) <= box.height / 2 + 1;
+    return cluster.items.keys[this.cellsOf(this.at(x, y).node).findIndex(isHit)] ?? null;
+  }
+
+  /** Returns the boxes of the cells of a tile, CSS px; none for a disc. @param {number} index */
+  cellsOf(index) {
+    const { layout, cluster } = this.#picture;
+    const place = layout.isSquare ? this.placeOf(index) : null;
+    return place ? cellBoxesOf(place, cluster.scene.items?.names.length ?? 0) : [];
   }
 
   /** @param {number} index @returns {{ x: number, y: number, r: number } | null} */
@@ -62,6 +82,12 @@ export class Picker {
     }[direction];
     const [node] = nodesIn(view, next ?? -1);
     return node ?? -1;
+  }
+
+  #tileAt(point) {
+    const { x, y, r, ly } = this.#picture.layout;
+    return x.findIndex((_, index) => Math.abs(x[index] - point.x) <= r + 4
+      && Math.abs(y[index] + (Math.sign(ly[index]) * TitlePx) / 2 - point.y) <= r + TitlePx / 2 + 2);
   }
 
   #gridNode(x, y) {

@@ -20,6 +20,8 @@ export class Picture {
   labels = null;
   /** The room that is left beside these and the labels of arrows. @type {import('./labels.mjs').LabelBoard | null} */
   board = null;
+  /** The place of the exchange that is shown large. @type {import('./exchange-panel.mjs').Area | null} */
+  panel = null;
   isReduced = false;
   dpr = 1;
   size = { width: 1, height: 1 };

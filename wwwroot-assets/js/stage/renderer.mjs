@@ -1,9 +1,11 @@
 /** Selects the painter for the size of the cluster, manages the layout, and redraws only the layers that changed. */
 import { CloudPainter } from './cloud-painter.mjs';
 import { drawEndings } from './ending-painter.mjs';
+import { drawExchange } from './exchange-panel.mjs';
 import { drawFlights, drawHovered } from './flight-painter.mjs';
 import { GridPainter } from './grid-painter.mjs';
 import { paintGround } from './ground.mjs';
+import { hasTiles } from './items.mjs';
 import { easeInOut, Lasts, progress } from './motion.mjs';
 import { layOutDrawn } from './drawn-layout.mjs';
 import { layOut } from './layouts.mjs';
@@ -13,6 +15,7 @@ import { drawCloudLabels, drawFullName, drawOverlay } from './overlay.mjs';
 import { RingPainter } from './ring-painter.mjs';
 import { drawRulers } from './rulers.mjs';
 import { drawStreaks } from './streak-painter.mjs';
+import { divideStage, layOutTiles, withTiles } from './tile-layout.mjs';
 import { drawTree } from './tree-painter.mjs';
 import { arePartitionsMoving, buildPartitions, drawGroupLetters, withPartitions } from './partitions.mjs';
 import { drawGridOutlines } from './grid-overlay.mjs';
@@ -107,6 +110,7 @@ export class Renderer {
 
     // Arrows and messages place their labels in the room that the nodes leave.
     if (hasChanges && this.mode === 'ring') this.invalidate('ground', 'front');
+    else if (hasChanges && picture.panel) this.invalidate('ground');
     if (this.#dirty.ground) this.#drawGround();
     if (hasChanges) this.#legend.takeState(picture, this.mode);
     if (this.#dirty.front || this.#isFrontMoving || (isMoving && this.#hasMovers())) this.#drawFront();
@@ -143,23 +147,34 @@ export class Renderer {
     if (this.mode === 'grid') {
       this.#painters.grid.prepare(picture);
       picture.partitions = [];
+      picture.panel = null;
       return;
     }
-    let name = this.#layoutName;
-    if (this.mode === 'cloud') name = 'cloud';
-    else if (name === 'auto' && isRing(cluster.scene)) name = 'ring';
-    const zones = cluster.scene.zones?.length === count ? cluster.scene.zones : null;
     const old = picture.layout;
-    const room = { width: size.width, height: size.height, surround: picture.palette.surround };
-    const { drawing } = cluster.scene;
-    const places = drawing && this.#layoutName === 'auto'
-      ? layOutDrawn(count, room, drawing, zones) : layOut(name, count, room, zones, old);
-    const isGrown = old.width === size.width && old.height === size.height && old.x.length !== count;
+    const { room, panel } = divideStage({ ...size, surround: picture.palette.surround }, cluster.scene.items);
+    picture.panel = panel;
+    const places = this.#placeNodes(count, room);
+    const isGrown = old.width === room.width && old.height === room.height && old.x.length !== count;
     const mayMove = isGrown && !picture.isReduced && old.x.length > 0 && this.mode === 'ring';
     this.#move = mayMove ? { old, since: picture.wallMs } : null;
     picture.partitions = buildPartitions(picture.partitions, cluster.scene, places, picture.wallMs);
     this.#target = withPartitions(places, picture.partitions);
     picture.layout = this.#target;
+  }
+
+  #placeNodes(count, room) {
+    const { cluster: { scene }, layout: old } = this.#picture;
+    const zones = scene.zones?.length === count ? scene.zones : null;
+    const isTiled = this.mode === 'ring' && hasTiles(scene);
+    if (scene.drawing && this.#layoutName === 'auto') {
+      const drawn = layOutDrawn(count, room, scene.drawing, zones);
+      return isTiled ? withTiles(drawn) : drawn;
+    }
+    if (isTiled) return layOutTiles(count, room, zones);
+    let name = this.#layoutName;
+    if (this.mode === 'cloud') name = 'cloud';
+    else if (name === 'auto' && isRing(scene)) name = 'ring';
+    return layOut(name, count, room, zones, old);
   }
 
   /** Animates the nodes from the old layout to the new one. */
@@ -195,6 +210,7 @@ export class Renderer {
     else paintGround(ctx, picture);
     if (picture.board && this.#hasLines) drawTree(ctx, picture, picture.board);
     drawGroupLetters(ctx, picture);
+    if (picture.panel) drawExchange(ctx, picture);
   }
 
   #drawNodes(changed) {

@@ -7,6 +7,8 @@ import { drawDisc, drawNotStarted } from './disc.mjs';
 import { Fill, FillMask, Ring } from './frame-format.mjs';
 import { gaugeOf } from './gauges.mjs';
 import { drawHealthRing } from './health-rings.mjs';
+import { itemPartsOf } from './items.mjs';
+import { drawTile } from './key-tiles.mjs';
 import { clamp01, easeOut, Lasts, swell } from './motion.mjs';
 import { drawNames, drawStates, planLabels } from './node-labels.mjs';
 
@@ -36,6 +38,8 @@ export function discOf(picture, index, place) {
     generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,
     hasArc: false,
     gauge: gaugeOf(cluster, index),
+    isSquare: picture.layout.isSquare,
+    ...cluster.scene.items && { ...itemPartsOf(cluster, index), holdsNothing: false, generation: null },
   };
 }
 
@@ -75,6 +79,12 @@ export class RingPainter {
     const disc = discOf(picture, index, { x: layout.x[index], y: layout.y[index], r: layout.r });
     disc.hasArc = hasArc;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
+    if (layout.isSquare) {
+      drawTile(ctx, picture, index);
+      drawHealthRing(ctx, palette, disc);
+      drawBadges(ctx, palette, disc);
+      return;
+    }
     if (isAnimated && age < Lasts.ripple) drawRipple(ctx, palette, disc, palette.fills[disc.fill & FillMask], age);
     const belief = cluster.belief[index];
     const beliefAge = picture.wallMs - cluster.beliefAt[index];

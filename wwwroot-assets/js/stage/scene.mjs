@@ -28,11 +28,13 @@
  *   stay as arrows
  * @property {string[]} types        the labels of the messages of user nodes
  * @property {string[]} states       the line that each user node shows; empty for none
+ * @property {import('./items.mjs').ItemScene | null} items null with the one value
  * @property {number | null} cue
  * @property {number} epoch
  *
  * @typedef {{ from: number, to: number, isBothWays: boolean, text: string }} LinkLabel
  */
+import { toItemScene } from './items.mjs';
 import { toMark } from './message-marks.mjs';
 
 const Modes = new Set(['ring', 'cloud', 'grid']);
@@ -44,7 +46,7 @@ export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
   generation: 0, hasGenerations: true, hasInitialValue: true, member: null, words: Words, pastMessages: [],
-  gauges: [], types: [], states: [], siblings: [],
+  gauges: [], types: [], states: [], siblings: [], items: null,
 });
 
 /**
@@ -87,6 +89,7 @@ export function toScene(raw) {
     types: list(raw.types).map(String),
     siblings: list(raw.siblings).map(String),
     states: list(raw.states).map(String),
+    items: toItemScene(raw.items),
     cue: isNode(raw.cue) ? raw.cue : null,
     epoch: Number.isInteger(raw.epoch) ? raw.epoch : 0,
   };

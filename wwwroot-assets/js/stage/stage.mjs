@@ -29,6 +29,7 @@ const ThemeSettlesMs = 300;
  * @property {(index: number | null, additive: boolean) => void} [onSelect]
  * @property {(index: number | null, clientX: number, clientY: number, flight: number | null) => void} [onContext]
  * @property {(id: number) => void} [onFlight]
+ * @property {(key: number, index: number) => void} [onKey]  without it, a click on a cell selects its node
  * @property {(marks: string[]) => void} [onMarks]  called when other marks are drawn, for the legend
  * @property {(observer: string | null, subject: string | null) => void} [onBeliefs]  called with the names of the node
  *   whose view is shown, and of the member that the badges are about
@@ -195,6 +196,11 @@ class Stage {
     return this.#picker.placeOf(index);
   }
 
+  /** Returns the boxes of the cells of a tile, CSS px; none for a disc. For tests. @param {number} index */
+  cellsOf(index) {
+    return this.#picker.cellsOf(index);
+  }
+
   /** Returns the node to which an arrow key leads, or -1. @param {'left'|'right'|'up'|'down'} direction */
   neighbor(index, direction) {
     return this.#renderer.mode === 'grid' ? this.#picker.gridNeighbor(index, direction)
@@ -277,7 +283,8 @@ class Stage {
 
   /** Style sheets put things beside a ring, where other layouts have nodes. */
   #publishLayout() {
-    const { name } = this.#picture.layout;
+    const { layout, panel } = this.#picture;
+    const name = panel || layout.isSquare ? 'items' : layout.name;
     if (this.#hasFrame && this.#root.dataset.layout !== name) this.#root.dataset.layout = name;
   }
 

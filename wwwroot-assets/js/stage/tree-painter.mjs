@@ -33,7 +33,8 @@ export function treeOf(cluster) {
     } else if (label.informedBy >= 0 && slot >= Fill.A && slot <= Fill.C) {
       const round = member === null ? label.round : 0;
       const value = hasGenerations ? `${label.text} · gen ${generation}` : label.text;
-      const text = round > 0 ? `round ${round}` : value;
+      const said = round > 0 ? `round ${round}` : value;
+      const text = cluster.scene.items ? '' : said;
       arrows.push({ from: label.informedBy, to, color: 'abc'[slot - Fill.A], round, text });
     }
   });

@@ -38,6 +38,7 @@ export class StageView {
     Object.assign(this.#canvas, {
       report: () => this.stage?.report(),
       placeOf: (index) => this.stage?.placeOf(index),
+      cellsOf: (index) => this.stage?.cellsOf(index),
       textBoxes: () => this.stage?.textBoxes(),
     });
   }

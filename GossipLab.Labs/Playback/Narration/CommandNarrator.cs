@@ -1,0 +1,60 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+
+namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>Tells the commands that write no data. Several kills or starts at once share a sentence.</summary>
+internal sealed class CommandNarrator(IClusterFacts facts)
+{
+    private (Type? Kind, int Remark, int Count) _repeated;
+
+    public CommandNarrator Copy() => (CommandNarrator)MemberwiseClone();
+
+    /// <summary>Says a command about a node or the network.</summary>
+    public void Say(Instant at, ClusterCommand command, NodeId node, RemarkLog log)
+    {
+        var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
+        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart, facts.Storage);
+        if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
+            && log.Last is { } last && last.Number == _repeated.Remark && log.HasJustSaid(last.Topic, at))
+        {
+            _repeated.Count++;
+            var count = Quantity.Of(_repeated.Count, "node");
+            var (verb, action) = command is KillNode ? ("are killed", "kill") : ("start", "start");
+            var joined = new StageSentence($"{count} {verb}.", sentence.Lead[0].Tone, sentence.Detail);
+            var undone = RemarkCondition.Until(later => command is KillNode ? later is RestartNode : later is KillNode);
+            log.Amend(joined, undone, $"{action} {count}");
+            return;
+        }
+
+        if (command is LeaveNode && !facts.HasGenerations)
+        {
+            sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
+        }
+
+        sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
+        log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() });
+        log.Mark(new Moment(at, label, sentence.Lead[0].Tone) { Network = CommandSentences.ChangeOf(command) });
+        _repeated = (command.GetType(), log.LastNotable, 1);
+    }
+
+    /// <summary>Says a request to a user node. The clients of a failure detector ask all the time.</summary>
+    public void OnRequest(Instant at, SendRequest request, RemarkLog log)
+    {
+        if (!facts.DetectsFailures)
+        {
+            var body = NodeLine.ShortenRequest(request.Body);
+            var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
+            var rank = request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable;
+            log.Add(new Remark(at, rank, sentence, RemarkCondition.ProcessStays(facts, request.Node)));
+        }
+        else if (facts.LastRequest == new TimedCommand(at, request))
+        {
+            StageSentence sentence = new("The clients stop asking.", Tone.Plain, "The badges keep the last replies.");
+            log.Add(new Remark(at, RemarkRank.Command, sentence, RemarkCondition.Until(later => later is SendRequest)));
+        }
+    }
+}

@@ -1,0 +1,150 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Items;
+using GossipLab.Simulation.Scenarios;
+using static System.FormattableString;
+
+namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>Puts the commands of a payload and the state of its census into words.</summary>
+internal static class ItemSentences
+{
+    private const int MaxNamedWrites = 3;
+    private const int MaxNamedKeys = 4;
+
+    /// <summary>Returns the sentence and the label of writes that clients make at once.</summary>
+    public static (StageSentence Sentence, string Label) OfWrites(IReadOnlyList<KeyCommand> writes)
+    {
+        if (writes.Count > MaxNamedWrites)
+        {
+            var count = Quantity.Of(writes.Count, "write");
+            return (new($"Clients make {count}.", Tone.Value), count);
+        }
+
+        var label = string.Join(", ", writes.Select(write => $"{VerbOf(write)} {ItemNames.Of(write.Key)}").Distinct());
+        if (writes is [var only])
+        {
+            return (new($"A client {VerbOf(only)}s {ObjectOf(only)}.", Tone.Value) { Node = only.Node }, label);
+        }
+
+        var parts = writes.Select(write => $"{VerbOf(write)} {ObjectOf(write)}").ToList();
+        return (new($"Clients {string.Join(", ", parts[..^1])} and {parts[^1]}.", Tone.Value), label);
+    }
+
+    /// <summary>Returns the sentence about a write that is lost.</summary>
+    /// <param name="lost">The version that no running node holds.</param>
+    /// <param name="winner">A newest version that supersedes it; null if there is none.</param>
+    public static StageSentence OfLoss(ItemVersion lost, ItemVersion? winner)
+    {
+        var lead = Invariant($"The write {ItemNames.Of(lost.Item)} = {lost.Value} at {lost.Write.Node} is lost.");
+        if (winner is null)
+        {
+            return new StageSentence(lead, Tone.Plain, "No disk holds it any more.");
+        }
+
+        var name = winner.IsTombstone ? "The deletion" : Invariant($"The write of {winner.Value}");
+        var order = winner.Write.At < lost.Write.At ? ", although it came earlier" : "";
+        return new StageSentence(lead, Tone.Plain, $"{name} at {winner.Write.Node} wins{order}.");
+    }
+
+    /// <summary>Returns the statement that all running nodes are equal, without a period.</summary>
+    public static string OfEquality(ItemCensus census)
+    {
+        var keys = Enumerable.Range(0, census.Count).Count(key => Exists(census, key));
+        var held = keys switch
+        {
+            0 => "no key",
+            _ when census.Running == 1 => Quantity.Of(keys, "key"),
+            1 => "the same key",
+            _ => $"the same {Quantity.Of(keys)} keys",
+        };
+        return $"{Share(census, census.Running, "holds", "hold")} {held}";
+    }
+
+    /// <summary>Returns the state of a cluster in which a running node is not up to date.</summary>
+    /// <param name="census">What the nodes hold.</param>
+    /// <param name="namesKeys">Whether a few keys that are behind are named.</param>
+    public static StateSentence OfSpread(ItemCensus census, bool namesKeys)
+    {
+        var behind = census.ChangedItems.Where(key => census.CountUpToDate(key) < census.Running).ToList();
+        if (census.ReturnedItems > 0)
+        {
+            return OfKey(census, behind.First(key => CountReturned(census, key) > 0));
+        }
+
+        var lead = $"{Share(census, census.CountUpToDateNodes(), "is", "are")} up to date.";
+        var detail = behind switch
+        {
+            _ when !namesKeys || behind.Count > MaxNamedKeys => "",
+            [var key] when IsUnguarded(census, key) => $"{ItemNames.Of(key)} is deleted, but no tombstone is left.",
+            [var key] => $"Not all have the newest version of {ItemNames.Of(key)}.",
+            _ => $"Not all have the newest versions of {ItemNames.ListOf(behind, MaxNamedKeys)}.",
+        };
+        return new StateSentence(new(lead, Tone.Value, detail), $"spread {detail}");
+    }
+
+    /// <summary>Returns the state of one key, while a node runs.</summary>
+    public static StateSentence OfKey(ItemCensus census, int key)
+    {
+        var name = ItemNames.Of(key);
+        if (CountReturned(census, key) is > 0 and var returned)
+        {
+            var verb = Exists(census, key) ? $"a deleted value of {name}" : $"the deleted key {name}";
+            var lead = $"{Share(census, returned, "holds", "hold")} {verb} again.";
+            var detail = IsUnguarded(census, key) ? "No tombstone is left to stop it." : "";
+            return new(new(lead, Tone.SecondValue, detail), $"{verb} {returned == census.Running} {detail}");
+        }
+
+        var newest = new ItemHolding(ItemStatus.Current, census.NewestOf(key));
+        var count = census.CountUpToDate(key);
+        var tone = newest.Versions.Any(version => version.Write.Number > 0) ? Tone.Value : Tone.Plain;
+        var sentence = newest switch
+        {
+            { Values.Count: > 0 } => new($"{Share(census, count, "has", "have")} {name} = {newest.Text}.", tone),
+            _ when count == census.Running => new($"No running node has a value for {name}.", Tone.Plain),
+            _ => new StageSentence(
+                $"{Share(census, census.Running - count, "still holds", "still hold")} the deleted key {name}.",
+                Tone.Plain),
+        };
+        return new(sentence, $"{name} {newest.Text} {count == census.Running}");
+    }
+
+    /// <summary>Returns whether the merge of all writes has a value for a key.</summary>
+    public static bool Exists(ItemCensus census, int key) => census.NewestOf(key).Any(version => !version.IsTombstone);
+
+    private static int CountReturned(ItemCensus census, int key) =>
+        census.CountNodes(key, holding => holding.Status == ItemStatus.Returned);
+
+    // A deleted key of which no machine has a tombstone.
+    private static bool IsUnguarded(ItemCensus census, int key) => !Exists(census, key)
+        && Enumerable.Range(0, census.NodeCount).All(node => !census.Of(new NodeId(node), key).IsTombstone);
+
+    // For example "3 of 5 nodes are" or "All 4 running nodes are".
+    private static string Share(ItemCensus census, int count, string singular, string plural)
+    {
+        var running = census.Running;
+        var noun = running < census.NodeCount ? "running node" : "node";
+        return running switch
+        {
+            _ when count < running =>
+                $"{Quantity.Of(count)} of {Quantity.Of(running, noun)} {(count == 1 ? singular : plural)}",
+            1 => $"The only {noun} {singular}",
+            2 => $"Both {noun}s {plural}",
+            _ => $"All {Quantity.Of(running, noun)} {plural}",
+        };
+    }
+
+    private static string VerbOf(KeyCommand write) => write switch
+    {
+        PutKey => "put",
+        AddToKey => "add",
+        _ => "delete",
+    };
+
+    private static string ObjectOf(KeyCommand write) => write switch
+    {
+        PutKey put => Invariant($"{ItemNames.Of(put.Key)} = {put.Value} at {put.Node}"),
+        AddToKey add => Invariant($"{add.Amount} to {ItemNames.Of(add.Key)} at {add.Node}"),
+        _ => $"{ItemNames.Of(write.Key)} at {write.Node}",
+    };
+}

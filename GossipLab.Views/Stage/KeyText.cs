@@ -1,0 +1,81 @@
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Items;
+
+namespace GossipLab.Views.Stage;
+
+/// <summary>The texts about the keys of a payload, on the stage and beside it.</summary>
+internal static class KeyText
+{
+    public const string AllKeys = "All keys";
+    public const string Exchange = "Exchange";
+    public const string ExchangeHint = "Show or fold the panel with one exchange";
+    public const string Subject = "Key on the stage";
+    public const string UpToDate = "up to date";
+
+    public const string Same = "same everywhere";
+    public const string SameWhereRunning = "same at all running nodes";
+    public const string Newest = "newest, still spreading";
+    public const string Stale = "out of date";
+    public const string Missing = "missing";
+    public const string Tombstone = "tombstone";
+    public const string NewTombstone = "tombstone, still spreading";
+    public const string OldTombstone = "tombstone, out of date";
+    public const string Siblings = "siblings";
+    public const string NewSiblings = "siblings, still spreading";
+    public const string SomeSiblings = "lacks a sibling";
+    public const string Returned = "deleted, but returned";
+    public const string Empty = "no value";
+    public const string Sent = "sent";
+    public const string Gap = "gap: what one node has more";
+    public const string Different = "differs";
+    public const string Equal = "equal";
+    public const string OnItsWay = "on its way";
+    public const string NotSent = "not sent";
+    public const string AllCurrent = "all keys up to date";
+    public const string ShareCurrent = "share of keys up to date";
+
+    public static string Key(int key) => $"Key {ItemNames.Of(key)}";
+
+    public static string ShowKey(int key) => $"Show key {ItemNames.Of(key)} on the stage";
+
+    public static string NewestOf(int key) => $"newest version of {ItemNames.Of(key)}";
+
+    public static string UnwrittenOf(int key) => $"{ItemNames.Of(key)} as at the start, or no value";
+
+    public static string Ranges(int keys) => $"a cell shows the worst of about {Quantity.Of(keys, "key")}";
+
+    public static string StaleKeys(int count) => count == 0 ? UpToDate : $"{Quantity.Of(count, "key")} behind";
+
+    public static string Clock(TimeSpan offset) => $"clock {Quantity.Offset(offset)}";
+
+    public static string PutAt(long value, string node) => FormattableString.Invariant($"Put a = {value} at {node}");
+
+    /// <summary>Returns how what a node holds compares with the newest versions.</summary>
+    public static string StatusOf(ItemHolding holding) => holding.Status switch
+    {
+        ItemStatus.Absent => "",
+        ItemStatus.Current when holding.Values.Count > 1 => Siblings,
+        ItemStatus.Current or ItemStatus.Deleted => UpToDate,
+        ItemStatus.Missing => Missing,
+        ItemStatus.Partial when !holding.Versions[0].IsPartOfSum => SomeSiblings,
+        ItemStatus.Returned => Returned,
+        _ => Stale,
+    };
+
+    /// <summary>Returns the values that a node holds, or the word for their absence.</summary>
+    public static string ValueOf(ItemHolding holding) => holding switch
+    {
+        { IsTombstone: true } => Tombstone,
+        { Versions.Count: 0 } => Empty,
+        _ => holding.Text,
+    };
+}
+
+/// <summary>The test ids of the controls for keys.</summary>
+internal static class KeyTestIds
+{
+    public const string Exchange = "show-exchange";
+    public const string Subject = "subject-key";
+    public const string Table = "node-keys";
+    public const string RowPrefix = "key-";
+}
