@@ -54,8 +54,13 @@ internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
     protected override NodeAccess AccessTo(NodeId node) =>
         new(FormattableString.Invariant($"127.0.0.1:{FirstPort + node.Index}"));
 
-    private static Scene? SceneOf(StoryScene? step) =>
-        step is null ? null : new Scene(step.Scenario) { Start = step.Start, End = step.End };
+    private static Scene? SceneOf(StoryScene? step) => step is null ? null : new Scene(step.Scenario)
+    {
+        Start = step.Start,
+        End = step.End,
+        Subject = step.View.Subject,
+        ShowsExchange = step.View.ShowsExchange,
+    };
 
     // Returns the last of the first steps; null if there are none. A new cluster needs no earlier steps.
     private StoryScene? Simulate(int count)

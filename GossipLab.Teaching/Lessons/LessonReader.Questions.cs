@@ -14,7 +14,8 @@ internal sealed partial class LessonReader
 
     private static readonly string[] Panels = ["node", "log", "messages", "matrix", "rules", "traffic", "space-time"];
 
-    private LessonView ReadView(YamlPart show, Scenario scenario)
+    /// <summary>Reads what the stage shows in a step.</summary>
+    public LessonView ReadView(YamlPart show, Scenario scenario)
     {
         var nodes = scenario.Nodes;
         if (!HasOnlyKeys(show, "lens", "node", "panel", "subject", "exchange", "count"))

@@ -21,7 +21,7 @@ steps:
   - title: Counted from the deletion
     text: >-
       n0 deletes the key a, and the tombstone spreads by full state. Once a second, each node purges the tombstones that
-      were written more than 30 seconds ago.
+      were written over 30 seconds ago.
     show:
       count:
         Tombstones: key_tombstones('a')

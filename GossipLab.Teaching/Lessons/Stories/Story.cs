@@ -78,6 +78,9 @@ public sealed record StoryStep
     /// <summary>With many keys, a condition that ends the step in place of <see cref="Goal"/>; or null.</summary>
     public Expression? Condition { get; init; }
 
+    /// <summary>What the stage shows: its subject, and whether an exchange is large.</summary>
+    public LessonView View { get; init; } = new();
+
     /// <summary>Other clusters on which the step is measured too; null for none.</summary>
     public StoryComparison? Comparison { get; init; }
 

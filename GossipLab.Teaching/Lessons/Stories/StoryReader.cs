@@ -30,9 +30,11 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
 
     private readonly List<StoryStep> _steps = [];
 
-    // The scenario of the cluster that the steps are about, and whether it has many keys.
-    private YamlPart _cluster = scenario;
-    private bool _hasKeys;
+    // The scenario of the cluster that the steps are about, as it is written and as it was read.
+    private YamlPart _cluster = new(0);
+    private Scenario? _readCluster;
+
+    private bool HasKeys => _readCluster?.Payload is not null;
 
     /// <summary>Reads a story. The result must not be used if the reader has errors.</summary>
     public Story Read(YamlPart root)
@@ -75,21 +77,21 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
         }
 
         _steps.AddRange(steps.Where(part => reader.HasOnlyKeys(part, "title", "text", "button", "optional", "node",
-            "change", "do", "until", "hold", "read", "result", "compare", "why"))
+            "change", "do", "until", "hold", "read", "result", "show", "compare", "why"))
             .Select(part => ReadStep(part, index)));
     }
 
     private StoryStep ReadStep(YamlPart part, int chapter)
     {
         var cluster = part["change"] is null && _steps.Count > 0 ? null : ReadCluster(part);
-        var hasCondition = _hasKeys && part["until"] is { } until && !Goals.ContainsKey(until.Text ?? "");
+        var hasCondition = HasKeys && part["until"] is { } until && !Goals.ContainsKey(until.Text ?? "");
         var step = new StoryStep
         {
             Line = part.Line,
             Chapter = chapter,
             Title = reader.ReadText(part, "title"),
             Text = ReadText(part, "text"),
-            Result = part["result"] is null ? "" : ReadText(part, "result", hasExpressions: _hasKeys),
+            Result = part["result"] is null ? "" : ReadText(part, "result", hasExpressions: HasKeys),
             Button = part["button"] is null ? null : ReadText(part, "button"),
             IsOptional = reader.ReadFlag(part, "optional") ?? false,
             SuggestedNode = part["node"] is null
@@ -98,6 +100,7 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
             Commands = part["do"] is null ? [] : ReadCommands(part),
             Goal = part["until"] is { } goal && !hasCondition ? ReadGoal(goal) : StoryGoal.Done,
             Condition = hasCondition ? reader.ReadExpression(part, "until", ExpressionType.Truth) : null,
+            View = part["show"] is { } show ? ReadView(show) : new(),
             Comparison = part["compare"] is { } comparison ? ReadComparison(comparison, cluster) : null,
             Why = part["why"] is { } why ? ReadWhy(why) : null,
             Hold = TimeSpan.FromSeconds(part["hold"] is null ? 0 : reader.ReadInteger(part, "hold", 0, MaxHoldSeconds)),
@@ -108,7 +111,7 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
             reader.AddError(part, "an optional step needs a button, and cannot start a cluster");
         }
 
-        if (_hasKeys && (step.Reads || step.Goal is StoryGoal.Told or StoryGoal.Informed or StoryGoal.Split))
+        if (HasKeys && (step.Reads || step.Goal is StoryGoal.Told or StoryGoal.Informed or StoryGoal.Split))
         {
             reader.AddError(part, "with many keys there is no one value to read or wait for: use a condition in until");
         }
@@ -126,9 +129,13 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
         }
 
         _cluster = part;
-        _hasKeys = cluster?.Payload is not null;
+        _readCluster = cluster;
         return cluster;
     }
+
+    private LessonView ReadView(YamlPart show) =>
+        reader.HasOnlyKeys(show, "subject", "exchange") && _readCluster is { } cluster
+            ? reader.ReadView(show, cluster) : new();
 
     private StoryComparison? ReadComparison(YamlPart part, Scenario? own)
     {
@@ -160,8 +167,7 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
 
     private (NodeId, int)? ReadWhy(YamlPart part)
     {
-        var cluster = _hasKeys ? reader.ReadScenario(_cluster, part) : null;
-        if (!reader.HasOnlyKeys(part, "node", "key") || cluster?.Payload is not { } payload
+        if (!reader.HasOnlyKeys(part, "node", "key") || _readCluster is not { Payload: { } payload } cluster
             || ItemNames.Find(reader.ReadText(part, "key")) is not { } key || key >= payload.ItemCount(cluster.Node))
         {
             reader.AddError(part, "why needs a node and a key of a cluster with many keys: { node: 0, key: k }");
@@ -195,7 +201,7 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
     // A command is written as in a scenario file, but without its time, and its node may be left out.
     private StoryCommand? ReadCommand(YamlPart item)
     {
-        string[] verbs = _hasKeys ? [.. Verbs, .. OfKeys, "apply-load"] : Verbs;
+        string[] verbs = HasKeys ? [.. Verbs, .. OfKeys, "apply-load"] : Verbs;
         if (item["do"]?.Text is not { } verb || !verbs.Contains(verb)
             || (item["durationMs"] is not null && verb != "apply-load"))
         {

@@ -104,7 +104,7 @@ public sealed class StoryRun
             Answers = step.Reads && problem is null
                 ? [.. StoryOutcome.NodesToRead(state).Select(node => (node, state.ValueOf(node)?.Value))] : [],
         };
-        return new StoryScene(_cluster.Scenario, start, _cluster.Now, outcome);
+        return new StoryScene(_cluster.Scenario, start, _cluster.Now, outcome) { View = step.View };
     }
 
     // The reader has checked the expressions, and placeholders become no braces.
@@ -227,4 +227,8 @@ public sealed class StoryRun
 /// <param name="Start">The moment before the commands of the step.</param>
 /// <param name="End">The moment at which the step ended.</param>
 /// <param name="Outcome">The result of the step.</param>
-public sealed record StoryScene(Scenario Scenario, Instant Start, Instant End, StoryOutcome Outcome);
+public sealed record StoryScene(Scenario Scenario, Instant Start, Instant End, StoryOutcome Outcome)
+{
+    /// <summary>What the stage shows.</summary>
+    public LessonView View { get; init; } = new();
+}
