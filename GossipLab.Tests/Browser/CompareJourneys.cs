@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Tests.TestKit;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -22,6 +23,26 @@ public sealed class CompareJourneys(BrowserFixture browser)
         var at = await visit.Find("divergence").GetAttributeAsync("data-at");
         await Expect(visit.Find("duo-first")).ToHaveAttributeAsync("data-t", at!); // Set once it was found.
         await Expect(visit.Find("duo-second")).ToHaveAttributeAsync("data-t", at!);
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task Three_exchanges_race_and_a_reload_keeps_the_chosen_writes()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/compare?pair=exchanges");
+        await ReadyAsync(visit);
+
+        await visit.Find("exchange-case-writers").ClickAsync();
+        await Expect(visit.Page).ToHaveURLAsync(new Regex("case=writers"));
+        await visit.Page.ReloadAsync();
+        await ReadyAsync(visit);
+        await visit.Find("duo-track").PressAsync("End");
+
+        await Expect(visit.Find("compare-exchanges")).ToHaveAttributeAsync("data-case", "writers");
+        await Expect(visit.Find("exchange-bytes")).Not.ToContainTextAsync("so far");
+        await Expect(visit.Find("exchange-bytes")).ToBeInViewportAsync(new() { Ratio = 1 });
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         Faults.AssertNone(visit.Errors);
     }

@@ -142,4 +142,4 @@ chapters:
         do: [ { do: heal-network } ]
         until: key_holders('k') == 5
         why: { node: 0, key: k }
-        result: All five have k again, because n4 was away for longer than the tombstones were kept.
+        result: The other four have k again, because n4 was away for longer than the tombstones were kept.
