@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
@@ -22,10 +23,10 @@ internal sealed class ArrowJudge : IMessageObserver
     private readonly HashSet<(NodeId From, NodeId To)> _sent = [];
     private readonly Dictionary<NodeId, NodeId> _valueSenders = [];
     private readonly Dictionary<NodeId, NodeId> _beliefSenders = [];
-    private readonly NodeId? _subject;
+    private readonly StageSubject _subject;
     private (long Event, NodeId Sender) _arrival = (-1, NodeId.None);
 
-    private ArrowJudge(NodeId? subject) => _subject = subject;
+    private ArrowJudge(StageSubject subject) => _subject = subject;
 
     /// <summary>Returns a sentence for each arrow that no message of the run explains.</summary>
     public static IEnumerable<string> FindFalse(IReadOnlyList<ArrowReading> arrows, LabRun run)
@@ -35,7 +36,7 @@ internal sealed class ArrowJudge : IMessageObserver
             return [];
         }
 
-        var judge = new ArrowJudge(run.Narrator.Subject.Member);
+        var judge = new ArrowJudge(run.Narrator.Subject);
         var replay = new SimulatedCluster(run.Cluster.Scenario, judge);
         while (replay.EventCount < run.Cluster.EventCount && replay.Step())
         {
@@ -53,11 +54,12 @@ internal sealed class ArrowJudge : IMessageObserver
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
         var sender = stamp.Cause == _arrival.Event ? _arrival.Sender : NodeId.None;
-        if (what.Kind == NodeEventKind.ValueChanged)
+        if (what.Kind == NodeEventKind.ValueChanged
+            || (what.Kind == NodeEventKind.ItemChanged && what.Item == _subject.Key))
         {
             _valueSenders[stamp.Node] = sender;
         }
-        else if (what.Kind == NodeEventKind.BeliefChanged && what.Subject == _subject)
+        else if (what.Kind == NodeEventKind.BeliefChanged && what.Subject == _subject.Member)
         {
             _beliefSenders[stamp.Node] = sender;
         }

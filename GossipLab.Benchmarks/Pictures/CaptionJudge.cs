@@ -28,6 +28,7 @@ public sealed class CaptionJudge
         + @"|, and so on|Message \d+ is (?:dropped|held back|delivered now|duplicated)|The network changes: .*";
 
     private readonly LabRun _run;
+    private readonly ItemCaptionJudge? _items;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _counts = [];
     private readonly Dictionary<(int Node, long Pause), long> _verdictsAtPause = [];
@@ -42,11 +43,16 @@ public sealed class CaptionJudge
     {
         ArgumentNullException.ThrowIfNull(run);
         _run = run;
+        _items = run.Options.Payload is null ? null : new ItemCaptionJudge(run);
         AddSummaries();
         AddPartitions();
         AddViews(run.Options.Protocol?.Words ?? MemberWords.Default);
         AddCommands();
-        AddValues();
+        if (_items is null)
+        {
+            AddValues();
+        }
+
         AddEvents();
         AddFailover();
         AddBeliefs(run.Options.Protocol?.Words ?? MemberWords.Default);
@@ -67,6 +73,11 @@ public sealed class CaptionJudge
     public string? FindFalse(string caption)
     {
         var rest = caption;
+        if (_items?.FindFalse(caption, out rest) is { } aboutKeys)
+        {
+            return aboutKeys;
+        }
+
         foreach (var (words, holds) in _claims)
         {
             foreach (Match claim in words.Matches(rest))
@@ -203,7 +214,7 @@ public sealed class CaptionJudge
         Add($"{Count} nodes start", n => Up.Count() >= n[0]);
         Add($"{Node} is paused", n => Process(n[0]) is { IsUp: true, IsPaused: true });
         Add($@"{Node} (?:starts|restarts with .*? disk)\. It has {Count} and asks n\d+ to let it join",
-            n => Runs(n[0]) && ValueOf(n[0]) == n[1]);
+            n => _items is null && Runs(n[0]) && ValueOf(n[0]) == n[1]);
         Add($@"{Node} restarts\. Its data was only in memory", n => Runs(n[0]));
         Add($@"{Node} (?:resumes|starts|restarts with .*? disk)(?:\. It asks n\d+ to let it join)?", n => Runs(n[0]));
         Add($"{Node} leaves", n => Process(n[0]).HasLeft);

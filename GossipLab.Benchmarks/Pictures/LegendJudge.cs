@@ -9,7 +9,7 @@ internal static class LegendJudge
         (["a"], Has(node => node.Fill == "value 1")),
         (["b"], Has(node => node.Fill == "value 2")),
         (["c"], Has(node => node.Fill == "value 3")),
-        (["stale"], Has(node => node.Fill == "older value")),
+        (["stale", "level"], Has(node => node.Fill == "older value")),
         (["believes-0"], Has(node => node.Belief == "alive")),
         (["believes-1"], Has(node => node.Belief == "suspect")),
         (["believes-2"], Has(node => node.Belief == "dead")),

@@ -12,9 +12,9 @@ using Microsoft.Playwright;
 namespace GossipLab.Benchmarks.Pictures;
 
 /// <summary>
-/// Compares the pixels of a stage with its run on the server: who runs, who holds which value, and who believes what.
-/// It also compares arrows, the legend, and the counts in the caption and in the result of a step, and reports labels
-/// that overlap.
+/// Compares the pixels of a stage with its run on the server: who runs, who holds which value or keys, and who believes
+/// what. It also compares arrows, the legend, and the counts in the caption and in the result of a step, and reports
+/// labels that overlap.
 /// It asks the simulated nodes themselves, not the frames that were made of them.
 /// </summary>
 /// <param name="findLab">Returns the lab for the id of a stage; null if there is none.</param>
@@ -155,6 +155,12 @@ public sealed class PictureOracle(Func<string, Lab?> findLab, TimeSpan patience)
             yield break;
         }
 
+        var items = run.Options.Payload is null ? null : new ItemPictureJudge(run);
+        foreach (var problem in items?.FindFalse(picture) ?? [])
+        {
+            yield return problem;
+        }
+
         foreach (var (index, drawn) in picture.Nodes.Index())
         {
             if (drawn is null)
@@ -170,6 +176,19 @@ public sealed class PictureOracle(Func<string, Lab?> findLab, TimeSpan patience)
                 Belief = picture.HasLabels ? BadgeOf(run, id) : DotOf(run, id),
                 Ring = picture.HasLabels ? RingOf(run, id) ?? drawn.Ring : Nothing,
             };
+            if (items is not null)
+            {
+                var ofKeys = run.Cluster.Condition(id).IsUp ? items.Expect(index, drawn) : drawn;
+                var hasHalt = run.Cluster.Condition(id) is not { IsUp: true, IsPaused: false };
+                expected = expected with
+                {
+                    Fill = hasHalt ? expected.Fill : ofKeys.Fill,
+                    Number = drawn.Number,
+                    Cells = ofKeys.Cells,
+                    Text = hasHalt ? drawn.Text : ofKeys.Text,
+                };
+            }
+
             if (drawn != expected)
             {
                 yield return $"{id} is drawn as ({drawn}), but is ({expected})";
@@ -304,6 +323,9 @@ public sealed record StageReading(bool HasLabels, IReadOnlyList<NodeReading?> No
     /// <summary>The pairs of texts on the stage that overlap, each as a sentence.</summary>
     public IReadOnlyList<string> Overlaps { get; init; } = [];
 
+    /// <summary>All texts on a stage with labels.</summary>
+    public IReadOnlyList<string> Texts { get; init; } = [];
+
     /// <summary>The arrows between labeled discs that have a head.</summary>
     public IReadOnlyList<ArrowReading> Arrows { get; init; } = [];
 
@@ -334,6 +356,13 @@ public sealed record NodeReading(double Radius, string Fill, string Number, stri
     /// <summary>Whether a ring or a countdown has the color of "suspected".</summary>
     public bool IsSuspected { get; init; }
 
+    /// <summary>The looks of the cells of a tile, with commas; empty for a disc and for a stopped node.</summary>
+    public string Cells { get; init; } = "";
+
+    /// <summary>With a payload, the value in the disc or the values in the cells; may be empty.</summary>
+    public string Text { get; init; } = "";
+
     /// <inheritdoc/>
-    public override string ToString() => $"{Fill}, number \"{Number}\", belief: {Belief}, ring: {Ring}";
+    public override string ToString() =>
+        $"{Fill}, number \"{Number}\", belief: {Belief}, ring: {Ring}, text \"{Text}\", cells: {Cells}";
 }

@@ -20,7 +20,7 @@ async ([summaryId, count]) => {
   // Returns the paths that are stroked or filled on some layers during a drawing, in pixels of the canvas.
   function recordPaths(layers, draw) {
     const paths = [];
-    const calls = ["beginPath", "moveTo", "lineTo", "quadraticCurveTo", "arc", "stroke", "fill"];
+    const calls = ["beginPath", "moveTo", "lineTo", "quadraticCurveTo", "arc", "roundRect", "stroke", "fill"];
     const restores = layers.flatMap((layer) => {
       const ctx = stage.querySelector(`[data-layer=${layer}]`).getContext("2d");
       let steps = [];
@@ -28,8 +28,9 @@ async ([summaryId, count]) => {
         const plain = ctx[call];
         ctx[call] = (...given) => {
           const { a: scaled, e: left, f: top } = ctx.getTransform();
+          const line = { alpha: ctx.globalAlpha, isDashed: ctx.getLineDash().length > 0 };
           if (call === "beginPath") steps = [];
-          else if (call === "stroke") paths.push({ layer, steps, color: ctx.strokeStyle, alpha: ctx.globalAlpha });
+          else if (call === "stroke") paths.push({ layer, steps, color: ctx.strokeStyle, ...line });
           else if (call === "fill") paths.push({ layer, steps, color: ctx.fillStyle, isFilled: true });
           else steps.push({ call, x: given[0] * scaled + left, y: given[1] * scaled + top, scaled, given });
           plain.apply(ctx, given);
@@ -59,6 +60,7 @@ async ([summaryId, count]) => {
     ["plain", token("--surface-sunken")], ["plain", pale(token("--data-none"), 0.7)],
     ["value 1", token("--data-a")], ["value 2", token("--data-b")], ["value 3", token("--data-c")],
     ["older value", pale(token("--data-a"), 0.3)],
+    ["older value", pale(token("--data-a"), 0.58)], ["older value", pale(token("--data-a"), 0.86)], // A level
     ["killed", token("--fault-down")], ["paused", token("--fault-paused")], ["left", token("--data-none")],
     ["the color of a belief", token("--word-dead")], ["the color of a belief", token("--word-suspect")],
     ["the color of a belief", token("--health-dead")], ["the color of a belief", token("--health-suspect")],
@@ -199,6 +201,61 @@ async ([summaryId, count]) => {
   const textsIn = ({ x, y, r }) => texts.filter((text) => Math.hypot(text.x - x, text.y - y) < 0.55 * r);
   const readNumber = (place) => textsIn(place).find(({ text }) => /^−?[\d.&]+[kMGTPE]?$/.test(text))?.text ?? "";
 
+  const isValue = ({ text }) => /^-?[\d,]+( \| -?\d+)*$/.test(text);
+  const isIn = (box, { x, y }) => Math.abs(x - box.x) <= box.width / 2 && Math.abs(y - box.y) <= box.height / 2;
+
+  // The tone of a cell is read from its pixels, and its signs from the calls that drew them.
+  function readCell(cell) {
+    const box = { x: cell.x * scale, y: cell.y * scale, width: cell.width * scale, height: cell.height * scale };
+    const tones = [
+      ["white", surface], ["gray", token("--surface-sunken")], ["solid", token("--data-a")],
+      ["pale", pale(token("--data-a"), 0.3)], ["second", token("--data-b")],
+    ];
+    const own = paths.filter(({ layer, steps }) => layer === "nodes" && steps.length > 0 && steps.every((step) =>
+      isIn({ ...box, width: box.width + 0.5, height: box.height + 0.5 }, step)));
+    const pixels = pixelsAround(box, Math.max(1, Math.min(box.width, box.height) / 2 - scale));
+    return [
+      mostFrequent(pixels, tones, isSame, 1),
+      own.some(({ steps, isFilled }) => !isFilled && steps.length === 4) ? "cross" : "",
+      own.some(({ steps, isFilled }) => isFilled && steps.length === 3) ? "split" : "",
+      own.some(({ isDashed }) => isDashed) ? "dashed" : "",
+    ].filter(Boolean).join(" ");
+  }
+
+  // The ring of a tile is a line through points at equal angles, and a badge overlaps its frame.
+  function readTile(place, index) {
+    const { x, y, r } = place;
+    const distanceOf = (point) => Math.max(Math.abs(point.x - x), Math.abs(point.y - y));
+    const ringsOf = (name) => paths.filter((path) => !path.isFilled && path.steps.length > 8
+      && path.steps.every((step) => distanceOf(step) > r * 0.9 && distanceOf(step) < r + 7 * scale * zoom)
+      && isSame(colorOf(path), token(name)));
+    const isBadge = ({ steps: [box, more] }) => box?.call === "roundRect" && !more && isIn(
+      { x, y, width: 2 * r + box.given[2] * box.scaled, height: 2 * r + box.given[3] * box.scaled },
+      { x: box.x + (box.given[2] * box.scaled) / 2, y: box.y + (box.given[3] * box.scaled) / 2 });
+    const badge = [...badges, ...grayBadges].find(([, color]) =>
+      paths.some((path) => path.layer === "nodes" && isBadge(path) && isSame(colorOf(path), color)));
+    const frame = pixelsAround({ x: x - r * 0.935, y }, 1);
+    const halt = mostFrequent(frame, fills.filter(([name]) => ["killed", "paused", "left"].includes(name)), isSame, 2);
+    const isStopped = halt === "killed" || halt === "left";
+    const ring = ["alive", "dead"].find((name) => ringsOf(`--health-${name}`).length > 0);
+    const shares = ringsOf("--health-dead").filter(({ alpha }) => alpha === 1).map(({ steps }) => {
+      const turn = Math.atan2(steps.at(-1).x - x, y - steps.at(-1).y) / (2 * Math.PI);
+      return turn > 1e-6 ? turn : turn + 1;
+    });
+    return {
+      fill: halt === "nothing" ? "tile" : halt, number: "", belief: badge?.[0] ?? "nothing", ring: ring ?? "nothing",
+      cells: isStopped ? "" : stage.cellsOf(index).map(readCell).join(", "),
+      text: texts.filter((text) => isValue(text) && distanceOf(text) < r).map(({ text }) => text).join(", "),
+      deadShare: Math.max(0, ...shares), isSuspected: ringsOf("--health-suspect").length > 0,
+    };
+  }
+
+  const readDisc = (place, index) => ({
+    fill: readFill(place), number: readNumber(place), belief: readBelief(place, index), ring: readRing(place),
+    text: textsIn(place).find(isValue)?.text ?? "",
+    deadShare: readDeadShare(place), isSuspected: arcsAround(place, "--health-suspect").length > 0,
+  });
+
   const nodes = [];
   const places = [];
   for (let index = 0; index < count && stage.placeOf(index); index++) {
@@ -209,11 +266,8 @@ async ([summaryId, count]) => {
     const isOnStage = place.x >= place.r && place.x + place.r <= origin.width + 1
       && place.y >= place.r && place.y + place.r <= origin.height + 1;
     const isTooSmall = mode === "cloud" && onCanvas.r < 2.5; // No pixel of it has the plain color of the disc.
-    nodes.push(isTooSmall || (!isOnStage && !isFit) ? null : {
-      radius: place.r / zoom, fill: readFill(onCanvas), number: readNumber(onCanvas),
-      belief: readBelief(onCanvas, index), ring: readRing(onCanvas),
-      deadShare: readDeadShare(onCanvas), isSuspected: arcsAround(onCanvas, "--health-suspect").length > 0,
-    });
+    const read = stage.cellsOf(index).length > 0 ? readTile : readDisc;
+    nodes.push(isTooSmall || (!isOnStage && !isFit) ? null : { radius: place.r / zoom, ...read(onCanvas, index) });
   }
 
   const Margin = 2;
@@ -231,6 +285,7 @@ async ([summaryId, count]) => {
   const legend = frame.querySelector("[data-testid=legend]");
   return JSON.stringify({
     hasLabels: mode === "ring", isRow, nodes, overlaps, arrows: readArrows(places),
+    texts: texts.map(({ text }) => text),
     legend: legend && [...legend.querySelectorAll(".swatch")].map((symbol) => symbol.classList[1]),
     caption: tidy(caption).replace(/^At [\d.:]+( m?s)?: /, ""),
     summary: tidy(frame.querySelector("[data-testid=informed-count]")?.textContent),

@@ -140,6 +140,9 @@ public sealed record StageBlock(string Source, string Label, PlainSentence Sente
     /// <summary>Whether the nodes stand in one row, as in a race.</summary>
     public bool IsRow { get; init; }
 
+    /// <summary>Whether a click on the cell of a key makes it the subject. Otherwise it selects the node.</summary>
+    public bool ChoosesKeys { get; init; }
+
     /// <summary>Whether the link asks for no animations.</summary>
     public bool IsStill { get; init; }
 

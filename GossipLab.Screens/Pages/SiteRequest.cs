@@ -48,6 +48,12 @@ public enum SiteAction
     /// <summary>Shows the view of a node, or the actual state.</summary>
     Lens,
 
+    /// <summary>Makes the key with a number the subject of the stage; all keys for -1.</summary>
+    Key,
+
+    /// <summary>Shows the exchange of a payload large for 1, and folds it for 0.</summary>
+    Exchange,
+
     /// <summary>Sets the next value at a node.</summary>
     Set,
 

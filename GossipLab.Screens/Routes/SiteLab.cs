@@ -72,10 +72,11 @@ internal sealed class SiteLab : SiteScreen
             Restore = restore,
             Place = _why.Place,
             Run = Blocks.Of(
-                RunBlocks.Stage(_lab) with { IsStill = _link.IsStill }, _why.IsOpen ? null : RunBlocks.Time(view)),
+                RunBlocks.Stage(_lab) with { IsStill = _link.IsStill, ChoosesKeys = true },
+                _why.IsOpen ? null : RunBlocks.Time(view)),
             Side = _why.IsOpen ? _why.Describe() : Blocks.Of(
             [
-                .. Notices(view), Actions(view), .. Inspector(view), .. About(view), Links(view, address),
+                .. Notices(view), Actions(view), KeyBlocks.Controls(view), .. Inspector(view), .. About(view), Links(view, address),
             ]),
             Footer = _why.IsOpen ? [WhyAnswer.CloseButton] : StepButtons(view),
         };
@@ -252,13 +253,10 @@ internal sealed class SiteLab : SiteScreen
     {
         var target = view.Selected?.Id ?? _target;
         var setter = view.Selected is { Process: ProcessState.Running } selected ? selected.Id : view.FirstAwake;
+        var set = CaptionText.SetValue(view, view.ProposedValue, $"{setter ?? target}");
         var isSplit = view.Partitions.Count > 0 || view.LinksChanged > 0;
         return Blocks.Group("actions",
-            Blocks.Button(SiteTestIds.Set, SiteText.SetAt(view.ProposedValue, setter ?? target), SiteAction.Set, setter)
-                with
-            {
-                IsDisabled = setter is null,
-            },
+            Blocks.Button(SiteTestIds.Set, set, SiteAction.Set, setter) with { IsDisabled = setter is null },
             Blocks.Button(SiteTestIds.Kill, HomeText.KillOrRestart(view, target),
                 view.IsUp(target) ? SiteAction.Kill : SiteAction.Restart, target),
             isSplit
@@ -355,6 +353,10 @@ internal sealed class SiteLab : SiteScreen
                 return [new JumpToBranch((int)request.Number)];
             case SiteAction.Lens:
                 return [new SetLens(NodeOf(request))];
+            case SiteAction.Key:
+                return [new SetSubject(request.Number < 0 ? null : StageSubject.OfKey((int)request.Number))];
+            case SiteAction.Exchange:
+                return [new ShowExchange(request.Number > 0)];
             case SiteAction.RemoveLater when _later is { } later:
                 _later = null;
                 return later.Removal;

@@ -60,21 +60,13 @@ internal sealed partial class LessonReader
 
     private bool ReadExchange(YamlPart show, Scenario scenario)
     {
-        if (show["exchange"] is not { Text: not "false" } part)
+        var isShown = ReadFlag(show, "exchange") ?? false;
+        if (isShown && scenario.Payload is null)
         {
-            return false;
+            AddError(show["exchange"] ?? show, "exchange needs a run with many keys: set payload.kind");
         }
 
-        if (part.Text != "true")
-        {
-            AddError(part, "exchange must be true or false");
-        }
-        else if (scenario.Payload is null)
-        {
-            AddError(part, "exchange needs a run with many keys: set payload.kind");
-        }
-
-        return true;
+        return isShown;
     }
 
     private List<LessonCounter> ReadCounters(YamlPart part)

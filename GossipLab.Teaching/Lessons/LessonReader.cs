@@ -161,7 +161,7 @@ internal sealed partial class LessonReader
             Hint = part["hint"] is null ? Phrase.Empty : ReadPhrase(part, "hint"),
             Scenario = scenario,
             Invariants = [.. Invariants.Where(part.ContainsWord)],
-            View = part["show"] is { } show ? ReadView(show, scenario.Nodes) : new LessonView(),
+            View = part["show"] is { } show ? ReadView(show, scenario) : new LessonView(),
             From = part["from"] is null ? null : ReadExpression(part, "from", ExpressionType.Truth),
             Until = until,
             MaxDuration = TimeSpan.FromSeconds(ReadInteger(part, "at_most", 1, MaxSeconds)),

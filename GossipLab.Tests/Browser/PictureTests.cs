@@ -22,12 +22,50 @@ public sealed class PictureTests(BrowserFixture browser)
     [InlineData("s=partition-heal", 20_000)]
     [InlineData("s=crash-detection&n=200", 20_000)]
     [InlineData("s=crash-detection&n=1100", 7_000)]
+    [InlineData("s=keys-merkle", 850)]
+    [InlineData("s=keys-deleted-returns", 63_000)]
     public async Task A_paused_lab_shows_who_runs_holds_and_believes_what(string query, int timeMs)
     {
         await using var visit = await browser.VisitAsync(Phone);
 
         await OpenLabAsync(visit, query, timeMs);
 
+        await AssertAgreesAsync(visit);
+    }
+
+    [Fact]
+    public async Task A_tap_on_a_cell_shows_its_key_and_a_button_leads_back_to_all_keys()
+    {
+        await using var visit = await browser.VisitAsync(Phone);
+        await OpenLabAsync(visit, "s=keys-merkle", 1_000);
+        await visit.Page.Locator("[data-layout=items]").WaitForAsync();
+        var cell = await visit.Find("stage").EvaluateAsync<float[]>(
+            "stage => [stage.cellsOf(0)[5].x, stage.cellsOf(0)[5].y]");
+
+        await visit.Find("stage").ClickAsync(new() { Position = new() { X = cell[0], Y = cell[1] } });
+
+        await Expect(visit.Find("caption")).ToContainTextAsync("2 of 5 nodes have f = 7.");
+        await AssertAgreesAsync(visit);
+        await visit.Find("subject-value").ClickAsync();
+        await visit.Find("show-exchange").ClickAsync();
+        await Expect(visit.Find("show-exchange")).ToHaveAttributeAsync("aria-pressed", "false");
+        await AssertAgreesAsync(visit);
+    }
+
+    [Fact]
+    public async Task A_key_that_a_visitor_puts_appears_in_the_tile_of_its_node()
+    {
+        await using var visit = await browser.VisitAsync(Phone);
+        await OpenLabAsync(visit, "s=keys-digest", 9_000);
+
+        await visit.Find("quick-set").ClickAsync();
+        await visit.Find("form-field-0").FillAsync("z");
+        await visit.Find("ask-apply").ClickAsync();
+        await visit.Page.GetByText("Key must be a to p.").WaitForAsync();
+        await visit.Find("form-field-0").FillAsync("c");
+        await visit.Find("ask-apply").ClickAsync();
+
+        await Expect(visit.Find("caption")).ToContainTextAsync("A client puts c = 10 at n0.");
         await AssertAgreesAsync(visit);
     }
 

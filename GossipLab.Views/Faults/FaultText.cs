@@ -49,6 +49,24 @@ internal static class FaultText
     public const string Percent = "%";
     public const string NormalAgain = "Normal";
 
+    public const string QuickPut = "Put a key";
+    public const string Put = "Put…";
+    public const string Delete = "Delete…";
+    public const string Add = "Add…";
+    public const string SetClock = "Set clock…";
+    public const string Load = "Apply a load…";
+    public const string PutTitle = "Put a key at";
+    public const string DeleteTitle = "Delete a key at";
+    public const string AddTitle = "Add to a key at";
+    public const string ClockTitle = "Set the clock of";
+    public const string LoadTitle = "Apply a load";
+    public const string Key = "Key";
+    public const string Amount = "Amount";
+    public const string ClockOffset = "Time ahead of the true time";
+    public const string LoadRate = "Writes per second";
+    public const string LoadKeys = "Keys, from a on";
+    public const string LoadWriters = "Writers, from n0 on";
+
     public const string Network = "Live network";
     public const string NetworkHint = "Changes the running network. Each change is recorded as part of the run.";
     public const string LiveLoss = "Loss";
@@ -62,6 +80,11 @@ internal static class FaultText
 
     public const string NotAWholeNumber =
         "Value must be a whole number from -9,223,372,036,854,775,808 to 9,223,372,036,854,775,807.";
+
+    public static string NotAKey(string range) => $"{Key} must be {range}.";
+
+    public static string NotWhole(string label, string least, string most) =>
+        $"{label} must be a whole number from {least} to {most}.";
 
     public static string NotAnotherNode(NodeId node, int nodes) =>
         $"Enter a node from n0 to n{nodes - 1}, other than {node}.";
@@ -159,6 +182,12 @@ internal static class FaultTestIds
     public const string Leave = "leave";
     public const string CutLink = "cut-link";
     public const string AddNode = "add-node";
+    public const string Put = "put-key";
+    public const string Delete = "delete-key";
+    public const string Add = "add-to-key";
+    public const string SetClock = "set-clock";
+    public const string Load = "apply-load";
+    public const string FormFieldPrefix = "form-field-";
     public const string AskField = "ask-field";
     public const string AskApply = "ask-apply";
     public const string NetworkTools = "network-tools";

@@ -43,7 +43,10 @@ internal static class CaptionText
         _ => "",
     };
 
-    public static string SetValue(long value, string node) => FormattableString.Invariant($"Set {value} at {node}");
+    /// <summary>Returns the label of a button that sets a value. With a payload, that puts the first key.</summary>
+    public static string SetValue(ClusterView view, long value, string node) => view.Items is null
+        ? FormattableString.Invariant($"Set {value} at {node}")
+        : FormattableString.Invariant($"Put a = {value} at {node}");
 
     public static string Inspect(string node) => $"Inspect {node}";
 

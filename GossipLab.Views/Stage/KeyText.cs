@@ -7,9 +7,12 @@ namespace GossipLab.Views.Stage;
 internal static class KeyText
 {
     public const string AllKeys = "All keys";
+    public const string ShowAll = "Show all keys";
     public const string Exchange = "Exchange";
     public const string ExchangeHint = "Show or fold the panel with one exchange";
     public const string Subject = "Key on the stage";
+    public const string RunUntil = "Run until all up to date";
+    public const string RunUntilHint = "Run until every running node holds the newest version of every key";
     public const string UpToDate = "up to date";
 
     public const string Same = "same everywhere";
@@ -47,8 +50,6 @@ internal static class KeyText
     public static string StaleKeys(int count) => count == 0 ? UpToDate : $"{Quantity.Of(count, "key")} behind";
 
     public static string Clock(TimeSpan offset) => $"clock {Quantity.Offset(offset)}";
-
-    public static string PutAt(long value, string node) => FormattableString.Invariant($"Put a = {value} at {node}");
 
     /// <summary>Returns how what a node holds compares with the newest versions.</summary>
     public static string StatusOf(ItemHolding holding) => holding.Status switch

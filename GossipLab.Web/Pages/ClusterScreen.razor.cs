@@ -89,7 +89,8 @@ public sealed partial class ClusterScreen
     // In the order of their keyboard shortcuts.
     private IReadOnlyList<Choice<RightTab>> Tabs => [.. Shared.Concat(MoreTabs).OrderBy(tab => tab.Value)];
 
-    private string LowerTitle => View.Capabilities.HasValues ? PageText.Charts : InspectorText.AttachMembers;
+    private string LowerTitle =>
+        View.Capabilities.HasValues || View.Items is not null ? PageText.Charts : InspectorText.AttachMembers;
 
     private Choice<PhonePanel>[] Sheets =>
     [

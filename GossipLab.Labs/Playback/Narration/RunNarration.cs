@@ -118,7 +118,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
 
     /// <inheritdoc/>
     public VersionedValue? ValueOf(NodeId node) =>
-        HasGenerations || Cluster.Node(node).Store.IsWritten ? Cluster.Node(node).Store.Current : null;
+        (HasGenerations && _scenario.Payload is null) || Cluster.Node(node).Store.IsWritten
+            ? Cluster.Node(node).Store.Current : null;
 
     /// <inheritdoc/>
     public ObservedBelief? BeliefOf(NodeId observer, NodeId member) => Cluster.Condition(observer).IsUp

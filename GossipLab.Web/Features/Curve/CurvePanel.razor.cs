@@ -28,10 +28,22 @@ public sealed partial class CurvePanel : IDisposable
 
     private string Share => View.Disagreement[^1].Share.ToString("0.####", CultureInfo.InvariantCulture);
 
+    private string Axis => View switch
+    {
+        { Items: not null } => CurveText.AxisOfKeys,
+        { Values.Count: > 1 } => CurveText.AxisOfConflict,
+        _ => CurveText.Axis,
+    };
+
     private string Description
     {
         get
         {
+            if (View.Items is not null)
+            {
+                return $"{CurveText.AxisOfKeys} {Numbers.Of(View.Informed)} of {Numbers.Of(View.Running)}.";
+            }
+
             var informed = View.Curve is [.., var present] ? present.Informed : 0;
             var known = CurveText.Description(
                 TimeText.Of(View.Now), CurveText.Known(Numbers.Of(informed), Numbers.Of(View.Running)));

@@ -10,6 +10,8 @@ internal static class CurveText
     public const string Title = "Infection curve";
     public const string Axis = "Informed nodes:";
     public const string AxisOfConflict = "Nodes with the most common value:";
+    public const string AxisOfKeys = "Nodes with all newest keys:";
+    public const string UpToDate = "Up to date";
     public const string Measured = "measured";
     public const string DisagreementHint = "Share of all pairs of running nodes whose membership views differ";
     public const string ModelHint =

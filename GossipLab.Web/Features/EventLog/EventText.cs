@@ -16,6 +16,7 @@ internal static class EventText
     {
         return entry.Kind switch
         {
+            TraceKind.Command when entry.Command is PutKey { IsOfLoad: true } put => $"Load: {CommandText.Of(put)}",
             TraceKind.Command => $"You: {CommandText.Of(entry.Command!)}", // A command entry always has its command.
             TraceKind.Sent => $"{entry.Flight.From} sends {MessageText.Of(entry.Message)} to {entry.Flight.To}",
             TraceKind.Arrived => $"{entry.Flight.To} gets {MessageText.Of(entry.Message)} from {entry.Flight.From}",

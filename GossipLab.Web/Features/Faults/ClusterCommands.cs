@@ -32,6 +32,8 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
         NodeActionKind.Resume => PostAsync(new ResumeNode(node)),
         NodeActionKind.Leave => PostAsync(new LeaveNode(node)),
         NodeActionKind.SetValue when !IsUp(node) || IsPaused(node) => WarnAsync(FaultText.TakesNoValue(node)),
+        NodeActionKind.SetValue when session.View.Items is not null => ExecuteAsync(NodeActionKind.PutKey, node),
+        >= NodeActionKind.PutKey and <= NodeActionKind.ApplyLoad => AskAsync(KeyForms.Of(act, node, session.View)),
         NodeActionKind.SetValue => AskAsync(
             ActionPrompts.Value(node, session.View.ProposedValue), ActionPrompts.ReadValue,
             value => new SetValue(node, value)),
@@ -69,7 +71,7 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Removes all partitions, cut links and changes of single links and nodes.</summary>
     public Task HealAsync() => PostAsync(new HealNetwork());
 
-    /// <summary>Sets a value at the selected node if it can take one, or else at the first node that can.</summary>
+    /// <summary>Sets a value or puts a key at the selected node, or else at the first node that can take it.</summary>
     public Task SetValueAsync() => ExecuteAsync(NodeActionKind.SetValue, Chosen());
 
     /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
@@ -143,6 +145,16 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
         if (await dialog.Result is { Canceled: false, Data: string text } && read(text) is { } answer)
         {
             await PostAsync(command(answer));
+        }
+    }
+
+    private async Task AskAsync(ActionForm form)
+    {
+        var parameters = new DialogParameters<FormDialog> { { dialog => dialog.Form, form } };
+        var dialog = await dialogs.ShowAsync<FormDialog>(form.Title, parameters, Small);
+        if (await dialog.Result is { Canceled: false, Data: ClusterCommand command })
+        {
+            await PostAsync(command);
         }
     }
 

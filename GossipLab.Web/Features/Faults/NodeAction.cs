@@ -31,7 +31,8 @@ public sealed record NodeAction(NodeActionKind Kind, string Text, string Icon, s
     // A paused node takes no request.
     private static bool IsPossible(NodeActionKind kind, ClusterNode node) => kind switch
     {
-        NodeActionKind.SetValue => node.Process != ProcessState.Paused,
+        NodeActionKind.SetValue or NodeActionKind.PutKey or NodeActionKind.DeleteKey or NodeActionKind.AddToKey =>
+            node.Process != ProcessState.Paused,
         NodeActionKind.Leave => node.Process != ProcessState.Paused && !node.IsLeaving,
         _ => true,
     };
@@ -55,12 +56,17 @@ public sealed record NodeAction(NodeActionKind Kind, string Text, string Icon, s
         {
             Key = "i"
         },
+        new(NodeActionKind.PutKey, FaultText.Put, Icons.Material.Outlined.Edit, FaultTestIds.Put) { Key = "i" },
+        new(NodeActionKind.DeleteKey, FaultText.Delete, Icons.Material.Outlined.Delete, FaultTestIds.Delete),
+        new(NodeActionKind.AddToKey, FaultText.Add, Icons.Material.Outlined.PlusOne, FaultTestIds.Add),
+        new(NodeActionKind.ApplyLoad, FaultText.Load, Icons.Material.Outlined.DynamicFeed, FaultTestIds.Load),
         new(NodeActionKind.Kill, FaultText.Kill, Icons.Material.Filled.PowerSettingsNew, FaultTestIds.Kill)
         {
             Key = "k"
         },
         .. isPaused ? Paused : Going,
         new(NodeActionKind.Slow, FaultText.Slow, Icons.Material.Outlined.Speed, FaultTestIds.Slow),
+        new(NodeActionKind.SetClock, FaultText.SetClock, Icons.Material.Outlined.Schedule, FaultTestIds.SetClock),
         new(NodeActionKind.Lossy, FaultText.Lossy, Icons.Material.Outlined.SignalWifiBad, FaultTestIds.Lossy),
         new(NodeActionKind.CutLink, FaultText.CutLink, Icons.Material.Outlined.LinkOff, FaultTestIds.CutLink),
         new(NodeActionKind.Leave, FaultText.Leave, Icons.Material.Outlined.Logout, FaultTestIds.Leave),

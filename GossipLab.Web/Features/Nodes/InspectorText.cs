@@ -10,6 +10,8 @@ internal static class InspectorText
     public const string State = "State";
     public const string NoValue = "none";
     public const string Value = "Value";
+    public const string Keys = "Keys";
+    public const string Clock = "Clock";
     public const string Generation = "Generation";
     public const string Received = "reached this node in a message";
     public const string UserNodeLog = "Log and clients, newest first";
@@ -66,6 +68,9 @@ internal static class InspectorText
     public const string AttachLastAnswer = "Last answer";
 
     public static string NotReceived(long value) => FormattableString.Invariant($"{value} has not reached this node.");
+
+    public static string KeysOf(int listed, int all) =>
+        listed == all ? Keys : FormattableString.Invariant($"{listed} of {all:N0} keys");
 
     public static string GenerationOf(long number) => $"gen {number}";
 

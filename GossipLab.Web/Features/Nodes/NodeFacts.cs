@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Views.Stage;
 using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Nodes;
@@ -29,14 +30,11 @@ internal static class NodeFacts
 
     private static IEnumerable<(string Name, string Text)> OfState(ClusterNode node, NodeView state)
     {
-        yield return (InspectorText.Writer,
-            state.Value.Writer.IsValid ? state.Value.Writer.ToString() : InspectorText.NoWriter);
-        yield return (InspectorText.Learned, !state.LearnedFrom.IsValid ? InspectorText.AtStart
-            : $"{TimeText.Of(state.LearnedAt)}, {InspectorText.From(SenderOf(node, state.LearnedFrom))}");
-        var spreads = state.IsSpreading ? InspectorText.Yes : InspectorText.No;
-        yield return (InspectorText.Spreading,
-            state.Value.Generation == Generation.Zero ? InspectorText.NoValueSet : spreads);
-        yield return (InspectorText.Rounds, Number(state.Rounds));
+        foreach (var fact in node.StaleKeys is { } stale ? OfKeys(node, stale) : OfValue(node, state))
+        {
+            yield return fact;
+        }
+
         if (state.Neighbors is { } neighbors)
         {
             yield return (InspectorText.Neighbors, neighbors.Count <= MaxNeighbors
@@ -52,6 +50,27 @@ internal static class NodeFacts
         {
             yield return (InspectorText.Siblings, string.Join(", ", state.Siblings.Skip(1)));
         }
+    }
+
+    private static IEnumerable<(string Name, string Text)> OfKeys(ClusterNode node, int stale)
+    {
+        yield return (InspectorText.Keys, KeyText.StaleKeys(stale));
+        if (node.ClockOffset != TimeSpan.Zero)
+        {
+            yield return (InspectorText.Clock, Quantity.Offset(node.ClockOffset));
+        }
+    }
+
+    private static IEnumerable<(string Name, string Text)> OfValue(ClusterNode node, NodeView state)
+    {
+        yield return (InspectorText.Writer,
+            state.Value.Writer.IsValid ? state.Value.Writer.ToString() : InspectorText.NoWriter);
+        yield return (InspectorText.Learned, !state.LearnedFrom.IsValid ? InspectorText.AtStart
+            : $"{TimeText.Of(state.LearnedAt)}, {InspectorText.From(SenderOf(node, state.LearnedFrom))}");
+        var spreads = state.IsSpreading ? InspectorText.Yes : InspectorText.No;
+        yield return (InspectorText.Spreading,
+            state.Value.Generation == Generation.Zero ? InspectorText.NoValueSet : spreads);
+        yield return (InspectorText.Rounds, Number(state.Rounds));
     }
 
     private static IEnumerable<(string Name, string Text)> OfReports(ClusterNode node, ClusterView view)

@@ -16,6 +16,9 @@ public sealed class ParameterDraft
     private readonly LabLimits _limits;
     private Dictionary<string, string> _errors = [];
 
+    // The changed settings with the commands of the run, so that switching back restores these.
+    private Scenario _unfitted;
+
     /// <summary>Creates a draft without changes.</summary>
     /// <param name="running">The scenario of the current run.</param>
     /// <param name="limits">The limits of the server.</param>
@@ -24,6 +27,7 @@ public sealed class ParameterDraft
         _limits = limits;
         Running = running;
         Edited = running;
+        _unfitted = running;
     }
 
     /// <summary>The scenario of the current run.</summary>
@@ -37,6 +41,9 @@ public sealed class ParameterDraft
 
     /// <summary>An error that belongs to no single field; null if there is none.</summary>
     public string? Error { get; private set; }
+
+    /// <summary>The number of commands that do not fit the edited data, and are changed or removed.</summary>
+    public int FittedCommands => KeyCommandFit.CountChanged(_unfitted);
 
     /// <summary>Whether all input is valid.</summary>
     public bool IsValid => Error is null && _errors.Count == 0 && _typed.Count == 0;
@@ -52,8 +59,9 @@ public sealed class ParameterDraft
         _typed.ContainsKey(field.Id) ? field.Range : _errors.GetValueOrDefault(field.Id);
 
     /// <summary>Returns the error that a text would cause in a field, or null.</summary>
-    public string? ErrorWith(ParameterField field, string text) => field.TryWrite(Edited, text) is { } changed
-        ? ErrorsIn(changed).FirstOrDefault(error => FieldOf(error) == field)?.Problem : field.Range;
+    public string? ErrorWith(ParameterField field, string text) => field.TryWrite(_unfitted, text) is { } changed
+        ? ErrorsIn(KeyCommandFit.Of(changed)).FirstOrDefault(error => FieldOf(error) == field)?.Problem
+        : field.Range;
 
     /// <summary>Returns whether a field differs from the current run.</summary>
     public bool IsChanged(ParameterField field) => TextOf(field) != field.Read(Running);
@@ -69,7 +77,7 @@ public sealed class ParameterDraft
     /// <summary>Enters a text into a field.</summary>
     public void SetText(ParameterField field, string text)
     {
-        if (field.TryWrite(Edited, text) is { } changed)
+        if (field.TryWrite(_unfitted, text) is { } changed)
         {
             _typed.Remove(field.Id);
             Use(changed);
@@ -84,17 +92,25 @@ public sealed class ParameterDraft
     public void ApplyPreset(Func<Scenario, Scenario> preset)
     {
         _typed.Clear();
-        Use(preset(Edited));
+        Use(preset(_unfitted));
     }
 
     private void Use(Scenario changed)
     {
-        Edited = changed;
+        _unfitted = changed;
+        Edited = KeyCommandFit.Of(changed);
         Error = null;
         _errors = [];
-        foreach (var error in ErrorsIn(changed))
+
+        // Nobody could mend the text of a field that is no longer shown.
+        foreach (var hidden in ParameterCatalog.All.Where(field => !field.Setting.Applies(Edited)))
         {
-            if (FieldOf(error) is not { } field)
+            _typed.Remove(hidden.Id);
+        }
+
+        foreach (var error in ErrorsIn(Edited))
+        {
+            if (FieldOf(error) is not { } field || !field.Setting.Applies(Edited))
             {
                 Error ??= $"{error.Path}: {error.Problem}";
             }
@@ -112,7 +128,9 @@ public sealed class ParameterDraft
         if (scenario.Nodes > ofMembership)
         {
             // The text names the limit alone, because it also explains a button with a number that nobody entered.
-            var text = ParameterText.TooManyForMembership(Numbers.Of(ofMembership));
+            var text = ofMembership < ScenarioValidator.MaxNodes(scenario.Node.MembershipKind)
+                ? ParameterText.TooManyForKeys(Numbers.Of(ofMembership))
+                : ParameterText.TooManyForMembership(Numbers.Of(ofMembership));
             return errors.Prepend(new ScenarioError("$.nodes", text));
         }
 

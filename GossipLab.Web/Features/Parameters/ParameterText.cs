@@ -22,6 +22,12 @@ internal static class ParameterText
 
     public static string TooManyForMembership(string most) => $"at most {most} nodes with this membership";
 
+    public static string TooManyForKeys(string most) => $"at most {most} nodes with these keys";
+
+    public static string Fitted(int count) => count == 1
+        ? "1 action of the scenario does not fit this data, and is changed or removed."
+        : $"{count} actions of the scenario do not fit this data, and are changed or removed.";
+
     public static string TooManyMembers(string most) =>
         $"at most {most} nodes with a failure detector";
 
@@ -34,6 +40,7 @@ internal static class ParameterTestIds
     public const string Parameters = "parameters";
     public const string ParameterPrefix = "parameter-";
     public const string ErrorPrefix = "parameter-fault-";
+    public const string Fitted = "parameter-fitted";
     public const string Apply = "parameter-apply";
     public const string Reset = "parameter-reset";
     public const string PresetPrefix = "preset-";

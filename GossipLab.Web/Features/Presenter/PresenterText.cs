@@ -35,8 +35,6 @@ internal static class PresenterText
     public const string Reset = "Reset";
     public const string InLab = "Open in GossipLab";
 
-    public static string Set(string value, string node) => $"Set {value} at {node}";
-
     public static string Kill(string node) => $"Kill {node}";
 
     public static string Restart(string node) => $"Restart {node}";

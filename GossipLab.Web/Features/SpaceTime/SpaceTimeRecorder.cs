@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 
@@ -60,7 +61,9 @@ public sealed class SpaceTimeRecorder(int nodes, int capacity = SpaceTimeRecorde
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (what.Kind is not (NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged or NodeEventKind.Self))
+        // A changed item is a point on the line. It cannot color the line as the one value does.
+        if (what.Kind is not (NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged or NodeEventKind.Self
+            or NodeEventKind.ItemChanged))
         {
             return;
         }
@@ -82,7 +85,8 @@ public sealed class SpaceTimeRecorder(int nodes, int capacity = SpaceTimeRecorde
         LossReason reason = default)
     {
         var message = sent.Message;
-        if (_isLarge && !message.CarriesValue && message.Updates.Count == 0)
+        if (_isLarge && !message.CarriesValue && message.Updates.Count == 0
+            && message.Body is not ItemMessage { Versions.Count: > 0 })
         {
             return;
         }

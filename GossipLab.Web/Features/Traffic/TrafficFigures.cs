@@ -21,9 +21,7 @@ internal static class TrafficFigures
             new(TrafficText.Pending, Numbers.Of(counters.InFlight), TrafficText.PendingHint),
             new(TrafficText.Bytes, Numbers.Bytes(counters.Bytes)),
             new(TrafficText.PerNode, BytesPerNodeAndSecond(view), TrafficText.PerNodeHint),
-            new(TrafficText.Useful, Numbers.Of(counters.Useful)),
-            new(TrafficText.Wasted, Numbers.Share(counters.Wasted, counters.Wasted + counters.Useful),
-                TrafficText.WastedHint),
+            .. OfData(view),
             new(TrafficText.Suspected, Numbers.Of(view.Beliefs.Suspected), TrafficText.SuspectedHint),
             new(TrafficText.BelievedDead, Numbers.Of(view.Beliefs.BelievedDead), TrafficText.BelievedDeadHint),
             new(TrafficText.Forgotten, Numbers.Of(view.Beliefs.Forgotten), TrafficText.ForgottenHint,
@@ -39,6 +37,26 @@ internal static class TrafficFigures
         // Nobody knows which messages of a user node are useful, or whom it suspects.
         const int AboutNetwork = 6;
         return view.Scenario.UserCode is null ? all : all[..AboutNetwork];
+    }
+
+    private static TrafficFigure[] OfData(LabView view)
+    {
+        if (view.Items is { } items)
+        {
+            return
+            [
+                new(TrafficText.Writes, Numbers.Of(items.Writes)),
+                new(TrafficText.StaleCopies, Numbers.Of(items.StaleCopies), TrafficText.StaleCopiesHint),
+            ];
+        }
+
+        var counters = view.Counters;
+        return
+        [
+            new(TrafficText.Useful, Numbers.Of(counters.Useful)),
+            new(TrafficText.Wasted, Numbers.Share(counters.Wasted, counters.Wasted + counters.Useful),
+                TrafficText.WastedHint),
+        ];
     }
 
     private static string BytesPerNodeAndSecond(LabView view) => view.Now.Seconds <= 0

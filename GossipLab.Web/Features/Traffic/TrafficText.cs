@@ -10,6 +10,9 @@ internal static class TrafficText
     public const string Pending = "Pending";
     public const string PendingHint = "Messages in flight, or waiting at a paused or slow node";
     public const string Bytes = "Bytes";
+    public const string Writes = "Writes";
+    public const string StaleCopies = "Copies out of date";
+    public const string StaleCopiesHint = "Keys for which a running node is not up to date, summed over the nodes";
     public const string Useful = "Useful";
     public const string Wasted = "Wasted";
     public const string WastedHint =

@@ -179,7 +179,8 @@ public sealed class LabScreenState(
 
     // A scenario that sets no value is about failures, so the curve would be empty.
     private static ScreenLayout LayoutOf(LabLink link) => ScreenLayout.Of(link.Tab) is var layout && !layout.IsLowerOpen
-        && link.Scenario.Commands is [_, ..] commands && !commands.Any(timed => timed.Command is SetValue)
+        && link.Scenario is { Payload: null, Commands: [_, ..] commands }
+        && !commands.Any(timed => timed.Command is SetValue)
             ? layout with { Lower = LowerTab.Traffic } : layout;
 
     // What the visitor did is not a part of the new run. The run with it can be brought back.

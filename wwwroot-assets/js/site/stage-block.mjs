@@ -59,6 +59,8 @@ export class StageBlock {
     this.#block = block;
     this.#view = new StageView({
       onSelect: (node) => host.act({ action: "select", node }),
+      onKey: (number, node) => host.act(
+        this.#block.choosesKeys ? { action: "key", number } : { action: "select", node }),
       onMarks: (marks) => this.#showLegend(marks),
       onShown: () => {
         this.element.dataset.shown = "";

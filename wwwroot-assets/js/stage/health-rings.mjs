@@ -55,7 +55,7 @@ export function traceAround(ctx, { x, y, r, isSquare }, reach, share = 1) {
 
   // A point in a direction is on a side, or on the arc of a corner.
   const inner = r - cornerOf(r);
-  const steps = Math.ceil(160 * share);
+  const steps = Math.max(10, Math.ceil(160 * share));
   for (let step = 0; step <= steps; step++) {
     const angle = Top + (Turn * share * step) / steps;
     const scale = reach / Math.max(Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle)));
