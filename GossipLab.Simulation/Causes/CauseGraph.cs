@@ -23,6 +23,17 @@ public sealed record CauseGraph
     /// <summary>The effect in question.</summary>
     public CauseNode Root => Nodes[0];
 
+    /// <summary>The answer in a few sentences without their periods; empty if the root says enough.</summary>
+    public IReadOnlyList<string> Summary { get; init; } = [];
+
+    /// <summary>
+    /// The changes that verify the answer, in their order; null if they follow from the causes and their rules.
+    /// </summary>
+    public IReadOnlyList<RunChange>? Trials { get; init; }
+
+    /// <summary>The questions that fit the node and its item; null if the run has no items.</summary>
+    public IReadOnlyList<CauseQuestion>? Related { get; init; }
+
     /// <summary>Whether causes were left out because the graph reached its maximum size.</summary>
     public bool IsTruncated { get; init; }
 

@@ -120,7 +120,7 @@ internal sealed partial class CauseGraphBuilder
         };
     }
 
-    private CauseGraph Graph() => new() { Nodes = _nodes, IsTruncated = _isCut, Path = PathOf(_nodes[0]) };
+    internal CauseGraph Graph() => new() { Nodes = _nodes, IsTruncated = _isCut, Path = PathOf(_nodes[0]) };
 
     // Follows the first cause of each node back to the node that found out by itself.
     private List<NodeId> PathOf(CauseNode root)

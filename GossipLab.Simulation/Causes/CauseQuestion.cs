@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Simulation.Causes;
@@ -26,6 +27,15 @@ public enum CauseQuestionKind : byte
 
     /// <summary>Why a node does not accept another member's refutation.</summary>
     NotCleared,
+
+    /// <summary>Why a node holds what it holds of an item: a value, siblings, a tombstone or nothing.</summary>
+    Item,
+
+    /// <summary>Why a node lacks a newest version of an item.</summary>
+    MissingItem,
+
+    /// <summary>Why a write to an item is lost.</summary>
+    LostWrite,
 }
 
 /// <summary>A question about a run at its current time.</summary>
@@ -47,6 +57,33 @@ public sealed record CauseQuestion(CauseQuestionKind Kind, NodeId Node, NodeId S
 
     /// <summary>Further members that the question is about: those that the message carries updates about.</summary>
     public IReadOnlyList<NodeId> OtherSubjects { get; init; } = [];
+
+    /// <summary>The item that the question or its event is about; null for none.</summary>
+    public int? Item { get; init; }
+
+    /// <summary>The write that the question is about; null for none.</summary>
+    public ItemWrite? Write { get; init; }
+
+    /// <summary>Whether the event is known to be a payload's, and about no single item.</summary>
+    public bool IsAboutPayload { get; init; }
+
+    /// <summary>The exchange that the message is part of; null for all but a payload's messages.</summary>
+    public ExchangeId? Exchange { get; init; }
+
+    /// <summary>Returns the question why a node holds what it holds of an item.</summary>
+    public static CauseQuestion OfItem(NodeId node, int item) =>
+        new(CauseQuestionKind.Item, node, NodeId.None, 0) { Item = item };
+
+    /// <summary>Returns the question why a node lacks a newest version of an item.</summary>
+    public static CauseQuestion OfMissingItem(NodeId node, int item) =>
+        new(CauseQuestionKind.MissingItem, node, NodeId.None, 0) { Item = item };
+
+    /// <summary>Returns the question why a write is lost.</summary>
+    public static CauseQuestion OfLostWrite(ItemWrite write)
+    {
+        ArgumentNullException.ThrowIfNull(write);
+        return new(CauseQuestionKind.LostWrite, write.Node, NodeId.None, 0) { Item = write.Item, Write = write };
+    }
 
     /// <summary>Returns the question why a node believes another member to be in its current state.</summary>
     public static CauseQuestion OfBelief(NodeId observer, NodeId subject) =>
@@ -71,6 +108,9 @@ public sealed record CauseQuestion(CauseQuestionKind Kind, NodeId Node, NodeId S
         return entry.Kind switch
         {
             TraceKind.Command => question,
+            TraceKind.Reported when entry.What.IsAboutItem => question with { Item = entry.What.Item },
+            TraceKind.Reported when Topic.IsOfPayload(entry.Stamp, entry.What) =>
+                question with { IsAboutPayload = true },
             TraceKind.Reported when IsAboutValueKind(entry.What.Kind) => question with { IsAboutValue = true },
             TraceKind.Reported => question with { Subject = entry.What.Subject },
             _ => question with
@@ -78,6 +118,7 @@ public sealed record CauseQuestion(CauseQuestionKind Kind, NodeId Node, NodeId S
                 IsAboutValue = entry.Message.IsAboutValue,
                 Subject = SubjectOf(entry),
                 OtherSubjects = UpdatedMembers(entry.Message),
+                Exchange = (entry.Message.Body as ItemMessage)?.Exchange,
             },
         };
     }
@@ -99,6 +140,7 @@ public sealed record CauseQuestion(CauseQuestionKind Kind, NodeId Node, NodeId S
             IsAboutValue = message.IsAboutValue,
             Subject = SubjectOf(entry),
             OtherSubjects = UpdatedMembers(message),
+            Exchange = (message.Body as ItemMessage)?.Exchange,
         };
     }
 

@@ -22,6 +22,9 @@ public sealed class CounterfactualSearch
     /// </summary>
     public static readonly TimeSpan FollowUpTime = TimeSpan.FromSeconds(75);
 
+    // A version that was written just before the question needs this many rounds to arrive, even without an obstacle.
+    private const int RoundsToArrive = 10;
+
     private static readonly TimeSpan MaxFollowUpTime = TimeSpan.FromMinutes(3);
 
     private readonly Inquiry _inquiry;
@@ -29,7 +32,8 @@ public sealed class CounterfactualSearch
     private readonly List<Counterfactual> _results = [];
     private readonly Instant _end;
     private SimulatedCluster? _running;
-    private RepeatedBeliefs? _returns;
+    private SimulatedCluster? _unchanged;
+    private IRepeatedStates? _returns;
     private string? _outcome;
 
     /// <summary>Collects the changes to try.</summary>
@@ -41,13 +45,7 @@ public sealed class CounterfactualSearch
         ArgumentNullException.ThrowIfNull(inquiry);
         _inquiry = inquiry;
         _originalOutcome = QuestionSubject.Of(inquiry.Question, inquiry.Cluster);
-        var removals = (graph?.Nodes ?? []).Select(node => node.Removal)
-            .Concat((not?.Opportunities ?? []).Select(opportunity => opportunity.Removal)).OfType<RunChange>();
-        var rules = (graph?.Nodes ?? []).OrderBy(node => node.Depth).Select(node => node.Rule).OfType<Rule>();
-        var settings = SettingChanges.Of(
-            inquiry.Question, rules.Concat(ValueObstacles(inquiry)), inquiry.Scenario.Node);
-        Candidates = _originalOutcome.Length == 0
-            ? [] : Causes.ChangeCandidates.Of(inquiry.Scenario, removals, settings, MaxCandidates);
+        Candidates = _originalOutcome.Length == 0 ? [] : CandidatesOf(inquiry, graph, not);
         _end = EndOfFollowUp(inquiry);
     }
 
@@ -87,7 +85,13 @@ public sealed class CounterfactualSearch
                 return false;
             }
 
-            _results.Add(new Counterfactual(change, _outcome, flips)
+            string? later = null;
+            if (!flips && !TryWaitForItem(_running, shouldContinue, out later))
+            {
+                return false;
+            }
+
+            _results.Add(new Counterfactual(change, later ?? _outcome, flips || later is not null)
             {
                 Recurrences = [.. (flips ? _returns?.Moments ?? [] : []).Where(moment => moment >= change.From)],
             });
@@ -100,6 +104,54 @@ public sealed class CounterfactualSearch
         }
 
         return true;
+    }
+
+    // Gives a missing item some more rounds. It counts only if the unchanged run still lacks the item then.
+    private bool TryWaitForItem(SimulatedCluster changed, Func<bool> shouldContinue, out string? outcome)
+    {
+        outcome = null;
+        var question = _inquiry.Question;
+        if (question.Kind != CauseQuestionKind.MissingItem || _inquiry.Scenario.Payload is not { } payload)
+        {
+            return true;
+        }
+
+        var wait = RoundsToArrive * payload.Interval(_inquiry.Scenario.Node);
+        var end = _inquiry.At + (wait < MaxFollowUpTime ? wait : MaxFollowUpTime);
+        _unchanged ??= _inquiry.Begin(new RunChange("unchanged"));
+        if (!Play(_unchanged, end, shouldContinue))
+        {
+            return false;
+        }
+
+        if (QuestionSubject.Of(question, _unchanged) != _originalOutcome)
+        {
+            return true;
+        }
+
+        if (!Play(changed, end, shouldContinue))
+        {
+            return false;
+        }
+
+        var state = QuestionSubject.Of(question, changed);
+        outcome = state == _originalOutcome ? null : $"by {CausePhrases.Time(end)}, {state}";
+        return true;
+    }
+
+    private static IReadOnlyList<RunChange> CandidatesOf(Inquiry inquiry, CauseGraph? graph, WhyNotAnswer? not)
+    {
+        if (graph?.Trials is { } trials)
+        {
+            return ChangeCandidates.InOrder(inquiry.Scenario, trials, MaxCandidates);
+        }
+
+        var removals = (graph?.Nodes ?? []).Select(node => node.Removal)
+            .Concat((not?.Opportunities ?? []).Select(opportunity => opportunity.Removal)).OfType<RunChange>();
+        var rules = (graph?.Nodes ?? []).OrderBy(node => node.Depth).Select(node => node.Rule).OfType<Rule>();
+        var settings = SettingChanges.Of(
+            inquiry.Question, rules.Concat(ValueObstacles(inquiry)), inquiry.Scenario.Node);
+        return ChangeCandidates.Of(inquiry.Scenario, removals, settings, MaxCandidates);
     }
 
     // An explanation shows how a node got its value. These rules kept other values from it.
@@ -124,10 +176,14 @@ public sealed class CounterfactualSearch
         return isBehind ? rules.Append(Rule.SpreadStarted) : rules;
     }
 
-    private RepeatedBeliefs? ReturnsOf(CauseQuestion question) =>
-        question.Kind != CauseQuestionKind.Belief || question.Node.Index >= _inquiry.Cluster.NodeCount ? null
-            : new RepeatedBeliefs(question.Node, question.Subject,
-                MemberBeliefs.StateOf(_inquiry.Cluster.Node(question.Node), question.Subject));
+    private IRepeatedStates? ReturnsOf(CauseQuestion question) => question.Kind switch
+    {
+        _ when question.Node.Index >= _inquiry.Cluster.NodeCount => null,
+        CauseQuestionKind.Belief => new RepeatedBeliefs(question.Node, question.Subject,
+            MemberBeliefs.StateOf(_inquiry.Cluster.Node(question.Node), question.Subject)),
+        CauseQuestionKind.Item => new RepeatedHoldings(question, _originalOutcome, _inquiry.At),
+        _ => null,
+    };
 
     private static Instant EndOfFollowUp(Inquiry inquiry)
     {
@@ -161,13 +217,13 @@ public sealed record Counterfactual(RunChange Change, string Outcome, bool Flips
 
     /// <summary>
     /// Times at which the belief in question was formed in the rest of the changed run; empty if never. Filled only for
-    /// changes that flip the answer to a question about a belief.
+    /// changes that flip the answer to a question about a belief, or about what a node holds of an item.
     /// </summary>
     public IReadOnlyList<Instant> Recurrences { get; init; } = [];
 
     /// <summary>
     /// Whether the change prevents the belief instead of only moving it to another time. Always true for a flip if the
-    /// question is not about a belief.
+    /// question is about neither.
     /// </summary>
     public bool Prevents => Flips && Recurrences.Count == 0;
 
@@ -225,6 +281,13 @@ internal static class ChangeCandidates
         var commands = changes.OrderByDescending(change => change.From).Take(Math.Max(0, maxCount - others.Length));
         return [.. commands.Where(change => IsValid(change, scenario)).Concat(others).Take(maxCount)];
     }
+
+    /// <summary>Returns the changes that are valid, each once and in the given order.</summary>
+    /// <param name="scenario">Scenario of the original run.</param>
+    /// <param name="changes">The changes.</param>
+    /// <param name="maxCount">Maximum number of changes.</param>
+    public static IReadOnlyList<RunChange> InOrder(Scenario scenario, IEnumerable<RunChange> changes, int maxCount) =>
+        [.. changes.DistinctBy(change => change.Text).Where(change => IsValid(change, scenario)).Take(maxCount)];
 
     private static IEnumerable<RunChange> Shortened(RunChange removal)
     {

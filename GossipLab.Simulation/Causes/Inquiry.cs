@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 
@@ -61,6 +62,9 @@ public sealed class Inquiry
     public double Progress => _at <= Instant.Zero ? 1
         : Math.Clamp((double)_cluster.Now.Microseconds / _at.Microseconds, 0, 1);
 
+    private bool IsAboutNoValue =>
+        _scenario.Payload is not null && Question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed;
+
     /// <summary>Continues the repeated run until the time of the question or until it is interrupted.</summary>
     /// <param name="shouldContinue">Called regularly; the run pauses when it returns false.</param>
     /// <returns>Whether the time of the question has been reached.</returns>
@@ -86,7 +90,7 @@ public sealed class Inquiry
     /// </summary>
     /// <param name="change">The difference from the original run.</param>
     /// <param name="returns">Observer of the changed run; null for none.</param>
-    internal SimulatedCluster Begin(RunChange change, RepeatedBeliefs? returns = null)
+    internal SimulatedCluster Begin(RunChange change, IRepeatedStates? returns = null)
     {
         var changed = change.ApplyTo(_scenario);
         var cluster = returns is null ? new SimulatedCluster(changed) : new SimulatedCluster(changed, returns);
@@ -116,18 +120,75 @@ public sealed class Inquiry
         var builder = new CauseGraphBuilder(_record, _scenario);
         if (Question.Kind == CauseQuestionKind.Message)
         {
-            return _record.Messages.TryGetValue(Question.Number, out var way) ? builder.OfMessage(way) : null;
+            return _record.Messages.TryGetValue(Question.Number, out var way) ? ExplainMessage(builder, way) : null;
+        }
+
+        if (Question is { Kind: not CauseQuestionKind.Event, Item: { } item })
+        {
+            return ExplainItem(builder, item);
+        }
+
+        if (IsAboutNoValue)
+        {
+            return null;
         }
 
         if (FindEffect() is { } effect)
         {
-            return builder.OfEvent(effect, Question.Kind == CauseQuestionKind.Event ? null : _at);
+            return ExplainEffect(builder, effect);
         }
 
         return Question.Kind == CauseQuestionKind.Event
             ? null
             : builder.OfInitialState(Question, DescribeInitialState(), _at);
     }
+
+    private CauseGraph ExplainMessage(CauseGraphBuilder builder, MessageHistory way) =>
+        way.Sent.Message.Body is ItemMessage
+            ? ExchangeExplainer.OfMessage(_record, builder, way) : builder.OfMessage(way);
+
+    private CauseGraph? ExplainEffect(CauseGraphBuilder builder, TraceEntry effect)
+    {
+        if (effect.Message.Body is ItemMessage && _record.Messages.TryGetValue(effect.Flight.Id, out var way))
+        {
+            return ExplainMessage(builder, way);
+        }
+
+        if (_cluster.Items is not { } census || effect.Kind != TraceKind.Reported
+            || !Topic.IsOfPayload(effect.Stamp, effect.What))
+        {
+            return builder.OfEvent(effect, Question.Kind == CauseQuestionKind.Event ? null : _at);
+        }
+
+        return effect.What.IsAboutItem
+            ? new ItemExplainer(this, census, builder, effect.What.Item).OfEvent(effect)
+            : ExchangeExplainer.OfReport(this, builder, effect);
+    }
+
+    private CauseGraph? ExplainItem(CauseGraphBuilder builder, int item)
+    {
+        if (_cluster.Items is not { } census || (uint)item >= census.Count
+            || (uint)Question.Node.Index >= census.NodeCount)
+        {
+            return null;
+        }
+
+        var explainer = new ItemExplainer(this, census, builder, item);
+        return Question switch
+        {
+            { Write: { } write } => explainer.OfLostWrite(write),
+            { Kind: CauseQuestionKind.MissingItem } => explainer.OfMissing(Question.Node),
+            _ => explainer.OfHolding(Question.Node),
+        };
+    }
+
+    /// <summary>
+    /// Returns a question about an item if this one is about the one value, which the run does not have; otherwise
+    /// null. The run must have reached the time of the question.
+    /// </summary>
+    public CauseQuestion? FindReplacement() =>
+        IsAboutNoValue && _cluster.Items is { } census && Question.Node.Index < census.NodeCount
+            ? ItemQuestions.OfAnyItem(census, Question.Node)[0] : null;
 
     private string DescribeInitialState()
     {
@@ -149,7 +210,7 @@ public sealed class Inquiry
         var answer = new WhyNot(this, new CauseGraphBuilder(_record, _scenario));
         return Question.Kind switch
         {
-            CauseQuestionKind.NotInformed => answer.OfNotInformed(),
+            CauseQuestionKind.NotInformed when !IsAboutNoValue => answer.OfNotInformed(),
             CauseQuestionKind.NotDead => answer.OfNotDead(),
             CauseQuestionKind.NotCleared => answer.OfNotCleared(),
             _ => null,
@@ -161,12 +222,14 @@ public sealed class Inquiry
     {
         CauseQuestionKind.Event when Question.IsAboutChange => _record.LastBefore(Question.Number + 1, entry =>
             entry.Kind == TraceKind.Reported
-            && entry.What.Kind is NodeEventKind.BeliefChanged or NodeEventKind.ValueChanged),
+            && entry.What.Kind is NodeEventKind.BeliefChanged or NodeEventKind.ValueChanged
+                or NodeEventKind.ItemChanged),
         CauseQuestionKind.Event => _record.Find(Question.Number),
         CauseQuestionKind.Value or CauseQuestionKind.NotInformed => _record.LastBefore(long.MaxValue, entry =>
             entry.Kind == TraceKind.Reported && entry.Stamp.Node == Question.Node
             && entry.What.Kind == NodeEventKind.ValueChanged),
         CauseQuestionKind.Message => null,
+        _ when Question.Item is not null => null,
         _ => _record.LastBefore(long.MaxValue, entry =>
             CauseGraphBuilder.IsBelief(entry, Question.Node, Question.Subject)),
     };

@@ -19,6 +19,9 @@ internal sealed record MachineFaultPeriod(NodeId Node, MachineFaultKind Kind, In
 {
     public Instant Until { get; set; } = Instant.Max;
 
+    /// <summary>The restart that ended it; null if none did.</summary>
+    public TraceEntry? End { get; set; }
+
     public bool Covers(Instant at) => From <= at && at < Until;
 }
 
@@ -37,6 +40,9 @@ internal sealed class MachineFaultHistory
             Read(entry);
         }
     }
+
+    /// <summary>All faults, in the order of their beginnings.</summary>
+    public IReadOnlyList<MachineFaultPeriod> Periods => _periods;
 
     /// <summary>Returns the fault of a kind that a node has at a time, or null.</summary>
     public MachineFaultPeriod? Find(NodeId node, MachineFaultKind kind, Instant at) =>
@@ -80,6 +86,7 @@ internal sealed class MachineFaultHistory
                 AddStop(node, at, Find(node, MachineFaultKind.Left, at)?.Command ?? entry);
                 break;
             case RestartNode when isDown:
+                Find(node, MachineFaultKind.Down, at)?.End = entry;
                 End(node, at, MachineFaultKind.Down);
                 End(node, at, MachineFaultKind.Left);
                 break;

@@ -22,6 +22,12 @@ internal static class QuestionSubject
             return $"{question.Node} does not exist";
         }
 
+        if (question.Item is { } item)
+        {
+            return cluster.Items is { } census && item >= 0 && item < census.Count
+                ? ItemQuestions.DescribeState(question, census, item) : "";
+        }
+
         return question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed
             ? OfValue(question.Node, cluster) : OfBelief(question, cluster);
     }

@@ -6,11 +6,21 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Causes;
 
+/// <summary>Records the times at which a changed run reaches the state that a question is about.</summary>
+internal interface IRepeatedStates : IClusterObserver
+{
+    /// <summary>The times, in rising order.</summary>
+    IReadOnlyList<Instant> Moments { get; }
+
+    /// <summary>Called when the observation of the cluster begins.</summary>
+    void Begin(SimulatedCluster cluster);
+}
+
 /// <summary>Records each time at which an observer changes its belief about a member to a given state.</summary>
 /// <param name="observer">The node whose belief is watched.</param>
 /// <param name="subject">The member that the belief is about.</param>
 /// <param name="belief">The state to watch for; null for "not in the member list".</param>
-internal sealed class RepeatedBeliefs(NodeId observer, NodeId subject, MemberState? belief) : IClusterObserver
+internal sealed class RepeatedBeliefs(NodeId observer, NodeId subject, MemberState? belief) : IRepeatedStates
 {
     private readonly List<Instant> _moments = [];
     private bool _isHeld;

@@ -47,14 +47,23 @@ public sealed record RunChange(string Text)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         var commands = scenario.Commands.ToList();
+        var added = Added.ToList();
         foreach (var timed in Removed)
         {
+            // A command of the same kind and time takes its place, so that the order of that time stays.
+            var place = commands.IndexOf(timed);
+            var other = added.Find(one => one.At == timed.At && one.Command.GetType() == timed.Command.GetType());
             commands.Remove(timed);
+            if (place >= 0 && other is not null)
+            {
+                commands.Insert(place, other);
+                added.Remove(other);
+            }
         }
 
         // Insert before the existing commands of the same time: <c>ProtectMessage</c> must precede the command that
         // sends the message.
-        foreach (var timed in Added)
+        foreach (var timed in added)
         {
             var place = commands.FindIndex(other => other.At >= timed.At);
             commands.Insert(place < 0 ? commands.Count : place, timed);

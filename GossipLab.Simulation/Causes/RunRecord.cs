@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -19,11 +20,12 @@ public sealed class RunRecord : IMessageObserver
     private readonly List<TraceEntry> _entries = [];
     private readonly List<TraceEntry> _commands = [];
     private readonly Dictionary<long, MessageHistory> _messages = [];
-    private readonly Dictionary<long, TraceEntry> _wholeStates = [];
+    private readonly Dictionary<long, TraceEntry> _pending = [];
     private readonly Topic _topic;
     private readonly int _capacity;
     private TraceStamp _turn;
     private int _placeInTurn;
+    private long _lastArrival;
     private (TraceEntry Sent, TraceEntry Arrived)? _merging;
 
     /// <summary>Creates an empty record.</summary>
@@ -35,12 +37,13 @@ public sealed class RunRecord : IMessageObserver
         ArgumentOutOfRangeException.ThrowIfLessThan(capacity, 8);
         _topic = topic;
         _capacity = capacity;
+        Misses = topic.Item is { } item ? new MissedVersions(item) : null;
     }
 
     /// <summary>Recorded events, oldest first.</summary>
     public IReadOnlyList<TraceEntry> Entries => _entries;
 
-    /// <summary>All commands that were applied, in order.</summary>
+    /// <summary>All commands that were applied, in order, except writes to items outside of the topic.</summary>
     public IReadOnlyList<TraceEntry> Commands => _commands;
 
     /// <summary>Number of events that were dropped because the record was full.</summary>
@@ -51,9 +54,20 @@ public sealed class RunRecord : IMessageObserver
 
     internal IReadOnlyDictionary<long, MessageHistory> Messages => _messages;
 
+    /// <summary>The chances that nodes had to get the item of the topic; null for other topics.</summary>
+    internal MissedVersions? Misses { get; }
+
+    /// <summary>The messages on their way that are recorded only if they have an effect, oldest first.</summary>
+    internal IEnumerable<TraceEntry> Pending => _pending.Values.OrderBy(sent => sent.Stamp.Id);
+
     /// <inheritdoc/>
     public void OnCommand(in TraceStamp stamp, ClusterCommand command)
     {
+        if (!_topic.Holds(command))
+        {
+            return;
+        }
+
         var entry = new TraceEntry { Stamp = stamp, Kind = TraceKind.Command, Command = command };
         _commands.Add(entry);
         Keep(entry);
@@ -71,10 +85,20 @@ public sealed class RunRecord : IMessageObserver
             _messages[flight.Id] = new MessageHistory(entry);
             Keep(entry);
         }
+        else if (message.Body is ItemMessage body && _topic.FollowsPayload)
+        {
+            // Most exchanges change nothing.
+            var sent = new TraceEntry { Stamp = stamp, Kind = TraceKind.Sent, Flight = flight, Message = message };
+            _pending[flight.Id] = sent;
+            if (Cluster?.Items is { } census)
+            {
+                Misses?.OnSent(census, sent, body);
+            }
+        }
         else if (message.Updates.Records is { IsFullState: true })
         {
             // A full state list mentions almost every member, so it is recorded only if it changes a belief.
-            _wholeStates[flight.Id] =
+            _pending[flight.Id] =
                 new TraceEntry { Stamp = stamp, Kind = TraceKind.Sent, Flight = flight, Message = message };
         }
     }
@@ -89,8 +113,9 @@ public sealed class RunRecord : IMessageObserver
                 Stamp = stamp, Kind = TraceKind.Arrived, Flight = flight, Message = message,
             };
             Keep(way.Arrived);
+            _lastArrival = stamp.Id;
         }
-        else if (_wholeStates.Remove(flight.Id, out var sent))
+        else if (_pending.Remove(flight.Id, out var sent))
         {
             _merging = (sent, new TraceEntry
             {
@@ -104,24 +129,28 @@ public sealed class RunRecord : IMessageObserver
     {
         if (_messages.TryGetValue(flight.Id, out var way))
         {
-            way.Lost = new TraceEntry
-            {
-                Stamp = stamp, Kind = TraceKind.Lost, Flight = flight, Message = message, Reason = reason,
-            };
-            way.Draw = reason == LossReason.Network ? DrawOf(flight) : null;
-            Keep(way.Lost);
+            Keep(NoteLoss(way, stamp, flight, reason));
         }
-
-        _wholeStates.Remove(flight.Id);
+        else if (_pending.Remove(flight.Id, out var sent) && message.Body is ItemMessage
+            && Cluster?.Items is { } census)
+        {
+            var missed = new MessageHistory(sent);
+            NoteLoss(missed, stamp, flight, reason);
+            Misses?.OnLost(census, missed);
+        }
     }
 
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (_topic.Holds(what, stamp.Node))
+        if (_topic.Holds(stamp, what, _lastArrival))
         {
             KeepSource(stamp, what);
             Keep(new TraceEntry { Stamp = stamp, Kind = TraceKind.Reported, What = what });
+        }
+        else if (Cluster?.Items is { } census)
+        {
+            Misses?.OnReported(census, stamp, what);
         }
     }
 
@@ -132,6 +161,11 @@ public sealed class RunRecord : IMessageObserver
         var place = PlaceOf(number);
         return place < _entries.Count && _entries[place].Stamp.Id == number ? _entries[place] : null;
     }
+
+    /// <summary>Returns the message whose arrival caused an event; null if none did, or it is not recorded.</summary>
+    internal MessageHistory? FindMessage(TraceEntry effect) =>
+        effect.Stamp.CauseKind == CauseKind.Message && Find(effect.Stamp.Cause) is { Kind: TraceKind.Arrived } arrival
+            ? _messages.GetValueOrDefault(arrival.Flight.Id) : null;
 
     /// <summary>Returns the last matching event before the event with a number, or null.</summary>
     internal TraceEntry? LastBefore(long number, Predicate<TraceEntry> match)
@@ -156,9 +190,16 @@ public sealed class RunRecord : IMessageObserver
         }
     }
 
+    private TraceEntry NoteLoss(MessageHistory way, in TraceStamp stamp, in Flight flight, LossReason reason)
+    {
+        way.Lost = way.Sent with { Stamp = stamp, Kind = TraceKind.Lost, Flight = flight, Reason = reason };
+        way.Draw = reason == LossReason.Network ? DrawOf(flight) : null;
+        return way.Lost;
+    }
+
     private void KeepSource(in TraceStamp stamp, in NodeEvent what)
     {
-        if (what.Kind == NodeEventKind.BeliefChanged && _merging is var (sent, arrived)
+        if ((what.Kind == NodeEventKind.BeliefChanged || _topic.FollowsPayload) && _merging is var (sent, arrived)
             && stamp.Cause == arrived.Stamp.Id)
         {
             _merging = null;

@@ -1,11 +1,13 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Causes;
 
 /// <summary>
 /// Selects the events of a run that a question can be about, so that the others need not be recorded: events about some
-/// members, events about the value, or all events.
+/// members, about the value, about a part of the payload, or all events.
 /// </summary>
 public sealed class Topic
 {
@@ -18,6 +20,17 @@ public sealed class Topic
         _subjects = [.. subjects];
         _isValue = isValue;
     }
+
+    /// <summary>The item of the topic; null for none.</summary>
+    internal int? Item => AboutPayload?.Item;
+
+    /// <summary>Whether a payload's message is recorded once it has caused an event of the topic.</summary>
+    internal bool FollowsPayload => AboutPayload is not null;
+
+    // The question, if it is about an item, an exchange or another event of the payload.
+    private CauseQuestion? AboutPayload { get; init; }
+
+    private bool IsAll => !_isValue && _subjects.Count == 0 && AboutPayload is null;
 
     /// <summary>Returns a topic that includes all events.</summary>
     public static Topic All() => new([], isValue: false);
@@ -36,6 +49,8 @@ public sealed class Topic
         ArgumentNullException.ThrowIfNull(question);
         return question.Kind switch
         {
+            _ when question.Item is not null || question.Exchange is not null || question.IsAboutPayload =>
+                new([], isValue: false) { AboutPayload = question },
             CauseQuestionKind.Belief or CauseQuestionKind.NotDead or CauseQuestionKind.NotCleared =>
                 Members(question.Subject),
             CauseQuestionKind.Value or CauseQuestionKind.NotInformed => Value(),
@@ -45,7 +60,27 @@ public sealed class Topic
         };
     }
 
-    internal bool Holds(in NodeEvent what, NodeId node) => (_isValue, _subjects.Count > 0) switch
+    /// <summary>Returns whether a payload reported an event.</summary>
+    internal static bool IsOfPayload(in TraceStamp stamp, in NodeEvent what) =>
+        stamp.Protocols is { Payload: { } payload } protocols && protocols.FindRule(what.Rule) is { } rule
+        && payload.Rules.Contains(rule);
+
+    /// <summary>Returns whether a command belongs to the topic. Only writes to other items do not.</summary>
+    internal bool Holds(ClusterCommand command) => command is not KeyCommand write || IsAll || write.Key == Item;
+
+    /// <summary>Returns whether a reported event belongs to the topic.</summary>
+    /// <param name="stamp">The number, node and cause of the event.</param>
+    /// <param name="what">The event.</param>
+    /// <param name="lastArrival">Number of the event in which the last message of the topic arrived.</param>
+    internal bool Holds(in TraceStamp stamp, in NodeEvent what, long lastArrival) => AboutPayload switch
+    {
+        { Item: { } item } => what.IsAboutItem && what.Item == item,
+        { Exchange: not null } => stamp.CauseKind == CauseKind.Message && stamp.Cause == lastArrival,
+        { Number: var number } => stamp.Id == number,
+        null => IsAll || (Holds(what, stamp.Node) && !IsOfPayload(stamp, what)),
+    };
+
+    private bool Holds(in NodeEvent what, NodeId node) => (_isValue, _subjects.Count > 0) switch
     {
         (true, _) => what.Kind is NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored
             || what.Rule == Rule.SpreadStopped,
@@ -57,12 +92,17 @@ public sealed class Topic
     /// <summary>Returns whether a message belongs to the topic. Called once per message, when it is sent.</summary>
     internal bool Holds(in Flight flight, in Message message)
     {
+        if (message.Body is ItemMessage body)
+        {
+            return IsAll || body.Exchange == AboutPayload?.Exchange;
+        }
+
         if (_isValue)
         {
             return message.IsAboutValue || message.Body is UserNodes.UserNodeMessage;
         }
 
-        return _subjects.Count == 0 || (!message.IsAboutValue && IsAboutSubject(flight, message));
+        return IsAll || (_subjects.Count > 0 && !message.IsAboutValue && IsAboutSubject(flight, message));
     }
 
     private bool IsAboutSubject(in Flight flight, in Message message)

@@ -79,6 +79,10 @@ public sealed class ItemCensus
     public IReadOnlyList<ItemVersion> NewestOf(int item) =>
         _records.TryGetValue(item, out var record) ? record.Newest : Of(new NodeId(0), item).Versions;
 
+    /// <summary>Returns the versions that clients have written to an item, the latest first.</summary>
+    /// <param name="item">The number of the item.</param>
+    public IEnumerable<ItemVersion> WritesOf(int item) => _records.GetValueOrDefault(item)?.Writes ?? [];
+
     /// <summary>Returns the number of running nodes that are up to date for an item.</summary>
     /// <param name="item">The number of the item.</param>
     public int CountUpToDate(int item) => Running - (_records.GetValueOrDefault(item)?.Behind ?? 0);

@@ -38,6 +38,9 @@ internal sealed class ItemRecord
     /// <summary>The versions that no other supersedes, in the order of their writes. Replaced on a change.</summary>
     public ItemVersion[] Newest { get; private set; } = [];
 
+    /// <summary>The versions that clients have written, the latest first.</summary>
+    public ImmutableStack<ItemVersion> Writes { get; private set; } = [];
+
     /// <summary>Number of running nodes that are not up to date. The census keeps it.</summary>
     public int Behind { get; set; }
 
@@ -66,6 +69,7 @@ internal sealed class ItemRecord
     /// <summary>Counts a write before its node keeps it.</summary>
     public void NoteWrite(ItemVersion version)
     {
+        Writes = Writes.Push(version);
         if (!version.IsTombstone)
         {
             _valueWrites++;

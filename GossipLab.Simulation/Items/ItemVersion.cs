@@ -29,6 +29,13 @@ public abstract class ItemVersion(ItemWrite write)
     /// </summary>
     /// <param name="other">A version of the same item.</param>
     public abstract bool Supersedes(ItemVersion other);
+
+    /// <summary>
+    /// Returns why this version loses, for "Why?": for example <c>its timestamp 4.2 s is earlier than 6.0 s</c>.
+    /// Default empty.
+    /// </summary>
+    /// <param name="winner">A version that supersedes this one.</param>
+    public virtual string DescribeDefeat(ItemVersion winner) => "";
 }
 
 /// <summary>Asks a payload to keep and spread a version that it has just created.</summary>

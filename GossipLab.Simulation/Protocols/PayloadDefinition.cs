@@ -45,6 +45,9 @@ public sealed class PayloadDefinition(string name, string label, Func<PayloadCon
     /// <summary>The payload's rules. Default none.</summary>
     public IReadOnlyList<ProtocolRule> Rules { get; init; } = [];
 
+    /// <summary>Returns what "Why?" says about a problem, and the settings that it tries. Default nothing.</summary>
+    public Func<ItemProblem, GossipNodeOptions, ProblemNote> Note { get; init; } = (_, _) => new("");
+
     /// <summary>What must hold in every run, whatever its faults. Each run checks copies. Default none.</summary>
     public IReadOnlyList<ICheck> Invariants { get; init; } = [];
 

@@ -72,6 +72,12 @@ public sealed class ProtocolRule
     /// </summary>
     public MessageType? Awaits { get; init; }
 
+    /// <summary>
+    /// For a payload's rule that is about no single item: what it shows between the node and the subject. "Why?" adds
+    /// the payload's note about it. Default null.
+    /// </summary>
+    public ItemProblem? Problem { get; init; }
+
     /// <summary>Whether the process ends after the turn in which its node reports the rule. Default false.</summary>
     public bool EndsProcess { get; init; }
 

@@ -38,6 +38,30 @@ internal sealed class StoreEntry(ItemWrite write, Dot dot, TimeSpan stamp, Store
             ? (Stamp, Dot).CompareTo((entry.Stamp, entry.Dot)) > 0
             : Context.Covers(entry.Dot);
     }
+
+    public override string DescribeDefeat(ItemVersion winner)
+    {
+        var other = (StoreEntry)winner;
+        if (options.Conflicts != ConflictRule.LastWriterWins)
+        {
+            return "the version vector of the winner covers it";
+        }
+
+        if (Write.Number == 0)
+        {
+            return "the initial value is older than every write";
+        }
+
+        if (Stamp != other.Stamp)
+        {
+            return $"its timestamp {Seconds(Stamp)} is earlier than {Seconds(other.Stamp)}";
+        }
+
+        var rule = Dot.Origin == other.Dot.Origin ? "the writer's later one" : $"the higher origin, {other.Dot.Origin},";
+        return $"both have the timestamp {Seconds(Stamp)}, and then {rule} wins";
+    }
+
+    private static string Seconds(TimeSpan stamp) => FormattableString.Invariant($"{stamp.TotalSeconds:0.0#####} s");
 }
 
 /// <summary>The sizes of the parts of messages, in bytes.</summary>

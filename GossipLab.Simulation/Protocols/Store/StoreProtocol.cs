@@ -12,6 +12,7 @@ internal static class StoreProtocol
         Messages = StoreMessages.All,
         Timers = [StoreMessages.Round],
         Rules = StoreRules.All,
+        Note = StoreNotes.Of,
         Scenarios = StoreScenarios.Create,
     };
 }

@@ -1,3 +1,5 @@
+using GossipLab.Simulation.Items;
+
 namespace GossipLab.Simulation.Protocols.Store;
 
 internal static class StoreRules
@@ -104,6 +106,7 @@ internal static class StoreRules
         new(First + 8, "Store.Packet.Full", "{node} leaves entries out of its packet for {subject}: it is full")
         {
             PastSentence = "{node} left entries out of its packet for {subject} at {time}: it was full",
+            Problem = ItemProblem.FullPacket,
             Code = new(DigestCode, [3]) { Section = "digests" },
             Source = "van Renesse et al., Efficient reconciliation and flow control for anti-entropy protocols, 2008",
         };
@@ -113,6 +116,7 @@ internal static class StoreRules
     {
         PastSentence = "{node} could not send its digest to {subject} at {time}: {number} origins did not fit",
         Importance = 6,
+        Problem = ItemProblem.UnsentMessage,
         Code = new(RoundCode, [3]) { Section = "digests" },
     };
 
@@ -120,6 +124,7 @@ internal static class StoreRules
         First + 10, "Store.Comparison.Started", "{node} sends {subject} its whole state: a delta cannot mend it")
     {
         PastSentence = "{node} sent {subject} its whole state at {time}: a delta could not mend it",
+        Problem = ItemProblem.MissedDeletion,
         Code = new(ComparisonCode, [0, 1]) { Section = "deletion" },
     };
 

@@ -81,7 +81,7 @@ internal static class StoreSettings
         Group = SettingGroup.Protocol,
     };
 
-    private static readonly RunSetting<GossipNodeOptions> Interval = PayloadSetting.Of(
+    public static readonly RunSetting<GossipNodeOptions> Interval = PayloadSetting.Of(
         "intervalMs", ProtocolSetting.Time("StoreInterval", usualMs: 1_000, minMs: 10, maxMs: 3_600_000)) with
     {
         Label = "Exchange interval",
@@ -94,7 +94,6 @@ internal static class StoreSettings
         Label = "Grace time",
         Help = "Age at which a node purges a tombstone; 0 for never.",
         IsZeroNever = true,
-        Trial = new(StoreRules.Purged.Id, Later: node => Math.Min(MaxGraceMs, 10 * GraceMsOf(node))),
     };
 
     public static readonly RunSetting<GossipNodeOptions> PacketBytes = PayloadSetting.Of(
@@ -114,7 +113,7 @@ internal static class StoreSettings
         Group = SettingGroup.Advanced,
     };
 
-    private static readonly RunSetting<GossipNodeOptions> ValueBytes = PayloadSetting.Of(
+    public static readonly RunSetting<GossipNodeOptions> ValueBytes = PayloadSetting.Of(
         "valueBytes", ProtocolSetting.Count("StoreValueBytes", usual: 16, min: 0, max: 10_000)) with
     {
         Label = "Value size (B)",
@@ -122,7 +121,7 @@ internal static class StoreSettings
         Group = SettingGroup.Advanced,
     };
 
-    private static readonly RunSetting<GossipNodeOptions> Comparison = PayloadSetting.Of(
+    public static readonly RunSetting<GossipNodeOptions> Comparison = PayloadSetting.Of(
         "comparison", ProtocolSetting.Switch("StoreComparison", usual: true), UsesDigests) with
     {
         Label = "Comparison of states",
@@ -156,16 +155,15 @@ internal static class StoreSettings
         Group = SettingGroup.Advanced,
     };
 
-    private static readonly RunSetting<GossipNodeOptions> HybridClock = PayloadSetting.Of(
+    public static readonly RunSetting<GossipNodeOptions> HybridClock = PayloadSetting.Of(
         "hybridClock", ProtocolSetting.Switch("StoreHybridClock", usual: false),
         node => Conflicts.Get(node) is ConflictRule.LastWriterWins) with
     {
         Label = "Hybrid clock",
         Help = "Whether a write gets a timestamp above that of the entry that its node holds, whatever the clock.",
-        Trial = new(StoreRules.WriteLost.Id),
     };
 
-    private static readonly RunSetting<GossipNodeOptions> GraceFromReceipt = PayloadSetting.Of(
+    public static readonly RunSetting<GossipNodeOptions> GraceFromReceipt = PayloadSetting.Of(
         "graceFromReceipt", ProtocolSetting.Switch("StoreGraceFromReceipt", usual: false),
         node => GraceMsOf(node) > 0) with
     {
