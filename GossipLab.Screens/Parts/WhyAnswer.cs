@@ -24,14 +24,14 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
 
     private List<CauseQuestion> Others => _run is null ? [] :
     [
-        .. WhyText.RelatedTo(_run.Question, _run.Graph?.Root.Belief, _isInformed).Concat(_offered).Distinct()
-            .Where(other => other != _run.Question),
+        .. WhyText.OthersOf(_run, _isInformed).Concat(_offered).Distinct().Where(other => other != _run.Question),
     ];
 
     /// <summary>Answers the first of some questions about the moment of a view, and offers the others.</summary>
     public Task AskAsync(LabView view, params IReadOnlyList<CauseQuestion> questions)
     {
-        _offered = questions;
+        _offered = [.. questions.Where(one => view.Scenario.Payload is null
+            || one.Kind is not (CauseQuestionKind.Value or CauseQuestionKind.NotInformed))];
         _isInformed = questions.Where(one => one.Kind == CauseQuestionKind.Value)
             .Any(one => WhyQuestion.IsInformed(view, one.Node));
         return AnswerAsync(new WhyMoment(view.Scenario, view.Timeline.Branch.Id, view.Now, view.Event), questions[0]);
@@ -99,6 +99,7 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
     private static List<PageBlock> Describe(CauseGraph graph) => Blocks.Of(
     [
         Blocks.Text(UiSentence.Of(graph.Root.Text), "semibold"),
+        graph.Summary.Count > 0 ? new TextBlock(WhyText.SummaryOf(graph)) { Id = WhyTestIds.Summary } : null,
         Blocks.Text(graph.Path.Count > 1 ? WhyText.Path(string.Join(" → ", graph.Path)) : null),
         graph.ActualState.Length > 0 ? DescribeTruth(graph) : null,
         .. graph.LaterRefutations.Select(line => Blocks.Text(WhyText.Since(line), "note")),

@@ -148,7 +148,5 @@ internal static class UiText
     {
         public const string Ask = "Why?";
         public const string AskHint = "Show the cause (w)";
-
-        public static string AskOf(string what) => $"Why? {what}";
     }
 }

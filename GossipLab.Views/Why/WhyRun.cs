@@ -30,9 +30,9 @@ public sealed class WhyRun : IDisposable
 
     private readonly VisitorRuns _runs;
     private readonly Action _changed;
-    private readonly Inquiry _inquiry;
     private readonly CancellationTokenSource _closing = new();
     private readonly CancellationToken _closed;
+    private Inquiry _inquiry;
     private CounterfactualSearch? _search;
     private volatile bool _isStopped;
 
@@ -41,7 +41,6 @@ public sealed class WhyRun : IDisposable
     {
         _runs = runs;
         Moment = moment;
-        Question = question;
         _changed = changed;
         _closed = _closing.Token;
         _inquiry = new Inquiry(moment.Scenario, question, moment.At, moment.Event);
@@ -50,8 +49,8 @@ public sealed class WhyRun : IDisposable
     /// <summary>The simulated time and branch that the question refers to.</summary>
     public WhyMoment Moment { get; }
 
-    /// <summary>The question.</summary>
-    public CauseQuestion Question { get; }
+    /// <summary>The question. In a run with many keys, one about a key takes the place of one about the value.</summary>
+    public CauseQuestion Question => _inquiry.Question;
 
     /// <summary>The stage of the answer.</summary>
     public WhyStage Stage { get; private set; }
@@ -79,6 +78,12 @@ public sealed class WhyRun : IDisposable
     public async Task AnswerAsync()
     {
         await _runs.PlayAsync(_inquiry.Play, ShowProgress, _closed);
+        if (_inquiry.FindReplacement() is { } replacement)
+        {
+            _inquiry = new Inquiry(Moment.Scenario, replacement, Moment.At, Moment.Event);
+            await _runs.PlayAsync(_inquiry.Play, ShowProgress, _closed);
+        }
+
         await _runs.AnswerAsync(Explain, _closed);
         Stage = Graph is null && WhyNot is null ? WhyStage.Nothing : WhyStage.Answered;
         _changed();

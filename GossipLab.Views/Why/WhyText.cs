@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Items;
 using GossipLab.Views.Texts;
 
 namespace GossipLab.Views.Why;
@@ -49,6 +50,13 @@ internal static class WhyText
     public static string NotCleared(string node, string subject) =>
         $"Why does {node} not believe {subject} alive?";
 
+    public static string Item(string node, string key) => $"Why is {key} as it is at {node}?";
+
+    public static string MissingItem(string node, string key) => $"Why is {node} not up to date for {key}?";
+
+    public static string LostWrite(string node, string key, string moment) =>
+        $"Why was {node}'s write of {key} at {moment} lost?";
+
     public static string AskedAt(string moment) =>
         $"Asked at {moment}. The run is replayed separately from the lab.";
 
@@ -82,8 +90,12 @@ internal static class WhyText
     {
         var node = question.Node.ToString();
         var subject = question.Subject.ToString();
+        var key = ItemNames.Of(question.Item ?? 0);
         return question.Kind switch
         {
+            _ when question.Write is { } write => LostWrite(node, key, TimeText.Of(write.At)),
+            CauseQuestionKind.Item => Item(node, key),
+            CauseQuestionKind.MissingItem => MissingItem(node, key),
             CauseQuestionKind.Belief => Belief(node, subject),
             CauseQuestionKind.Value => Value(node),
             CauseQuestionKind.Event => Event,
@@ -93,6 +105,17 @@ internal static class WhyText
             _ => NotCleared(node, subject),
         };
     }
+
+    /// <summary>Returns the label of the button that asks a question about a key.</summary>
+    public static string LabelOf(CauseQuestion question) => question.Kind switch
+    {
+        CauseQuestionKind.MissingItem => "Why not?",
+        CauseQuestionKind.LostWrite => "Why lost?",
+        _ => UiText.Why.Ask,
+    };
+
+    /// <summary>Returns the short answer as one paragraph; empty if there is none.</summary>
+    public static string SummaryOf(CauseGraph graph) => string.Join(' ', graph.Summary.Select(UiSentence.Of));
 
     /// <summary>Returns the changes that prevent the result, and then those that only shift its time.</summary>
     public static IEnumerable<(string Heading, List<Counterfactual> Results)> GroupsOf(WhyRun run) => run.Results
@@ -109,7 +132,7 @@ internal static class WhyText
     /// <summary>Returns a change and its effect.</summary>
     public static string SentenceOf(WhyRun run, Counterfactual result)
     {
-        if (run.Question.Kind != CauseQuestionKind.Belief)
+        if (run.Question.Kind != CauseQuestionKind.Belief && result.Recurrences.Count == 0)
         {
             return UiSentence.Of($"{result.Change.Text}: {result.Outcome}");
         }
@@ -151,6 +174,12 @@ internal static class WhyText
     public static string Percent(double share) => share is > 0 and < 0.001
         ? "less than 0.1 %" : (100 * share).ToString("0.#", CultureInfo.InvariantCulture) + " %";
 
+    /// <summary>Returns the questions that are offered beside an answer.</summary>
+    /// <param name="run">The question and its answer.</param>
+    /// <param name="isInformed">Whether the node is known to lack no newer value.</param>
+    public static IReadOnlyList<CauseQuestion> OthersOf(WhyRun run, bool isInformed) => run.Graph?.Related is { } all
+        ? [.. all.Where(other => other != run.Question)] : RelatedTo(run.Question, run.Graph?.Root.Belief, isInformed);
+
     /// <summary>Returns related questions about the same nodes, without those that the answer contradicts.</summary>
     /// <param name="question">The question that was answered.</param>
     /// <param name="belief">What the node believes about the subject; null if that is unknown.</param>
@@ -183,6 +212,7 @@ internal static class WhyTestIds
     public const string Graph = "why-graph";
     public const string Lines = "why-lines";
     public const string Path = "why-path";
+    public const string Summary = "why-summary";
     public const string Truth = "why-truth";
     public const string Unfold = "why-unfold";
     public const string Not = "why-not";
