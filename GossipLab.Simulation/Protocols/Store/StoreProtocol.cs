@@ -13,6 +13,7 @@ internal static class StoreProtocol
         Timers = [StoreMessages.Round],
         Rules = StoreRules.All,
         Note = StoreNotes.Of,
+        Sketch = StoreSketch.Of,
         Scenarios = StoreScenarios.Create,
     };
 }
