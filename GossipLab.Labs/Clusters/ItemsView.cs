@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Protocols;
 
@@ -30,6 +31,9 @@ public sealed record KeyRow(int Key, ItemHolding Holding)
     /// <summary>Maximum number of rows of a node.</summary>
     public const int MaxCount = 64;
 
+    /// <summary>The questions that fit the row; see <see cref="ItemQuestions.Of"/>.</summary>
+    public IReadOnlyList<CauseQuestion> Questions { get; init; } = [];
+
     /// <summary>
     /// Returns the keys of a node in rising order. Of too many, the subject comes first, then those that are not up to
     /// date, then those that were written.
@@ -43,6 +47,8 @@ public sealed record KeyRow(int Key, ItemHolding Holding)
         int[] chosen = subject is { } key ? [key] : [];
         var keys = chosen.Concat(changed.Where(item => !census.Of(node, item).IsUpToDate)).Concat(changed)
             .Concat(Enumerable.Range(0, census.Count)).Distinct().Take(MaxCount);
-        return [.. keys.Order().Select(item => new KeyRow(item, census.Of(node, item)))];
+        var rows = from item in keys.Order()
+                   select new KeyRow(item, census.Of(node, item)) { Questions = ItemQuestions.Of(census, node, item) };
+        return [.. rows];
     }
 }

@@ -210,7 +210,8 @@ internal sealed class SiteLab : SiteScreen
     private static CauseQuestion? QuestionOfValue(LabView view)
     {
         var running = view.NodeRows.Where(row => row.IsUp).ToList();
-        var node = running.Find(row => !row.IsInformed) ?? running.LastOrDefault();
+        var node = running.Find(row => row.StaleKeys is { } stale ? stale > 0 : !row.IsInformed)
+            ?? running.LastOrDefault();
         return node is null ? null : WhyQuestion.Of(view, node.Id);
     }
 
@@ -394,7 +395,7 @@ internal sealed class SiteLab : SiteScreen
 
         await _lab.SendAsync(new Pause());
         var view = _lab.View;
-        if (view is { Selected: null, Subject.Member: null, Lens: null, IsWritten: true }
+        if (view is { Selected: null, Subject.Member: null, Lens: null } && (view.IsWritten || view.Items is not null)
             && QuestionOfValue(view) is { } ofValue)
         {
             await _why.AskAsync(view, ofValue);

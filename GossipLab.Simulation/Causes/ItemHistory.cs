@@ -109,8 +109,9 @@ internal sealed class ItemHistory
     }
 
     /// <summary>Returns the step in which the sender of a step's version had got it, or null.</summary>
-    public ItemStep? SourceOf(ItemStep step) => step.Version is { } version && _record.FindMessage(step.Entry) is { } way
-        ? Gain(way.Sent.Flight.From, version, way.Sent.Stamp.Id) : null;
+    public ItemStep? SourceOf(ItemStep step) =>
+        step.Version is { } version && _record.FindMessage(step.Entry) is { } way
+            ? Gain(way.Sent.Flight.From, version, way.Sent.Stamp.Id) : null;
 
     /// <summary>Returns the nodes that have held a version at any time up to a given one, in their order.</summary>
     public List<NodeId> HoldersUntil(ItemVersion version, Instant at)

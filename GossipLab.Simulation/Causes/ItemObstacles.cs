@@ -130,8 +130,9 @@ internal sealed class ItemObstacles(Inquiry inquiry, CauseGraphBuilder graph, It
             case MissKind.Lost:
                 return ExplainLoss(series, lack, outages);
             case MissKind.LeftOut:
+                var by = series.Count == 1 ? "by" : "last by";
                 var text = $"it was left out of {ItemPhrases.Count(series.Count, "full packet")} for {lack.Node}, "
-                    + $"{(series.Count == 1 ? "" : "last ")}by {last.Flight.From} at {CausePhrases.Time(last.Stamp.At)}";
+                    + $"{by} {last.Flight.From} at {CausePhrases.Time(last.Stamp.At)}";
                 return WithNote(text, ItemProblem.FullPacket);
             case MissKind.Unsent:
                 return WithNote(EventSentence.Of(last), ItemProblem.UnsentMessage);

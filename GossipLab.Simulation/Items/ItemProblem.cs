@@ -38,6 +38,6 @@ public sealed record ProblemNote(string Text)
     /// <summary>Whether the rule compares the clocks of two machines. Default false.</summary>
     public bool ComparesClocks { get; init; }
 
-    /// <summary>For a rule about tombstones, the age at which nodes with right clocks purge one. Default none.</summary>
+    /// <summary>The age at which nodes with right clocks purge a tombstone. Default none.</summary>
     public TimeSpan? Lifetime { get; init; }
 }

@@ -30,6 +30,12 @@ internal static class WhyQuestion
             return CauseQuestion.OfBelief(lens, node);
         }
 
+        if (view.Subject.Key is { } key)
+        {
+            var row = view.Selected?.Id == node ? view.Items?.SelectedKeys.FirstOrDefault(one => one.Key == key) : null;
+            return row?.Questions[0] ?? CauseQuestion.OfItem(node, key);
+        }
+
         // A process that has ended holds no value.
         if (!view.IsUp(node) && view.Membership.DetectsFailures && view.FirstAwake is { } observer)
         {

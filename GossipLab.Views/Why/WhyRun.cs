@@ -49,7 +49,7 @@ public sealed class WhyRun : IDisposable
     /// <summary>The simulated time and branch that the question refers to.</summary>
     public WhyMoment Moment { get; }
 
-    /// <summary>The question. In a run with many keys, one about a key takes the place of one about the value.</summary>
+    /// <summary>The question. With many keys, one about a key takes the place of one about the value.</summary>
     public CauseQuestion Question => _inquiry.Question;
 
     /// <summary>The stage of the answer.</summary>

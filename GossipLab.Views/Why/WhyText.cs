@@ -224,4 +224,7 @@ internal static class WhyTestIds
     public const string WhatIfMore = "what-if-more";
     public const string WhatIfFlip = "what-if-flip";
     public const string WhatIfBranch = "what-if-branch";
+
+    /// <summary>Returns the end of the test id of a key's button, for example <c>f-MissingItem</c>.</summary>
+    public static string OfKey(CauseQuestion question) => $"{ItemNames.Of(question.Item ?? 0)}-{question.Kind}";
 }

@@ -57,7 +57,7 @@ internal sealed class StoreEntry(ItemWrite write, Dot dot, TimeSpan stamp, Store
             return $"its timestamp {Seconds(Stamp)} is earlier than {Seconds(other.Stamp)}";
         }
 
-        var rule = Dot.Origin == other.Dot.Origin ? "the writer's later one" : $"the higher origin, {other.Dot.Origin},";
+        var rule = Dot.Origin == other.Dot.Origin ? "the later write" : $"the higher origin, {other.Dot.Origin},";
         return $"both have the timestamp {Seconds(Stamp)}, and then {rule} wins";
     }
 

@@ -4,7 +4,7 @@ using static GossipLab.Tests.Simulation.Causes.ItemAnswer;
 
 namespace GossipLab.Tests.Simulation.Causes;
 
-/// <summary>"Why?" and "Why lost?" for a key, in runs with a known cause. A run without the cause verifies it.</summary>
+/// <summary>"Why?" and "Why lost?" for a key, in runs with a known cause. A run without it verifies it.</summary>
 public sealed class ItemAnswerTests
 {
     private const string WithoutPartition = "without \"partition cut: n7 apart from the others\" at 1.0 s";

@@ -113,6 +113,36 @@ public sealed class WhyTests : IDisposable
         Assert.Equal(WhyStage.Playing, run.Stage);
     }
 
+    [Fact]
+    public async Task A_question_about_the_value_becomes_one_about_a_key_that_the_node_lacks()
+    {
+        var scenario = ScenarioLibrary.Find("keys-deleted-returns")!.Scenario; // In the library.
+        var moment = new WhyMoment(scenario, 0, Asked, long.MaxValue);
+        using var run = new WhyRun(_server.Runs, moment, CauseQuestion.OfValue(new NodeId(7)), () => { });
+
+        await run.AnswerAsync();
+
+        Assert.Equal("Why is n7 not up to date for k?", WhyText.Title(run.Question));
+        Assert.Equal("Since 1.0 s, a partition has separated n7 from all nodes that had it.",
+            WhyText.SummaryOf(run.Graph!)); // There is an answer.
+        Assert.Equal(["Why?"], WhyText.OthersOf(run, isInformed: false).Select(WhyText.LabelOf));
+    }
+
+    [Fact]
+    public async Task The_drawing_of_a_returned_key_shows_the_deletion_and_the_partition()
+    {
+        var scenario = ScenarioLibrary.Find("keys-deleted-returns")!.Scenario; // In the library.
+        var moment = new WhyMoment(scenario, 0, Instant.FromMilliseconds(70_000), long.MaxValue);
+        using var run = new WhyRun(_server.Runs, moment, CauseQuestion.OfItem(new NodeId(3), 10), () => { });
+        await run.AnswerAsync();
+
+        var plot = CausePlot.Of(run.Graph!, isWhole: false); // There is an answer.
+
+        Assert.Equal(
+            ["command at 1.0 s: partition cut: n7 apart from the others", "command at 2.0 s: delete k at n0"],
+            plot.Boxes.Where(box => box.Mark == "command").Select(box => box.Title).Order());
+    }
+
     private async Task<(CauseGraph? Graph, IReadOnlyList<Counterfactual> Results)> AnswerAsync(
         CauseQuestion question)
     {
