@@ -51,6 +51,7 @@ internal static class KeyScenario
         return scenario with { Commands = [.. scenario.Commands, .. added] };
     }
 
+    /// <summary>Returns the time that lies some seconds after the start of a run.</summary>
     public static Instant At(double seconds) => Instant.FromMilliseconds(1_000 * seconds);
 
     /// <summary>Returns commands with which each node writes the key of its own number.</summary>

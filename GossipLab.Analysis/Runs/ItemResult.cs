@@ -6,7 +6,7 @@ namespace GossipLab.Analysis.Runs;
 /// <param name="Writes">Number of puts, additions and deletions that nodes took.</param>
 /// <param name="Bytes">Number of bytes of the payload's messages, without those of the membership.</param>
 /// <param name="Stale">Number of keys for which a running node is not up to date, summed over these nodes.</param>
-/// <param name="Lost">Number of written values that are gone although no later writer had read them.</param>
+/// <param name="Lost">Number of written values that are superseded or gone, and that no later writer had read.</param>
 /// <param name="Returned">Number of deleted keys that a running node holds again.</param>
 public sealed record ItemResult(int Writes, long Bytes, long Stale, int Lost, int Returned)
 {

@@ -17,7 +17,7 @@ internal static class ItemFunctions
             run => CensusOf(run, perNode: true).CountUpToDateNodes()),
         Count("stale", "Number of keys for which a running node is not up to date, summed over these nodes.",
             run => CensusOf(run).StaleCopies),
-        Count("lost_writes", "Number of written values that are gone although no later writer had read them.",
+        Count("lost_writes", "Number of written values that are superseded or gone, and that no later writer had read.",
             run => CensusOf(run, perKey: true).LostWrites),
         Count("returned_keys", "Number of deleted keys that a node holds again after it knew of the deletion.",
             run => CensusOf(run, perKey: true).ReturnedItems),

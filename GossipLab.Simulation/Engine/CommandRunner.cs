@@ -68,7 +68,8 @@ internal sealed class CommandRunner
             LeaveNode leave => ErrorIfNotAwake(leave.Node)
                 ?? (_nodes[leave.Node.Index].HasLeft ? $"{leave.Node} is leaving already" : null),
             AddNode _ => _nodes.Count < ScenarioValidator.MaxNodes(_cluster.Options.Node)
-                ? null : $"a cluster with {ScenarioValidator.LimitOf(_cluster.Options.Node)} has at most {_nodes.Count} nodes",
+                ? null
+                : $"a cluster with {ScenarioValidator.LimitOf(_cluster.Options.Node)} has at most {_nodes.Count} nodes",
             CreatePartition partition => Network.Partitions.Count >= CommandValidator.MaxPartitions
                 && !HasPartition(partition.Name)
                 ? $"at most {CommandValidator.MaxPartitions} partitions can exist at the same time" : null,

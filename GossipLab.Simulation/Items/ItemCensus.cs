@@ -54,8 +54,8 @@ public sealed class ItemCensus
     public int ReturnedItems => _records.Values.Count(record => record.Returned > 0);
 
     /// <summary>
-    /// Number of written values that are gone although no later writer had read them: they lost against a concurrent
-    /// write, or were lost with a disk.
+    /// Number of written values that no later writer had read, and that a concurrent write supersedes or that were
+    /// lost with a disk. Nodes that have not met the winning write yet may still hold them.
     /// </summary>
     public int LostWrites => _records.Values.Sum(record => record.LostWrites);
 

@@ -47,7 +47,7 @@ internal sealed class ItemRecord
     /// <summary>Number of running nodes at which the item has returned. The census keeps it.</summary>
     public int Returned { get; set; }
 
-    /// <summary>Number of written values that are gone although no later writer had read them.</summary>
+    /// <summary>Number of written values that are superseded or gone, and that no later writer had read.</summary>
     public int LostWrites => _valueWrites - _read.Count - Newest.Count(IsUnreadValue);
 
     public ItemHolding this[int node] => new(_nodes[node].Status, _nodes[node].Held);

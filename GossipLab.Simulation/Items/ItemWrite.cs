@@ -9,7 +9,7 @@ public enum ItemOperation
     /// <summary>Gives it a value.</summary>
     Put,
 
-    /// <summary>Deletes it.</summary>
+    /// <summary>Deletes it, which leaves a tombstone.</summary>
     Delete,
 
     /// <summary>Adds an amount to its value.</summary>

@@ -14,7 +14,7 @@ public sealed record PutKey(NodeId Node, int Key, long Value) : KeyCommand(Node,
     public bool IsOfLoad { get; init; }
 }
 
-/// <summary>Deletes a key.</summary>
+/// <summary>Deletes a key, which leaves a tombstone.</summary>
 public sealed record DeleteKey(NodeId Node, int Key) : KeyCommand(Node, Key);
 
 /// <summary>Adds an amount to the value of a key, which counts as 0 if there is none.</summary>

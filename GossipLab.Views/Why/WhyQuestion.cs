@@ -46,11 +46,15 @@ internal static class WhyQuestion
             ?? (IsInformed(view, node) ? CauseQuestion.OfValue(node) : CauseQuestion.OfNotInformed(node));
     }
 
-    /// <summary>Returns the question about a death in a simulated story; null for any other step.</summary>
-    public static CauseQuestion? OfStory(Slide slide) =>
-        slide is { Scene: not null, Story: { Outcome.State: var state, Step.Goal: StoryGoal.Dead } }
-        && state.Running.Where(index => index != state.Node.Index).ToList() is [.., var other]
-            ? CauseQuestion.OfBelief(new NodeId(other), state.Node) : null;
+    /// <summary>Returns the question about a death or a key in a simulated story; null for any other step.</summary>
+    public static CauseQuestion? OfStory(Slide slide) => slide switch
+    {
+        { Scene: not null, Story.Step.Why: var (node, key) } => CauseQuestion.OfItem(node, key),
+        { Scene: not null, Story: { Outcome.State: var state, Step.Goal: StoryGoal.Dead } }
+            when state.Running.Where(index => index != state.Node.Index).ToList() is [.., var other] =>
+            CauseQuestion.OfBelief(new NodeId(other), state.Node),
+        _ => null,
+    };
 
     /// <summary>Returns false if a node is known to lack a value that was set.</summary>
     public static bool IsInformed(LabView view, NodeId node) => view switch

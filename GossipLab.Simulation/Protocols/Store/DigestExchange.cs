@@ -77,7 +77,7 @@ internal sealed class DigestExchange(LocalStore store, StoreOptions options) : I
     // No delta can show a purged tombstone, or a value that only one of two nodes with equal counters has dropped.
     private static bool NeedsComparison(Replica own, DigestBody theirs)
     {
-        var hasMissedPurge = !theirs.Seen.Covers(own.Floor);
+        var hasMissedPurge = !theirs.Seen.Covers(own.Purged);
         var hasOtherValues =
             theirs.HashOfValues != own.HashOfValues && theirs.Seen.Covers(own.Seen) && own.Seen.Covers(theirs.Seen);
         return hasMissedPurge || hasOtherValues;
@@ -114,9 +114,9 @@ internal sealed class DigestExchange(LocalStore store, StoreOptions options) : I
             store.RaiseSeen(dot);
         }
 
-        foreach (var dot in theirs.Floor.Dots.Where(dot => !seen.Covers(dot)))
+        foreach (var dot in theirs.Purged.Dots.Where(dot => !seen.Covers(dot)))
         {
-            store.RaiseFloor(dot);
+            store.RaisePurged(dot);
         }
     }
 }

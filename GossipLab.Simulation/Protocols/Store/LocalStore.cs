@@ -83,7 +83,7 @@ internal sealed class LocalStore(PayloadContext context, StoreOptions options)
         foreach (var tombstone in Replica.TombstonesBefore(context.Clock() - grace))
         {
             Replica = Replica.Remove(tombstone);
-            RaiseFloor(tombstone.Dot);
+            RaisePurged(tombstone.Dot);
             turn.Report(StoreRules.Purged.Remove(tombstone));
         }
     }
@@ -97,7 +97,7 @@ internal sealed class LocalStore(PayloadContext context, StoreOptions options)
 
     public void RaiseSeen(Dot dot) => Replica = Replica with { Seen = Replica.Seen.With(dot) };
 
-    public void RaiseFloor(Dot dot) => Replica = Replica with { Floor = Replica.Floor.With(dot) };
+    public void RaisePurged(Dot dot) => Replica = Replica with { Purged = Replica.Purged.With(dot) };
 
     private ProtocolRule RuleOf(StoreEntry entry, NodeId from, bool hasSibling)
     {

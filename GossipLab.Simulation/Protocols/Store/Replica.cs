@@ -48,7 +48,7 @@ internal sealed record Replica
     public VersionVector Seen { get; init; } = VersionVector.Empty;
 
     /// <summary>For each origin, the highest counter of a tombstone that was purged.</summary>
-    public VersionVector Floor { get; init; } = VersionVector.Empty;
+    public VersionVector Purged { get; init; } = VersionVector.Empty;
 
     public int TombstoneCount => GraceStarts.Count;
 

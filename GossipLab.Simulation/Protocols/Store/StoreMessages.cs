@@ -114,13 +114,13 @@ internal sealed record DeltaBody(ExchangeId Exchange, IReadOnlyList<OriginRange>
         && Ranges.Any(range => range.From.Origin == entry.Dot.Origin && entry.Dot.Counter > range.To);
 }
 
-/// <summary>All entries of the sender. A comparison also has its counters and its floors.</summary>
+/// <summary>All entries of the sender. A comparison also has its counters, and those that it has purged.</summary>
 internal sealed record StateBody(ExchangeId Exchange, Replica State, bool HasCounters) : ItemMessage(Exchange)
 {
     public override IReadOnlyCollection<StoreEntry> Versions => State.Entries;
 
     public override int Bytes =>
-        State.Bytes + (HasCounters ? (State.Seen.Count + State.Floor.Count) * StoreSizes.Line : 0);
+        State.Bytes + (HasCounters ? (State.Seen.Count + State.Purged.Count) * StoreSizes.Line : 0);
 
     public override string Text => StoreMessages.Count(State.Entries.Count, "entry", "entries");
 

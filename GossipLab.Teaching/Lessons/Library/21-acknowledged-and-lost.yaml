@@ -57,6 +57,10 @@ steps:
         - { atMs: 500, do: set-clock, node: 0, offsetMs: 60000 }
         - { atMs: 1000, do: put-key, node: 0, key: a, value: 1 }
         - { atMs: 9000, do: put-key, node: 3, key: a, value: 2 }
+    show:
+      count:
+        Writes: writes
+        Lost writes: lost_writes
     until: now >= 10 && stale == 0
     at_most: 30
     ask:

@@ -32,7 +32,7 @@ internal static class WrongStores
         [
             WithoutHash,
             ("&& !theirs.Contains(entry))",
-                "&& !theirs.Contains(entry) && seen[entry.Dot.Origin] < theirs.Floor[entry.Dot.Origin])"),
+                "&& !theirs.Contains(entry) && seen[entry.Dot.Origin] < theirs.Purged[entry.Dot.Origin])"),
         ],
     };
 

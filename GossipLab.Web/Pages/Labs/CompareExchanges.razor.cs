@@ -47,12 +47,15 @@ public sealed partial class CompareExchanges(
         _group?.Dispose();
     }
 
-    protected override Task OnInitializedAsync()
+    protected override async Task OnInitializedAsync()
     {
         var query = QueryHelpers.ParseQuery(new Uri(navigation.Uri).Query);
         _case = ExchangeRace.Find(query.GetValueOrDefault("case"));
         _seed = ulong.TryParse(query.GetValueOrDefault("seed"), out var seed) ? seed : 1;
-        return RendererInfo.IsInteractive ? ShowAsync() : Task.CompletedTask;
+        if (RendererInfo.IsInteractive)
+        {
+            await ShowAsync();
+        }
     }
 
     private static List<(string, double, string)> BarsOf(ExchangeRace race, LabGroup group) =>
