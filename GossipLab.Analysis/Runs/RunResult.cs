@@ -169,7 +169,7 @@ public enum RunMetric : byte
     /// <summary>With many keys: the keys that are not up to date at the end, summed over the running nodes.</summary>
     StaleItems,
 
-    /// <summary>With many keys: the written values that are superseded or gone, and that no later writer had read.</summary>
+    /// <summary>With many keys: the values that are superseded or gone, and that no later writer had read.</summary>
     LostWrites,
 
     /// <summary>With many keys: the deleted keys that a running node holds again at the end.</summary>
