@@ -36,6 +36,27 @@ public sealed class WhyJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_deleted_key_that_came_back_is_explained_and_stays_deleted_in_a_branch()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/lab?s=keys-deleted-returns&clock=manual&t=70000&sel=n0&tab=node");
+        await visit.Find("why-ask-k-Item").ClickAsync();
+
+        await Expect(visit.Find("why-summary")).ToContainTextAsync("a partition separated n7");
+        await Expect(visit.Find("what-if")).ToHaveAttributeAsync("data-done", "true");
+        await Expect(visit.Find("what-if")).ToContainTextAsync("If \"Grace time\" had been 300 s");
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+
+        await visit.Find("what-if-branch").First.ClickAsync();
+        await Expect(visit.Find("why")).ToBeHiddenAsync();
+        await visit.Find("why-ask-k-Item").ClickAsync();
+
+        await Expect(visit.Find("why-lines")).ToContainTextAsync("n0 purged the tombstone of k");
+        await Expect(visit.Find("why-summary")).Not.ToContainTextAsync("came back");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_keyboard_asks_about_the_focused_row_and_closes_the_answer()
     {
         await using var visit = await browser.VisitAsync();
