@@ -7,7 +7,7 @@ namespace GossipLab.Simulation.Causes;
 /// <summary>What happened between a node that lacked a version and one that held it.</summary>
 internal enum MissKind : byte
 {
-    /// <summary>An exchange began.</summary>
+    /// <summary>They began an exchange.</summary>
     Exchange,
 
     /// <summary>A message was lost.</summary>
