@@ -50,9 +50,9 @@ internal static class WhyText
     public static string NotCleared(string node, string subject) =>
         $"Why does {node} not believe {subject} alive?";
 
-    public static string Item(string node, string key) => $"Why is {key} as it is at {node}?";
+    public static string Item(string node, string key) => $"Why is key {key} in this state at {node}?";
 
-    public static string MissingItem(string node, string key) => $"Why is {node} not up to date for {key}?";
+    public static string MissingItem(string node, string key) => $"Why is {node} not up to date for key {key}?";
 
     public static string LostWrite(string node, string key, string moment) =>
         $"Why was {node}'s write of {key} at {moment} lost?";

@@ -122,7 +122,7 @@ public sealed class WhyTests : IDisposable
 
         await run.AnswerAsync();
 
-        Assert.Equal("Why is n7 not up to date for k?", WhyText.Title(run.Question));
+        Assert.Equal("Why is n7 not up to date for key k?", WhyText.Title(run.Question));
         Assert.Equal("Since 1.0 s, a partition has separated n7 from all nodes that had it.",
             WhyText.SummaryOf(run.Graph!)); // There is an answer.
         Assert.Equal(["Why?"], WhyText.OthersOf(run, isInformed: false).Select(WhyText.LabelOf));
