@@ -17,8 +17,8 @@ internal sealed class ItemCaptionJudge
     private const string Count = @"(?<count>-?\d+(?:,\d{3})*)";
     private const string Values = @"(?<values>-?\d+(?: \| -?\d+)*)";
     private const string Entries = $"{Count} entr(?:y|ies)";
-    private const string Share =
-        @"(?:All (?<whole>[\d,]+)|(?<word>Both|The only)|(?<part>[\d,]+) of (?<whole>[\d,]+)) (?<running>running )?nodes?";
+    private const string Share = @"(?:All (?<whole>[\d,]+)|(?<word>Both|The only)|(?<part>[\d,]+) of (?<whole>[\d,]+))"
+        + " (?<running>running )?nodes?";
 
     // The present tense is false after this time.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(3.5);
@@ -95,15 +95,16 @@ internal sealed class ItemCaptionJudge
         const string Start = "(?:^A client |^Clients |(?<=^|[,.]) ?(?:and )?| and )";
         Add($"{Start}puts? {Key} = {Count} at {Node}",
             claim => Recent.Contains(new PutKey(new(NodeOf(claim)), KeyOf(claim), NumberOf(claim, "count"))));
-        Add($"{Start}deletes? {Key} at {Node}", claim => Recent.Contains(new DeleteKey(new(NodeOf(claim)), KeyOf(claim))));
+        Add($"{Start}deletes? {Key} at {Node}",
+            claim => Recent.Contains(new DeleteKey(new(NodeOf(claim)), KeyOf(claim))));
         Add($"{Start}adds? {Count} to {Key} at {Node}",
             claim => Recent.Contains(new AddToKey(new(NodeOf(claim)), KeyOf(claim), NumberOf(claim, "count"))));
-        Add($@"^Clients make {Count} writes? in (?<span>.*)\.", claim => Recent.OfType<ApplyLoad>().Any(
-            load => load.Writes == NumberOf(claim, "count") && CommandText.Span(load.Duration) == claim.Groups["span"].Value));
+        Add($@"^Clients make {Count} writes? in (?<span>.*)\.", claim => Recent.OfType<ApplyLoad>().Any(load =>
+            load.Writes == NumberOf(claim, "count") && CommandText.Span(load.Duration) == claim.Groups["span"].Value));
         Add($"^Clients make {Count} writes", claim => _seen.Writes.Count >= NumberOf(claim, "count")
             && Recent.Any(command => command is KeyCommand));
-        Add($@"^The clock of {Node} is set (?<offset>.*)\.$", claim =>
-            CommandText.OffsetOf(_run.Cluster.ClockOffsetOf(new NodeId(NodeOf(claim)))) == claim.Groups["offset"].Value);
+        Add($@"^The clock of {Node} is set (?<offset>.*)\.$", claim => claim.Groups["offset"].Value
+            == CommandText.OffsetOf(_run.Cluster.ClockOffsetOf(new NodeId(NodeOf(claim)))));
     }
 
     private void AddStates()
@@ -111,24 +112,26 @@ internal sealed class ItemCaptionJudge
         bool LacksTombstones(int key) => _seen.NewestValues(key).Length == 0
             && _seen.Nodes.All(node => !_seen.HeldBy(node, key).Any(version => version.IsTombstone));
         Add("^No node runs", _ => !_seen.Up.Any());
-        Add($"^{Count} of {Count} up to date$", claim =>
-            NumberOf(claim, "count") == _seen.Up.Count(_seen.IsUpToDate) && NumberOf(claim, "count", 1) == _seen.Up.Count());
+        Add($"^{Count} of {Count} up to date$", claim => NumberOf(claim, "count") == _seen.Up.Count(_seen.IsUpToDate)
+            && NumberOf(claim, "count", 1) == _seen.Up.Count());
         Add($"^{Share} (?:is|are) up to date", claim => IsShare(claim, _seen.IsUpToDate));
         Add("Not all have the newest versions? of (?<keys>.*)\\.", claim => claim.Groups["keys"].Value == string.Join(
             ", ", _seen.Keys.Where(key => !_seen.Up.All(node => _seen.IsUpToDate(node, key))).Select(ItemNames.Of)));
         Add($"{Key} is deleted, but no tombstone is left", claim => LacksTombstones(KeyOf(claim)));
-        Add($@"^{Share} holds? (?:(?<gone>the deleted key)|a deleted value of) {Key} again\.(?<free> No tombstone is left to stop it)?",
-            claim => IsShare(claim, node => _seen.HasReturned(node, KeyOf(claim)))
-                && Has(claim, "gone") == (_seen.NewestValues(KeyOf(claim)).Length == 0)
+        Add($@"^{Share} (?:still )?holds? the deleted key {Key}\.(?<back> It is back)?"
+            + "(?<free>, and no tombstone is left to stop it)?",
+            claim => _seen.NewestValues(KeyOf(claim)).Length == 0
+                && IsShare(claim, node => _seen.ValuesAt(node, KeyOf(claim)).Length > 0)
+                && Has(claim, "back") == _seen.Up.Any(node => _seen.HasReturned(node, KeyOf(claim)))
                 && (!Has(claim, "free") || LacksTombstones(KeyOf(claim))));
-        Add($"^{Share} still holds? the deleted key {Key}", claim => _seen.NewestValues(KeyOf(claim)).Length == 0
-            && IsShare(claim, node => _seen.ValuesAt(node, KeyOf(claim)).Length > 0));
-        Add($"^{Share} (?:has|have) {Key} = {Values}",
-            claim => IsShare(claim, node => TextOf(_seen.ValuesAt(node, KeyOf(claim))) == claim.Groups["values"].Value));
+        Add($"^{Share} (?:has|have) {Key} = {Values}", claim => IsShare(
+            claim, node => TextOf(_seen.ValuesAt(node, KeyOf(claim))) == claim.Groups["values"].Value));
         Add($"^No running node has a value for {Key}",
             claim => _seen.Up.All(node => _seen.ValuesAt(node, KeyOf(claim)).Length == 0));
-        Add($"^{Share} holds? (?:(?<none>no)|the same|(?:the same )?{Count}) keys?(?:, (?<span>.*) after (?<event>.*)\\.)?",
-            claim => IsShare(claim, _seen.IsUpToDate) && IsKeyCount(claim) && (!Has(claim, "span") || IsTimeSince(claim)));
+        Add($"^{Share} holds? (?:(?<none>no)|the same|(?:the same )?{Count}) keys?"
+            + @"(?:, (?<span>.*) after (?<event>.*)\.)?",
+            claim => IsShare(claim, _seen.IsUpToDate) && IsKeyCount(claim)
+                && (!Has(claim, "span") || IsTimeSince(claim)));
     }
 
     private bool IsKeyCount(Match claim)
@@ -146,7 +149,8 @@ internal sealed class ItemCaptionJudge
             "the network healed" => timed.Command is HealNetwork or RemovePartition,
             _ => false,
         });
-        return start?.At is { } at && _seen.ChangeTimes.Exists(end => Quantity.Of(end - at) == claim.Groups["span"].Value);
+        return start?.At is { } at
+            && _seen.ChangeTimes.Exists(end => Quantity.Of(end - at) == claim.Groups["span"].Value);
     }
 
     private void AddEvents()
@@ -189,7 +193,8 @@ internal sealed class ItemCaptionJudge
     }
 
     private bool HasSent(int node, long count, long? held = null) => Shown.Exists(
-        sent => sent.Flight.From.Index == node && sent.Body.Versions.Count == count && sent.Held == (held ?? sent.Held));
+        sent => sent.Flight.From.Index == node && sent.Body.Versions.Count == count
+            && sent.Held == (held ?? sent.Held));
 
     private void AddExchanges()
     {
@@ -201,7 +206,8 @@ internal sealed class ItemCaptionJudge
             HasSent(NodeOf(claim), NumberOf(claim, "count")) && HasSent(NodeOf(claim, 1), NumberOf(claim, "count", 1)));
         Add($@"^{Node} sent its whole state: {Entries}\.(?: A delta could not mend the difference)?",
             claim => HasSent(NodeOf(claim), NumberOf(claim, "count"), NumberOf(claim, "count")));
-        Add($"{Node} answered with {Count} that {Node} lacked", claim => HasSent(NodeOf(claim), NumberOf(claim, "count")));
+        Add($"{Node} answered with {Count} that {Node} lacked",
+            claim => HasSent(NodeOf(claim), NumberOf(claim, "count")));
         Add($"{Node} had nothing to add", claim => Shown is [var only] && only.Flight.To.Index == NodeOf(claim));
         Add($"{Count} more did not fit", claim => NumberOf(claim, "count") == CountLeftOut());
         Add("The digests showed what was missing", _ => CountLeftOut() == 0);

@@ -49,7 +49,7 @@ internal sealed class ItemWitness : IMessageObserver
     // Only to look up writes by their numbers.
     private ItemCensus Versions => _replay.Items!; // The run has a payload.
 
-    /// <summary>Returns a witness of the present moment of a run: an earlier one if it can go on, or a new one.</summary>
+    /// <summary>Returns a witness of the present moment: an earlier one if it can go on, or a new one.</summary>
     public static ItemWitness Of(LabRun run, ItemWitness? earlier = null)
     {
         var cluster = run.Cluster;

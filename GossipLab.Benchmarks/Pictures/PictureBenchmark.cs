@@ -81,7 +81,8 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
         foreach (var seed in Enumerable.Range(1, KeySeeds).Where(seed => IsWanted($"/lab?z= key-visit {seed}.")))
         {
             var visit = KeyVisits.Of(seed);
-            var times = visit.Commands.Where((_, place) => place % 5 == 3).Select(one => (int)one.At.Milliseconds + 700);
+            var times = visit.Commands.Where((_, place) => place % 5 == 3)
+                .Select(one => (int)one.At.Milliseconds + 700);
             await CheckLabAsync(Links.Pack(visit), times);
         }
     }

@@ -80,7 +80,7 @@ public sealed record ClusterCapabilities
     /// </summary>
     public bool KnowsTruth { get; init; }
 
-    /// <summary>Whether nodes hold the one value. Otherwise the keys of a payload are shown, or only membership.</summary>
+    /// <summary>Whether nodes hold the one value. Otherwise keys are shown, or only membership.</summary>
     public bool HasValues { get; init; }
 
     /// <summary>Whether nodes can be added while the cluster runs.</summary>

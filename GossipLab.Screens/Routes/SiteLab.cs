@@ -76,7 +76,8 @@ internal sealed class SiteLab : SiteScreen
                 _why.IsOpen ? null : RunBlocks.Time(view)),
             Side = _why.IsOpen ? _why.Describe() : Blocks.Of(
             [
-                .. Notices(view), Actions(view), KeyBlocks.Controls(view), .. Inspector(view), .. About(view), Links(view, address),
+                .. Notices(view), Actions(view), KeyBlocks.Controls(view), .. Inspector(view), .. About(view),
+                Links(view, address),
             ]),
             Footer = _why.IsOpen ? [WhyAnswer.CloseButton] : StepButtons(view),
         };

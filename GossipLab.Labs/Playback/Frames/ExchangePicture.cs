@@ -25,18 +25,18 @@ internal static class ExchangePicture
         var sketch = describe(run.Options.Node, course);
         var sent = course.Steps.SelectMany(step => step.Body.Versions).Select(one => ItemCells.CellOf(one.Item, keys));
         var isDrawn = sketch.Levels is [.., { Size: <= MaxDrawnLeaves }];
+        var isLost = course.Steps is [.., var last] && last.LostAt <= run.Cluster.Now;
         var bars = sketch.Bars ?? [];
         return new JsonObject
         {
             ["nodes"] = new JsonArray(course.Id.Initiator.Index, course.Id.Partner.Index),
-            ["time"] = FormattableString.Invariant($"{course.Id.StartedAt.Seconds:#,0.00} s"),
-            ["isOver"] = course.Steps.All(step => step.HasArrived || step.LostAt <= run.Cluster.Now),
+            ["title"] = run.Names.In(TitleOf(course, run.Cluster.Now)),
             ["method"] = sketch.Method,
             ["rows"] = ListOf(exchange.Rows, row => Encode(row)),
             ["sent"] = ListOf(sent.Distinct().Order(), cell => cell),
             ["lines"] = ListOf(course.Steps, step => LineOf(step, run.Cluster.Now)),
             ["total"] = BytesOf(course.Steps.Sum(step => (long)step.Bytes)),
-            ["tree"] = ListOf(isDrawn ? sketch.Levels : [], level => MarksOf(level)),
+            ["tree"] = ListOf(isDrawn ? sketch.Levels : [], level => MarksOf(level, isLost)),
             ["leafStarts"] = ListOf(isDrawn ? sketch.LeafStarts : [], key => key),
             ["levels"] = ListOf(isDrawn ? [] : sketch.Levels, CountsOf),
             ["bars"] = ListOf(Choose(bars), one => new JsonArray(one.Label, one.OfInitiator, one.OfPartner)),
@@ -46,6 +46,20 @@ internal static class ExchangePicture
     }
 
     private static string BytesOf(long bytes) => $"{Quantity.Of(bytes)} B";
+
+    private static string TitleOf(ExchangeCourse course, Instant now)
+    {
+        var (initiator, partner, start) = course.Id;
+        var time = FormattableString.Invariant($"{start.Seconds:#,0.00} s");
+        return course.Steps switch
+        {
+            [] => $"{initiator} sent {partner} nothing at {time}",
+            [var first, ..] when first.LostAt <= now => $"{initiator} did not reach {partner} at {time}",
+            var steps when steps.All(step => step.HasArrived || step.LostAt <= now) =>
+                $"{initiator} and {partner} compared at {time}",
+            _ => $"{initiator} and {partner} compare",
+        };
+    }
 
     // Those with a gap are kept first.
     private static IEnumerable<SketchBars> Choose(IReadOnlyList<SketchBars> bars) => bars.Index()
@@ -67,7 +81,7 @@ internal static class ExchangePicture
         body.Label is { } label && !body.Text.Contains(label, StringComparison.Ordinal)
             ? $"{label}: {body.Text}" : body.Text;
 
-    private static string MarksOf(SketchLevel level)
+    private static string MarksOf(SketchLevel level, bool isLost)
     {
         var marks = Enumerable.Repeat('.', level.Size).ToArray();
         foreach (var (place, verdict) in level.Sent)
@@ -76,7 +90,7 @@ internal static class ExchangePicture
             {
                 SketchVerdict.Equal => '=',
                 SketchVerdict.Different => '!',
-                _ => '?',
+                _ => isLost ? 'x' : '?',
             };
         }
 

@@ -173,7 +173,8 @@ public sealed class ItemNarrator
     /// <summary>Says what the last event has led to.</summary>
     internal void Settle(Instant at, RemarkLog log)
     {
-        if (Exchanges.TakeCompleted() is { } course && _run.ShowsExchange)
+        // After the ending, an exchange that was still under way is no news.
+        if (Exchanges.TakeCompleted() is { } course && _run.ShowsExchange && _isBehind)
         {
             SayOutcome(at, course, log);
         }

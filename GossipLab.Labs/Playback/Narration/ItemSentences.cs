@@ -67,9 +67,9 @@ internal static class ItemSentences
     public static StateSentence OfSpread(ItemCensus census, bool namesKeys)
     {
         var behind = census.ChangedItems.Where(key => census.CountUpToDate(key) < census.Running).ToList();
-        if (census.ReturnedItems > 0)
+        if (census.ReturnedItems > 0 && behind.FindIndex(key => IsBack(census, key)) is >= 0 and var back)
         {
-            return OfKey(census, behind.First(key => CountReturned(census, key) > 0));
+            return OfKey(census, behind[back]);
         }
 
         var lead = $"{Share(census, census.CountUpToDateNodes(), "is", "are")} up to date.";
@@ -87,33 +87,32 @@ internal static class ItemSentences
     public static StateSentence OfKey(ItemCensus census, int key)
     {
         var name = ItemNames.Of(key);
-        if (CountReturned(census, key) is > 0 and var returned)
+        var newest = new ItemHolding(ItemStatus.Current, census.NewestOf(key));
+        if (newest.Text is { Length: > 0 } text)
         {
-            var verb = Exists(census, key) ? $"a deleted value of {name}" : $"the deleted key {name}";
-            var lead = $"{Share(census, returned, "holds", "hold")} {verb} again.";
-            var detail = IsUnguarded(census, key) ? "No tombstone is left to stop it." : "";
-            return new(new(lead, Tone.SecondValue, detail), $"{verb} {returned == census.Running} {detail}");
+            var count = census.CountNodes(key, holding => holding.Text == text);
+            var tone = newest.Versions.Any(version => version.Write.Number > 0) ? Tone.Value : Tone.Plain;
+            var lead = $"{Share(census, count, "has", "have")} {name} = {text}.";
+            return new(new(lead, tone), $"{name} {text} {count == census.Running}");
         }
 
-        var newest = new ItemHolding(ItemStatus.Current, census.NewestOf(key));
-        var count = census.CountUpToDate(key);
-        var tone = newest.Versions.Any(version => version.Write.Number > 0) ? Tone.Value : Tone.Plain;
-        var sentence = newest switch
+        var holders = census.Running - census.CountUpToDate(key);
+        var detail = IsUnguarded(census, key) ? "It is back, and no tombstone is left to stop it." : "It is back.";
+        StageSentence sentence = holders switch
         {
-            { Values.Count: > 0 } => new($"{Share(census, count, "has", "have")} {name} = {newest.Text}.", tone),
-            _ when count == census.Running => new($"No running node has a value for {name}.", Tone.Plain),
-            _ => new StageSentence(
-                $"{Share(census, census.Running - count, "still holds", "still hold")} the deleted key {name}.",
-                Tone.Plain),
+            0 => new($"No running node has a value for {name}.", Tone.Plain),
+            _ when IsBack(census, key) =>
+                new($"{Share(census, holders, "holds", "hold")} the deleted key {name}.", Tone.SecondValue, detail),
+            _ => new($"{Share(census, holders, "still holds", "still hold")} the deleted key {name}.", Tone.Plain),
         };
-        return new(sentence, $"{name} {newest.Text} {count == census.Running}");
+        return new(sentence, $"{name} {holders == 0} {holders == census.Running} {sentence.Detail}");
     }
 
     /// <summary>Returns whether the merge of all writes has a value for a key.</summary>
     public static bool Exists(ItemCensus census, int key) => census.NewestOf(key).Any(version => !version.IsTombstone);
 
-    private static int CountReturned(ItemCensus census, int key) =>
-        census.CountNodes(key, holding => holding.Status == ItemStatus.Returned);
+    private static bool IsBack(ItemCensus census, int key) =>
+        !Exists(census, key) && census.CountNodes(key, holding => holding.Status == ItemStatus.Returned) > 0;
 
     // A deleted key of which no machine has a tombstone.
     private static bool IsUnguarded(ItemCensus census, int key) => !Exists(census, key)

@@ -103,7 +103,8 @@ public sealed class KeyControlTests : MudContext
         draft.SetText(Field("payload"), $"{new Scenario().Node.Payload}");
 
         Assert.True(draft.IsValid);
-        Assert.Equal([new SetValue(new(0), 7), new SetValue(new(2), 9)], draft.Edited.Commands.Select(one => one.Command));
+        Assert.Equal(
+            [new SetValue(new(0), 7), new SetValue(new(2), 9)], draft.Edited.Commands.Select(one => one.Command));
         Assert.DoesNotContain(Field("store-keys"), draft.Fields);
         Assert.Null(Read(LabLinkWriter.Share(draft.Edited, standAt: null)!).Payload);
 

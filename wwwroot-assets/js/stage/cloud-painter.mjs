@@ -119,7 +119,7 @@ export class CloudPainter {
     const ring = picture.cluster.ring[index];
     const badges = picture.cluster.badges[index] & ShownBadges;
     const belief = picture.cluster.belief[index];
-    const { level, isMissing } = picture.cluster.scene.items ? itemPartsOf(picture.cluster, index) : {};
+    const { level, isMissing } = picture.cluster.scene.items ? itemPartsOf(picture.cluster, index, 0) : {};
     const key = `${fill & ~FillBit.Hot} ${ring} ${badges} ${belief} ${level} ${isMissing}`;
     let sprite = this.#sprites.get(key);
     if (!sprite) {

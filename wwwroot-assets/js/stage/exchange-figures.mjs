@@ -3,7 +3,7 @@
  * @typedef {import('./exchange-panel.mjs').Sheet} Sheet
  * @typedef {import('./exchange-panel.mjs').Area} Area
  */
-import { drawSign } from './belief-badges.mjs';
+import { drawSign, Signs } from './belief-badges.mjs';
 import { Look } from './items.mjs';
 import { drawCell } from './key-cells.mjs';
 import { nameOf } from './scene-names.mjs';
@@ -17,6 +17,7 @@ const Places = {
   '!': { sign: Different, line: 'a', isSolid: true, mark: 'place-different' },
   '=': { sign: Equal, line: 'text2', isSolid: false, mark: 'place-equal' },
   '?': { sign: Dots, line: 'a', isSolid: false, mark: 'place-open' },
+  x: { sign: Signs.cross, line: 'text', isSolid: false, mark: 'lost' },
 };
 
 const MaxLevels = 7;
@@ -27,7 +28,7 @@ const MinChipWidth = 13;
 export const marksOfFigure = ({ tree, bars, packets }) => [
   ...[...tree.join('')].map(sign => Places[sign]?.mark ?? 'place-unsent'),
   bars.some(([, ...counts]) => isGap(counts)) ? 'cell-gap' : '',
-  packets.some(packet => packet.leftOutCount > 0) ? 'cell-missing' : '',
+  packets.some(packet => packet.leftOutCount > 0 || packet.share > 1) ? 'cell-missing' : '',
 ];
 
 const isGap = counts => !counts.includes(null) && counts[0] !== counts[1];
@@ -123,8 +124,8 @@ function drawLevels(sheet, area) {
   const shown = levels.slice(first, first + MaxLevels);
   const head = sheet.font * 6;
   const pitch = (area.width - head) / shown.length;
-  const rows = [['level', ''], ['≠ differ', 'different'], ['= equal', 'equal'], ['on the way', 'open'],
-    ['not sent', 'unsent']];
+  const open = sheet.exchange.lines.at(-1)?.isLost ? 'lost' : 'on the way';
+  const rows = [['level', ''], ['≠ differ', 'different'], ['= equal', 'equal'], [open, 'open'], ['not sent', 'unsent']];
   const height = Math.min(sheet.font * 2.4, (area.height - 4) / rows.length);
   rows.forEach(([label, part], row) => {
     const y = area.top + area.height / 2 + (row - 2) * height;
@@ -201,12 +202,12 @@ function drawPacket(sheet, area, { from, text, share, items, count, leftOut, lef
   const outside = { left: left + width + 8, width: area.width - gutter - width - 8, y, height: height - 3 };
   write(sheet, nameOf(sheet.scene, from), { x: area.left, y, weight: 700, maxWidth: gutter - 5 });
   write(sheet, text, { x: left, maxWidth: width, ...label });
-  const filled = Math.min(width + outside.width, (width - 4) * share + (share > 1 ? 8 : 0));
+  const filled = (width - 4) * Math.min(1, share);
   const inside = { left: left + 2, width: filled, y, height: height - 4 };
   if (count > 0 && count === items.length && filled / count >= MinChipWidth) {
     drawChips(sheet, inside, items, Look.Newest);
   } else {
-    drawChips(sheet, inside, [''], share > 1 ? Look.Missing : Look.Newest);
+    drawChips(sheet, inside, [''], Look.Newest);
     const names = items.length === count && count <= 6 ? items.join(', ') : `${count} keys`;
     const rest = { x: left + filled + 7, y, maxWidth: width - filled - 10 };
     if (share < 0.6) write(sheet, names, { ...rest, color: 'a', weight: 600 });
@@ -217,7 +218,10 @@ function drawPacket(sheet, area, { from, text, share, items, count, leftOut, lef
   ctx.strokeStyle = palette.css('text');
   ctx.stroke();
   const heading = { ...label, x: outside.left, color: 'text', weight: 700 };
-  if (share > 1) write(sheet, 'too large: not sent', heading);
+  if (share > 1) {
+    write(sheet, 'too large: not sent', heading);
+    drawChips(sheet, { ...outside, width: Math.min(outside.width, 8 + width * (share - 1)) }, [''], Look.Missing);
+  }
   if (leftOutCount === 0) return;
   write(sheet, `${leftOutCount.toLocaleString('en')} left out`, heading);
   const room = Math.max(1, Math.floor(outside.width / (MinChipWidth * Math.max(...leftOut.map(name => name.length)))));

@@ -78,14 +78,12 @@ function divide({ scene, font, gutter }, panel, isRoomy) {
 
 /** @param {Sheet} sheet @param {Area} area @param {boolean} isRoomy */
 function drawTitle(sheet, area, isRoomy) {
-  const { exchange, scene } = sheet;
-  const pair = exchange.nodes.map(node => nameOf(scene, node)).join(' and ');
-  const title = exchange.isOver ? `${pair} compared at ${exchange.time}` : `${pair} compare`;
+  const { exchange } = sheet;
   const y = area.top + sheet.font * 0.7;
   const side = isRoomy ? { color: 'text2', scale: 0.88 } : { weight: 700 };
   const used = write(sheet, isRoomy ? exchange.method : `total ${exchange.total}`,
     { x: area.left + area.width, y, align: 'right', ...side });
-  write(sheet, title, { x: area.left, y, weight: 700, scale: 1.1, maxWidth: area.width - used - 10 });
+  write(sheet, exchange.title, { x: area.left, y, weight: 700, scale: 1.1, maxWidth: area.width - used - 10 });
 }
 
 /** @param {Sheet} sheet @param {Area} area */

@@ -18,15 +18,14 @@
  *
  * @typedef {object} Exchange
  * @property {number[]} nodes    the initiator and its partner
- * @property {string} time
- * @property {boolean} isOver
+ * @property {string} title
  * @property {string} method
  * @property {number[][]} rows   the looks of the cells of both nodes, before a key was sent
  * @property {number[]} sent     the cells whose keys were sent
  * @property {{ from: number, to: number, text: string, brief: string, bytes: string, hasArrived: boolean,
  *   isLost: boolean }[]} lines
  * @property {string} total
- * @property {string[]} tree     a sign for each place of each level: = equal, ! different, ? on its way, . not sent
+ * @property {string[]} tree     a sign for each place: = equal, ! different, ? on its way, x lost, . not sent
  * @property {number[]} leafStarts the first key of each leaf, if the keys are in order
  * @property {{ different: number, equal: number, open: number, unsent: number }[]} levels of a tree too large to draw
  * @property {[label: string, first: number | null, second: number | null][]} bars
@@ -45,6 +44,8 @@ export const Look = Object.freeze({
 
 const FullLevel = 9;
 const MaxCells = 64;
+/** A smaller disc has no room for "of 16", without which its count would look like a value. */
+const MinRadiusWithCount = 19;
 
 /** The word below the value of a key in a disc, by look. */
 const Words = {
@@ -83,7 +84,7 @@ export function toItemState(raw) {
 /** @returns {Exchange} */
 function toExchange(raw) {
   return {
-    nodes: raw.nodes.map(Number), time: String(raw.time), isOver: raw.isOver === true, method: String(raw.method),
+    nodes: raw.nodes.map(Number), title: String(raw.title), method: String(raw.method),
     rows: list(raw.rows).map(looksOf), sent: list(raw.sent), lines: list(raw.lines).filter(Boolean),
     total: String(raw.total), tree: list(raw.tree).map(String), leafStarts: list(raw.leafStarts),
     levels: list(raw.levels).filter(Boolean), bars: list(raw.bars).map(list).filter(bars => bars.length === 3),
@@ -99,12 +100,14 @@ export const hasTiles = scene => scene.items?.form === Form.Tiles;
  * Returns what the keys of a node add to its disc.
  * @param {import('./cluster-state.mjs').ClusterState} cluster with a payload
  * @param {number} index
+ * @param {number} r the radius of the disc
  * @returns {Partial<import('./disc.mjs').Disc>}
  */
-export function itemPartsOf({ scene, items }, index) {
+export function itemPartsOf({ scene, items }, index, r) {
   const text = items.texts[index] ?? '';
   if (scene.items.form === Form.Shares) {
-    return { text, below: `of ${scene.items.count.toLocaleString('en')}`, level: items.levels[index] / FullLevel };
+    const below = `of ${scene.items.count.toLocaleString('en')}`;
+    return { text: r >= MinRadiusWithCount ? text : '', below, level: items.levels[index] / FullLevel };
   }
   const look = items.looks[index];
   const isTombstone = [Look.Tombstone, Look.NewTombstone, Look.OldTombstone].includes(look);

@@ -183,13 +183,13 @@ export function drawNames(ctx, picture) {
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.strokeStyle = palette.css('canvas', 0.85);
-  ctx.lineWidth = 3;
   ctx.lineJoin = 'round';
   labels.names.forEach((box, index) => {
     if (!box) return;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
     ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
     const text = box.text ?? nameOf(cluster.scene, index);
+    ctx.lineWidth = picture.layout.isSquare ? 7 : 3; // A title hides the line of a partition.
     if (picture.layout.name !== 'ring') ctx.strokeText(text, box.x, box.y); // hides arrows
     ctx.fillText(text, box.x, box.y);
   });

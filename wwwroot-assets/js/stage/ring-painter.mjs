@@ -39,7 +39,7 @@ export function discOf(picture, index, place) {
     hasArc: false,
     gauge: gaugeOf(cluster, index),
     isSquare: picture.layout.isSquare,
-    ...cluster.scene.items && { ...itemPartsOf(cluster, index), holdsNothing: false, generation: null },
+    ...cluster.scene.items && { ...itemPartsOf(cluster, index, place.r), holdsNothing: false, generation: null },
   };
 }
 

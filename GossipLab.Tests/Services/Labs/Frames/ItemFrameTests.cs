@@ -172,7 +172,8 @@ public sealed class ItemFrameTests
         var run = RunOf(KeyVisits.With("keys-merkle"), 500);
         var frames = new FrameBuilder();
         var span = new FrameSpan(Ms(500), Ms(500), 0, IsPlaying: false, IsJump: true);
-        static bool HasCells(byte[] frame) => Encoding.UTF8.GetString(frame).Contains("cells", StringComparison.Ordinal);
+        static bool HasCells(byte[] frame) =>
+            Encoding.UTF8.GetString(frame).Contains("cells", StringComparison.Ordinal);
 
         Assert.True(HasCells(frames.BuildDelta(run, span)));
         frames.EndFrame(run, span, isMissed: true);

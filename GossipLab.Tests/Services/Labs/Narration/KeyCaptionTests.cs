@@ -29,10 +29,12 @@ public sealed class KeyCaptionTests
         [
             .. ScenarioLibrary.All.Where(entry => entry.Scenario.Payload is not null)
                 .Select(entry => (entry.Name, entry.Scenario, (int)entry.Scenario.LastCommandAt.Seconds + 12)),
-            ("a clock ahead", lateWrite, 8), ("a digest too large", KeyVisits.With("keys-digest", ("packetBytes", "100")), 3),
+            ("a clock ahead", lateWrite, 8),
+            ("a digest too large", KeyVisits.With("keys-digest", ("packetBytes", "100")), 3),
         ];
 
-        var transcripts = runs.Select(run => TranscriptOf(run.Name, new Scene(run.Scenario) { End = Ms(1_000 * run.Seconds) }));
+        var transcripts = runs.Select(
+            run => TranscriptOf(run.Name, new Scene(run.Scenario) { End = Ms(1_000 * run.Seconds) }));
 
         Rewriting.ShouldEqualFile(
             string.Join('\n', transcripts), "GossipLab.Tests", "Services", "Labs", "Narration", "key-transcripts.txt");
