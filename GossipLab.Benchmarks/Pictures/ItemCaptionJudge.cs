@@ -122,7 +122,7 @@ internal sealed class ItemCaptionJudge
             + "(?<free>, and no tombstone is left to stop it)?",
             claim => _seen.NewestValues(KeyOf(claim)).Length == 0
                 && IsShare(claim, node => _seen.ValuesAt(node, KeyOf(claim)).Length > 0)
-                && Has(claim, "back") == _seen.Up.Any(node => _seen.HasReturned(node, KeyOf(claim)))
+                && (!Has(claim, "back") || _seen.Up.Any(node => _seen.HasReturned(node, KeyOf(claim))))
                 && (!Has(claim, "free") || LacksTombstones(KeyOf(claim))));
         Add($"^{Share} (?:has|have) {Key} = {Values}", claim => IsShare(
             claim, node => TextOf(_seen.ValuesAt(node, KeyOf(claim))) == claim.Groups["values"].Value));

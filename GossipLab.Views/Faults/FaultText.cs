@@ -54,7 +54,7 @@ internal static class FaultText
     public const string Delete = "Delete…";
     public const string Add = "Add…";
     public const string SetClock = "Set clock…";
-    public const string Load = "Apply a load…";
+    public const string Load = "Load…";
     public const string PutTitle = "Put a key at";
     public const string DeleteTitle = "Delete a key at";
     public const string AddTitle = "Add to a key at";

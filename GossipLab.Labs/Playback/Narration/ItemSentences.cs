@@ -105,7 +105,7 @@ internal static class ItemSentences
                 new($"{Share(census, holders, "holds", "hold")} the deleted key {name}.", Tone.SecondValue, detail),
             _ => new($"{Share(census, holders, "still holds", "still hold")} the deleted key {name}.", Tone.Plain),
         };
-        return new(sentence, $"{name} {holders == 0} {holders == census.Running} {sentence.Detail}");
+        return new(sentence, $"{name} {holders == 0} {sentence.Detail}");
     }
 
     /// <summary>Returns whether the merge of all writes has a value for a key.</summary>

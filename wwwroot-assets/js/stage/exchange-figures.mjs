@@ -146,6 +146,8 @@ function drawBarsAndPackets(sheet, area) {
   const bars = Math.min(sheet.font * 7.5, area.height - 2 * packet - 2);
   const top = area.top + (area.height - bars - 2 * packet) / 3;
   drawBars(sheet, { ...area, top, height: bars });
+  const empty = { x: area.left + sheet.gutter, y: top + bars + packet * 0.8, color: 'text2' };
+  if (sheet.exchange.packets.length === 0) write(sheet, 'no packet with entries', empty);
   sheet.exchange.packets.slice(0, 2).forEach((one, place) =>
     drawPacket(sheet, { ...area, top: top + bars + place * packet, height: packet }, one));
 }
@@ -169,6 +171,9 @@ function drawBars(sheet, area) {
     ctx.roundRect(x - 3, area.top, pitch - 4, font * 1.3 + 2 * height + 1, 4);
     ctx.fillStyle = palette.css('canvas');
     ctx.fill();
+    ctx.lineWidth = 1;
+    ctx.strokeStyle = palette.css('border');
+    ctx.stroke();
     const most = Math.max(...counts);
     const hasGap = isGap(counts);
     const length = Math.max(6, (full * most) / top);

@@ -47,7 +47,7 @@ export function drawExchange(ctx, { panel, palette, cluster }) {
   if (scene.items.hasFigure) drawFigure(sheet, figure);
   drawRows(sheet, rows);
   if (isRoomy) {
-    const text = exchange.sent.length > 0 ? 'The keys before the exchange. Framed ones are sent.' : 'Their keys.';
+    const text = `The keys before the exchange.${exchange.sent.length > 0 ? ' Framed ones are sent.' : ''}`;
     write(sheet, text, { x: note.left + sheet.gutter, y: middleOf(note), color: 'text2', scale: 0.85 });
     drawTable(sheet, lines);
   } else {
