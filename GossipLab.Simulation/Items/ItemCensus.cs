@@ -54,8 +54,8 @@ public sealed class ItemCensus
     public int ReturnedItems => _records.Values.Count(record => record.Returned > 0);
 
     /// <summary>
-    /// Number of written values that are gone although no later writer had read them: they lost against a concurrent
-    /// write, or were lost with a disk.
+    /// Number of written values that no later writer had read, and that a concurrent write supersedes or that were
+    /// lost with a disk. Nodes that have not met the winning write yet may still hold them.
     /// </summary>
     public int LostWrites => _records.Values.Sum(record => record.LostWrites);
 
@@ -79,6 +79,10 @@ public sealed class ItemCensus
     /// <param name="item">The number of the item.</param>
     public IReadOnlyList<ItemVersion> NewestOf(int item) =>
         _records.TryGetValue(item, out var record) ? record.Newest : Of(new NodeId(0), item).Versions;
+
+    /// <summary>Returns the versions that clients have written to an item, the latest first.</summary>
+    /// <param name="item">The number of the item.</param>
+    public IEnumerable<ItemVersion> WritesOf(int item) => _records.GetValueOrDefault(item)?.Writes ?? [];
 
     /// <summary>Returns the number of running nodes that are up to date for an item.</summary>
     /// <param name="item">The number of the item.</param>

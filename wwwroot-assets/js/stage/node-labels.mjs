@@ -86,7 +86,7 @@ function placeTitles(ctx, picture, board) {
     const side = layout.ly[index] < 0 ? -1 : 1;
     const boxes = titlesOf(cluster, index).flatMap(text => [side, -side].map(down => {
       const size = { width: ctx.measureText(text).width, height };
-      const box = beside(centerOf(layout, index), [0, down], ringRadius(layout.r) + 3, size);
+      const box = beside(centerOf(layout, index), [0, down], ringRadius(layout.r) + 4.5, size);
       return { ...keptInside(layout, box), text };
     }));
     return board.place(boxes.filter(box => box.width <= most || box.text === boxes.at(-1).text));
