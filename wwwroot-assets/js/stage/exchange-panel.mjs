@@ -47,7 +47,7 @@ export function drawExchange(ctx, { panel, palette, cluster }) {
   if (scene.items.hasFigure) drawFigure(sheet, figure);
   drawRows(sheet, rows);
   if (isRoomy) {
-    const text = exchange.sent.length > 0 ? 'The keys before the exchange. Framed ones are sent.' : 'Their keys.';
+    const text = `The keys before the exchange.${exchange.sent.length > 0 ? ' Framed ones are sent.' : ''}`;
     write(sheet, text, { x: note.left + sheet.gutter, y: middleOf(note), color: 'text2', scale: 0.85 });
     drawTable(sheet, lines);
   } else {
@@ -78,14 +78,12 @@ function divide({ scene, font, gutter }, panel, isRoomy) {
 
 /** @param {Sheet} sheet @param {Area} area @param {boolean} isRoomy */
 function drawTitle(sheet, area, isRoomy) {
-  const { exchange, scene } = sheet;
-  const pair = exchange.nodes.map(node => nameOf(scene, node)).join(' and ');
-  const title = exchange.isOver ? `${pair} compared at ${exchange.time}` : `${pair} compare`;
+  const { exchange } = sheet;
   const y = area.top + sheet.font * 0.7;
   const side = isRoomy ? { color: 'text2', scale: 0.88 } : { weight: 700 };
   const used = write(sheet, isRoomy ? exchange.method : `total ${exchange.total}`,
     { x: area.left + area.width, y, align: 'right', ...side });
-  write(sheet, title, { x: area.left, y, weight: 700, scale: 1.1, maxWidth: area.width - used - 10 });
+  write(sheet, exchange.title, { x: area.left, y, weight: 700, scale: 1.1, maxWidth: area.width - used - 10 });
 }
 
 /** @param {Sheet} sheet @param {Area} area */
