@@ -26,7 +26,13 @@ const Sides = [
 /** The same at the frame of a tile, whose cells stay visible. @type {[number, number][]} */
 const TileSides = [[0.45, -0.94], [0.45, 0.94], [0.1, 0.94], [0.1, -0.94], [-0.1, 0.94], [-0.1, -0.94], [0.9, 0]];
 
-const sidesOf = layout => (layout.isSquare ? TileSides : Sides);
+/** In a row, a badge at a corner would be as near to the next tile. @type {[number, number][]} */
+const RowSides = [[0, 0.94], [0, -0.94]];
+
+function sidesOf({ isSquare, isRow }) {
+  if (!isSquare) return Sides;
+  return isRow ? RowSides : TileSides;
+}
 
 /**
  * Finds a place for the badge of each node. It does not depend on the belief, so that no badge moves when that changes.

@@ -49,7 +49,7 @@ export function layOutTiles(n, size, zones) {
 export const withTiles = layout =>
   ({ ...layout, r: Math.min(layout.r, squareGap(layout) * RingShare), isSquare: true });
 
-const nameHeightOf = size => 21 + (size.surround ?? 0) / 2;
+const nameHeightOf = size => 22 + (size.surround ?? 0) / 2;
 const maxHalfSideOf = size => MaxHalfSide * (1 + (size.surround ?? 0) / 60);
 
 /** Returns the least distance between two tiles, across or down. */
@@ -88,7 +88,7 @@ function grid(n, size, order, columns) {
   const rows = Math.ceil(n / columns);
   const layout = { ...empty('squares', n, size), isRow: rows === 1 && n > 2 };
   const name = nameHeightOf(size);
-  const across = (size.width - 4) / columns;
+  const across = (size.width - 10) / columns;
   const down = (size.height - 4) / rows;
   layout.r = Math.max(2, Math.min(maxHalfSideOf(size), across * (rows === 1 ? 0.44 : 0.4), (down - name - 6) / 2));
   order.forEach((index, place) => {
