@@ -1,3 +1,4 @@
+using System.Globalization;
 using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Benchmarks;
@@ -54,6 +55,11 @@ public sealed record RecordedSituation(string Path)
                     && !faults.Exists(fault => fault.Lasts && fault.Members.Contains(one.Key)
                         && fault.IsDown == (one.Value != Absence.Unreached)))
                 .Select(one => $"{one.Key} is named as {one.Value} at the end"),
+            .. diagnosis.Causes.SelectMany(cause => JudgeTimes(diagnosis, cause, faults)),
+            .. (diagnosis.State?.Absent ?? [])
+                .Where(one => one.Kind is Absence.Down or Absence.Left or Absence.Unreached)
+                .Where(one => !Fits(one.Since, faults.FindAll(fault => fault.Members.Contains(NameOf(one.Member)))))
+                .Select(one => $"not {one.Since}: {NameOf(one.Member)} is {one.Kind}"),
             .. diagnosis.Verdict == DiagnosisVerdict.Healthy && faults.Exists(fault => fault.Name != "leave")
                 ? ["healthy"] : Array.Empty<string>(),
         ];
@@ -66,12 +72,41 @@ public sealed record RecordedSituation(string Path)
                 || fault.Members.All(member => claims.Exists(one => one.Member == member && fault.Is(one.Cause.Kind)));
     }
 
-    private sealed record Fault(string Line, string Name, string[] Members, bool Lasts)
+    private static IEnumerable<string> JudgeTimes(ClusterDiagnosis diagnosis, LikelyCause cause, List<Fault> faults)
+    {
+        var names = cause.Members.Select(member => diagnosis.Log.Members[member].Name).ToList();
+        var own = faults.FindAll(fault => names.Exists(name => fault.Allows(cause, name)));
+        if (own.Count == 0 || cause.Kind == FaultKind.FailoverBlocked)
+        {
+            yield break;
+        }
+
+        if (!Fits(cause.Period.Start, own))
+        {
+            yield return $"not {cause.Period.Start}: {cause.Title}";
+        }
+
+        foreach (var name in cause.Affected.Select(member => diagnosis.Log.Members[member].Name))
+        {
+            if (!cause.Period.IsFlagHeld
+                && !faults.Exists(fault => fault.Lasts && (fault.Members.Contains(name) || fault.Allows(cause, name))))
+            {
+                yield return $"is over for {name}: {cause.Title}";
+            }
+        }
+    }
+
+    // The faults have only the time of day.
+    private static bool Fits(StatedTime stated, List<Fault> faults) => faults.Count == 0
+        || TimeJudge.Fits(stated, faults.Select(fault => fault.From + TimeSpan.FromDays(stated.At.Days)));
+
+    private sealed record Fault(string Line, string Name, string[] Members, TimeSpan From, bool Lasts)
     {
         public bool IsDown => Lasts && Name is "crash" or "freeze" or "leave";
 
-        public static Fault Read(string line) => line.Split(' ') is [var name, var members, _, var until]
-            ? new Fault(line, name, members.Split(','), until == "lasts")
+        public static Fault Read(string line) => line.Split(' ') is [var name, var members, var from, var until]
+            ? new Fault(line, name, members.Split(','), TimeSpan.Parse(from, CultureInfo.InvariantCulture),
+                until == "lasts")
             : throw new FormatException($"{line}: must be a fault, its members, and two times");
 
         public bool Is(FaultKind kind) => (Name, kind) switch

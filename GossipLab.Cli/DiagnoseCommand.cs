@@ -73,8 +73,10 @@ internal static class DiagnoseCommand
         kind = NameOf(cause.Kind),
         members = cause.Members.Select(member => log.Members[member].Name),
         from = IncidentPeriod.Write(cause.Period.From),
+        basis = NameOf(cause.Period.Basis),
         until = cause.Period.Until is { } end ? IncidentPeriod.Write(end) : null,
         status = NameOf(cause.Period.Status),
+        stillAffected = cause.Affected.Select(member => log.Members[member].Name),
         lastSeen = cause.Period.LastSeen is { } last ? IncidentPeriod.Write(last) : null,
         mayEndEarlier = cause.Period.MayEndEarlier,
         explainedShare = Math.Round(cause.Share, 3),
@@ -99,13 +101,15 @@ internal static class DiagnoseCommand
                 {
                     member = diagnosis.Log.Members[one.Member].Name,
                     kind = NameOf(one.Kind),
-                    since = IncidentPeriod.Write(one.Since),
+                    since = IncidentPeriod.Write(one.Since.At),
+                    basis = NameOf(one.Since.Basis),
                 }),
             },
             interruptions = diagnosis.Interruptions.Select(one => new
             {
                 members = one.Members.Select(member => diagnosis.Log.Members[member].Name),
                 from = IncidentPeriod.Write(one.From),
+                basis = NameOf(one.Basis),
                 until = one.Until is { } end ? IncidentPeriod.Write(end) : null,
                 ongoing = one.IsOngoing,
                 text = one.Text,

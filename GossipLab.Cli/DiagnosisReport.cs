@@ -19,7 +19,7 @@ internal static class DiagnosisReport
         text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
         foreach (var (index, cause) in diagnosis.Incidents.Index())
         {
-            text.Append(Line($"\nIncident {index + 1}, {diagnosis.Describe(cause.Period)}:"));
+            text.Append(Line($"\nIncident {index + 1}, {diagnosis.Describe(cause)}:"));
             text.Append(Line(cause.Title));
             cause.For.ToList().ForEach(evidence => Add(text, "+", evidence));
             cause.Against.ToList().ForEach(evidence => Add(text, "-", evidence));

@@ -90,6 +90,7 @@ public sealed record ClusterDiagnosis
         var causes = isQuiet ? [] : search.FindCauses();
         causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
         causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
+        causes.AddRange(RaftPort.FindFailed(facts, causes));
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
             return WithoutEvents(log);
@@ -102,7 +103,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(isExplained ? harmless : []);
         causes = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         causes = causes.ConvertAll(PartitionEnds.WithBound);
-        causes = causes.ConvertAll(cause => PartitionEnds.WithReturns(facts, OwnLines.Amend(facts, cause)));
+        causes = causes.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         causes = Consistency.WithoutContradictions(causes);
         var state = EndState.Of(facts, causes);
         if (isExplained && RaftPort.FindStopped(facts, state).ToList() is [_, ..] stopped)
@@ -134,7 +135,7 @@ public sealed record ClusterDiagnosis
                 .. causes.Select(one => Onsets.Amend(facts, Reservations.Add(facts, one)))
                     .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
-            Others = [.. unexplained, .. isExplained ? [] : harmless],
+            Others = [.. unexplained.Concat(isExplained ? [] : harmless).Select(one => Onsets.Amend(facts, one))],
             State = state,
             Interruptions = InterruptionSearch.Find(facts, state),
             Outages = facts.AllOutages,
@@ -144,9 +145,19 @@ public sealed record ClusterDiagnosis
     }
 
     /// <summary>Returns the times of an incident. One that lasts is known to do so only until the last line.</summary>
-    /// <param name="period">The period of one of the incidents.</param>
-    public string Describe(IncidentPeriod period) => period.Status == IncidentStatus.Ongoing && State is { } state
-        ? $"{period} as of the last line at {LogTime.Write(state.At)}" : $"{period}";
+    /// <param name="incident">One of the incidents.</param>
+    public string Describe(LikelyCause incident)
+    {
+        ArgumentNullException.ThrowIfNull(incident);
+        if (incident.Period.Status != IncidentStatus.Ongoing || State is not { } state)
+        {
+            return $"{incident.Period}";
+        }
+
+        var whom = incident.Returned.Count == 0
+            ? "" : $" for {LogFacts.List([.. incident.Affected.Select(member => Log.Members[member].Name)])}";
+        return $"{incident.Period}{whom} as of the last line at {LogTime.Write(state.At)}";
+    }
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
     public ClusterDiagnosis WithSimulation() => ReplayCheck.Run(this) switch

@@ -27,11 +27,9 @@ internal static class Consequences
             if (later.Find(found => found.Kind == LogEventKind.Promoted) is { Kind: LogEventKind.Promoted } won
                 && !(won.At > ok?.At + Moment) && !HasOtherPrimaryFailed(facts, members, from, won.At))
             {
-                var noticed = facts.Within(from, down.At)
+                var flagged = facts.Within(from, down.At)
                     .FirstOf(found => IsVerdict(found) && ReasonsOf(facts, down).Contains(found.Subject))?.At ?? from;
-                yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over at "
-                    + $"{LogTime.Write(won.At)}, {LogFacts.Seconds(won.At - noticed)} after the failure was noticed. "
-                    + "Requests may have failed before it was noticed.", found => found == won);
+                yield return facts.Cite(DescribeFailover(facts, won, flagged), found => found == won);
             }
 
             if (!HasOtherPrimaryFailed(facts, members, from, ok?.At ?? facts.End))
@@ -70,6 +68,23 @@ internal static class Consequences
     /// <summary>Returns the sentence for the result of <see cref="FindEmptied"/>.</summary>
     public static string LossOf(LogFacts facts, LogEvent emptied) =>
         $"The replica {facts.NameOf(emptied.Author)} then flushed its data and loaded 0 keys.";
+
+    // The verdict comes a timeout after the failure, and much later if there was no majority.
+    private static string DescribeFailover(LogFacts facts, LogEvent won, TimeSpan flagged)
+    {
+        var text = $"Failover: the replica {facts.NameOf(won.Author)} took over at {LogTime.Write(won.At)}, "
+            + $"{LogFacts.Seconds(won.At - flagged)} after its primary was flagged";
+        var first = facts.By(won.Author, TimeSpan.MinValue, flagged).Reverse()
+            .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
+            .LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
+        if (first is not { } loss)
+        {
+            return $"{text}. A node is flagged only after it has been silent for cluster-node-timeout.";
+        }
+
+        var bound = loss.Kind == LogEventKind.PrimaryLost ? "" : "at least ";
+        return $"{text}, and {bound}{LogFacts.Seconds(won.At - loss.At)} after it had lost the connection to it.";
+    }
 
     // A primary can be away for longer than a timeout before a majority agrees. Then only its replica shows the time.
     private static IEnumerable<LogEvidence> OfUnnoticedRestart(LogFacts facts, LogEvent restart)

@@ -49,8 +49,8 @@ public enum Absence
 /// <summary>A member that takes no part at the end of the logs.</summary>
 /// <param name="Member">Index of the member.</param>
 /// <param name="Kind">What the logs show about it.</param>
-/// <param name="Since">Time of the first line that shows it.</param>
-public sealed record AbsentMember(int Member, Absence Kind, TimeSpan Since);
+/// <param name="Since">The first line that shows it, and what that tells about its start.</param>
+public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since);
 
 /// <summary>Who is missing at the end of the logs.</summary>
 /// <param name="At">Time of the last line of all logs.</param>
@@ -86,7 +86,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             from cause in causes
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
-            select new AbsentMember(member, Absence.Down, cause.Period.From));
+            select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
         absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         var flagged = Recoveries.FindStillFlagged(facts, absent);
@@ -107,7 +107,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
-        text = string.Join(' ', DescribeSilence(facts, absent).Prepend(text));
+        text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
         if (awake.Length > 0)
         {
             text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";
@@ -208,29 +208,26 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         if (kind == Absence.ListedAsFailed && Removals.FindForced(facts, outage) is { } removal)
         {
-            return new AbsentMember(outage.Member, Absence.Removed, removal.At);
+            return new AbsentMember(outage.Member, Absence.Removed, new(removal.At, TimeBasis.Noticed));
         }
 
         if (kind == Absence.ListedAsFailed && IsOnlyInferred(facts, outage))
         {
-            return member.Last > outage.From ? null
-                : new AbsentMember(outage.Member, Absence.Silent, member.Last ?? outage.From);
+            return member.Last > outage.From ? null : SilentMembers.Of(facts, outage.Member);
         }
 
-        var isOnlyEnd = cause is { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown, Outages.Count: 1 };
-        var since = isOnlyEnd && cause?.Members.Count == 1 ? cause.Period.From : outage.From;
-        var onset = kind == Absence.Down && shutdown is null ? Onsets.Of(facts, outage) : outage.From;
-        if (onset > outage.From)
+        if (kind is not { } absence)
         {
-            since = onset;
+            return null;
         }
 
-        if (kind == Absence.Down && shutdown?.At > since)
+        var since = absence switch
         {
-            since = shutdown.Value.At;
-        }
-
-        return kind is { } absence ? new AbsentMember(outage.Member, absence, back?.At ?? since) : null;
+            _ when back is { } start => new StatedTime(start.At, TimeBasis.Exact),
+            Absence.Down => Onsets.OfEnd(facts, outage, cause),
+            _ => Onsets.OfAbsence(facts, outage),
+        };
+        return new AbsentMember(outage.Member, absence, since);
     }
 
     // A fault of other members explains only what they believe, and only while it lasts.
@@ -267,12 +264,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static bool HasFallenSilent(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last
         > (facts.Log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue);
 
-    private static IEnumerable<string> DescribeSilence(LogFacts facts, List<AbsentMember> absent)
+    private static IEnumerable<string> DescribeSilence(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
+        var ran = causes.Where(cause => cause is { Kind: FaultKind.Partition or FaultKind.SendRefused })
+            .Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
         int[] silent =
         [
-            .. absent.Where(one => one.Kind == Absence.Unreached).Select(one => one.Member)
-                .Where(member => HasFallenSilent(facts, member)),
+            .. absent.Where(one => one.Kind == Absence.Unreached
+                    || (one.Kind is Absence.ListedAsFailed or Absence.Removed && ran.Contains(one.Member)))
+                .Select(one => one.Member).Where(member => HasFallenSilent(facts, member)),
         ];
         if (silent.Length > 0)
         {
@@ -296,12 +297,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         };
         if (leaves is [.., var first])
         {
-            return new AbsentMember(member, kind, first.At);
+            return new AbsentMember(member, kind, Onsets.OfShutdown(facts, first));
         }
 
         // Others can list it as alive again while it shuts down.
         return OwnLines.FindFinalShutdown(facts, member) is { } stop
-            ? new AbsentMember(member, Absence.Left, stop.At) : FindNotRejoined(facts, member);
+            ? new AbsentMember(member, Absence.Left, Onsets.OfShutdown(facts, stop)) : FindNotRejoined(facts, member);
     }
 
     // Nobody misses a member that has left, or tries to reach it.
@@ -322,7 +323,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var from = at - MaxJoin / 2;
         var hasCompany = facts.By(member, from, facts.End).Concat(facts.About(member, from, facts.End))
             .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
-        return hasCompany ? null : new AbsentMember(member, Absence.NotRejoined, at);
+        return hasCompany ? null : new AbsentMember(member, Absence.NotRejoined, new(at, TimeBasis.Exact));
     }
 
     // A member that is cut off tries all others, so its attempts alone do not count.
@@ -343,7 +344,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. from own in attempts
                let authors = own.Select(found => found.Author).ToHashSet()
                where authors.Count > 1 || !authors.IsSubsetOf(missing)
-               select new AbsentMember(own[0].Subject, Absence.FailedEarlier, own[^1].At),
+               select new AbsentMember(own[0].Subject, Absence.FailedEarlier, new(own[^1].At, TimeBasis.Open)),
         ];
     }
 
@@ -401,8 +402,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         if (same[0].Kind == Absence.Silent)
         {
-            var last = LogTime.Write(same.Max(absent => absent.Since));
-            return $"{names} {(isOne ? "has" : "have")} written nothing since {last}, and may be down";
+            var last = same.Select(absent => absent.Since).MaxBy(since => since.At);
+            return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down";
         }
 
         if (same[0].Kind == Absence.Disputed)
@@ -437,9 +438,31 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };
-        var when = same[0].Kind == Absence.FailedEarlier ? "since before" : "since";
-        return isOne ? $"{names} {one} ({when} {LogTime.Write(same[0].Since)})" : $"{names} {several}";
+        var times = same.ConvertAll(absent => DescribeStart(facts, absent));
+        if (times.Distinct().Count() == 1)
+        {
+            return $"{names} {(isOne ? one : several)} ({times[0]})";
+        }
+
+        var dated = same.Zip(times, (absent, time) => $"{facts.NameOf(absent.Member)} ({time})");
+        return $"{LogFacts.List([.. dated])} {several}";
 
         bool WritesOn(int member) => facts.Log.Members[member].HasLog && !HasFallenSilent(facts, member);
+    }
+
+    private static string DescribeStart(LogFacts facts, AbsentMember absent)
+    {
+        if (absent.Kind == Absence.Removed)
+        {
+            return $"by {LogTime.Write(absent.Since.At)}";
+        }
+
+        if (absent.Kind is Absence.Replaced or Absence.NotRejoined
+            || Onsets.FindEarlierMiss(facts, absent.Member, absent.Since.At) is not { } missed)
+        {
+            return $"{absent.Since}";
+        }
+
+        return $"{absent.Since}; missed already at {LogTime.Write(missed)}, and not back since";
     }
 }

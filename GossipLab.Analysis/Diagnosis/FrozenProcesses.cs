@@ -135,7 +135,7 @@ internal static class FrozenProcesses
         var outage = freezes[0];
         var member = outage.Member;
         var name = facts.NameOf(outage.Member);
-        var seconds = (int)(outage.End - Onsets.Of(facts, outage)).TotalSeconds;
+        var seconds = (int)(outage.End - Onsets.Of(facts, outage, isFreeze: true)).TotalSeconds;
         var duration = LogFacts.Count(Math.Max(1, seconds), "second");
         var evidence = new List<LogEvidence>
         {

@@ -24,8 +24,8 @@ internal static class HeldFlags
 
     /// <summary>Returns the reservation for members that may have woken up.</summary>
     public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members) =>
-        $"{facts.NamesOf(members)} may be back already: a primary that wakes up and was not replaced writes no line, "
-        + "and keeps its flag for twice cluster-node-timeout. Ask it with PING.";
+        $"{facts.NamesOf(members)} may be back already, if it is a primary: one that wakes up and was not replaced "
+        + "writes no line, and keeps its flag for twice cluster-node-timeout. Ask it with PING.";
 
     /// <summary>Returns how long a member was flagged: a lower bound if some nodes kept the flag for longer.</summary>
     public static string DescribeDuration(LogFacts facts, LogOutage outage)
@@ -34,7 +34,9 @@ internal static class HeldFlags
             || outage.Listers.Any(lister => MajorityLosses.ListsAsFailed(
                 facts.By(lister, outage.From, facts.End).Where(found => !found.IsFailure || found.At <= outage.To),
                 outage.Member)));
-        return $"for {(isLonger ? "at least " : "")}{LogFacts.Seconds(outage.End - outage.From)}";
+        var from = outage.FirstFailure?.At ?? outage.From;
+        var isBound = isLonger || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
+        return $"for {(isBound ? "at least " : "")}{LogFacts.Seconds(outage.End - from)}";
     }
 
     /// <summary>Adds to an incident how its flags differ from the time of its fault.</summary>
@@ -57,7 +59,7 @@ internal static class HeldFlags
 
         if (cause.Members.Any(member => MayBeAwake(facts, cause, member)))
         {
-            const string Doubt = "A hang may be over already: a primary that wakes up can keep its flag.";
+            const string Doubt = "If it is a primary, a hang may be over already: it can keep its flag after that.";
             return amended with { Title = $"{amended.Title} {Doubt}" };
         }
 
@@ -79,8 +81,8 @@ internal static class HeldFlags
             until = FindLastClear(facts, outages[^1])?.At ?? until;
         }
 
-        var isHeld = outages.Exists(outage =>
-            state.Absent.Contains(new AbsentMember(outage.Member, Absence.StillFlagged, outage.From)));
+        var isHeld = outages.Exists(outage => state.Absent.Contains(
+            new AbsentMember(outage.Member, Absence.StillFlagged, Onsets.OfAbsence(facts, outage))));
         var mayEndEarlier = cause.Period.MayEndEarlier
             || (cause.Kind == FaultKind.FrozenProcess && outages.Exists(outage => MayKeepSlots(facts, outage)));
         var period = cause.Period with { Until = until, IsFlagHeld = isHeld, MayEndEarlier = mayEndEarlier };

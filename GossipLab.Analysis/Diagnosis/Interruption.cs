@@ -7,6 +7,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="IsOngoing">Whether it lasts at the end of the logs. False also if the lines do not tell.</param>
 public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, TimeSpan? Until, bool IsOngoing)
 {
+    /// <summary>What <see cref="From"/> tells about the real start.</summary>
+    public TimeBasis Basis { get; init; }
+
     /// <summary>The same as sentences.</summary>
     public string Text { get; init; } = "";
 }
@@ -48,7 +51,9 @@ internal static class InterruptionSearch
         var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
             .OrderByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
         var serverless = Longest(Group(FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling), IsSameGap));
-        var all = outages.Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same) })
+        var all = outages
+            .Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same), Basis = TimeBasis.Exact })
+            .Concat(FindEarlierRefusals(facts))
             .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
@@ -95,6 +100,29 @@ internal static class InterruptionSearch
         if (first is { } open)
         {
             yield return new Report(open, facts.End, Until: null, IsOngoing: true);
+        }
+    }
+
+    // A node reports only changes of its state. So one that begins to serve has refused commands until then.
+    private static IEnumerable<Interruption> FindEarlierRefusals(LogFacts facts)
+    {
+        var ends = facts.Authors
+            .Select(member => facts.By(member).FirstOf(found => MajorityLosses.IsRefusal(found) || found.Kind
+                is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed))
+            .OfType<LogEvent>().Where(found => found.Kind == LogEventKind.Available).OrderBy(found => found.At);
+        foreach (var same in LogFacts.Split(ends, SameStart).Take(MaxListed))
+        {
+            int[] members = [.. same.Select(found => found.Author).Order()];
+            var from = members.Min(member => facts.Log.Members[member].First).GetValueOrDefault();
+            var first = LogTime.Write(same[0].At);
+            var last = LogTime.Write(same[^1].At);
+            var when = first == last ? last : $"times between {first} and {last}";
+            yield return new Interruption(members, from, same[^1].At, IsOngoing: false)
+            {
+                Basis = TimeBasis.Open,
+                Text = $"{facts.NamesOf(members)} refused commands until {when}, in an outage or during a start. That "
+                    + "began before these logs, so its length is unknown.",
+            };
         }
     }
 

@@ -120,6 +120,13 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>When the incident began and ended, as far as the logs tell.</summary>
     public IncidentPeriod Period { get; init; }
 
+    /// <summary>Those of its members that are back, although it is still going on for others.</summary>
+    public IReadOnlyList<int> Returned { get; init; } = [];
+
+    /// <summary>The members for which it is still going on; empty if it is not known to last.</summary>
+    public IReadOnlyList<int> Affected =>
+        Period.Status == IncidentStatus.Ongoing ? [.. Members.Except(Returned)] : [];
+
     /// <summary>Whether it is no fault.</summary>
     public bool IsHarmless => Kind is FaultKind.StrayTraffic or FaultKind.PlannedFailover or FaultKind.SingleInstance;
 
@@ -169,6 +176,12 @@ public enum IncidentStatus
 /// <param name="Until">Time of its end; null if the logs show none. See <see cref="Status"/>.</param>
 public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
 {
+    /// <summary>What <see cref="From"/> tells about the real start.</summary>
+    public TimeBasis Basis { get; init; }
+
+    /// <summary>The start with its basis.</summary>
+    public StatedTime Start => new(From, Basis);
+
     /// <summary>Whether the fault can have ended long before <see cref="Until"/>, when members met again.</summary>
     public bool MayEndEarlier { get; init; }
 
@@ -197,15 +210,13 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
     /// <summary>Returns the times of day, such as "16:23:45 to 16:24:24, now over".</summary>
     public override string ToString() => Until switch
     {
-        null when LastSeen is { } last =>
-            $"since {LogTime.Write(From)}, last seen at {LogTime.Write(last)}, not known to be over",
-        null => $"since {LogTime.Write(From)}, still going on",
-        { } end when IsFlagHeld =>
-            $"since {LogTime.Write(From)}, back by {LogTime.Write(end)}, but still flagged as failed",
-        { } end when LogTime.Write(end) == LogTime.Write(From) => $"at {LogTime.Write(From)}",
-        { } end when end.Days != From.Days =>
-            $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}{Bound}, now over",
-        { } end => $"{LogTime.Write(From)} to {LogTime.Write(end)}{Bound}, now over",
+        null when LastSeen is { } last => $"{Start}, last seen at {LogTime.Write(last)}, not known to be over",
+        null => $"{Start}, still going on",
+        { } end when IsFlagHeld => $"{Start}, back by {LogTime.Write(end)}, but still flagged as failed",
+        { } end when Write(end) != Write(From) || Basis == TimeBasis.Open =>
+            $"{Start.Until(end)}{Bound}, now over",
+        _ when Basis == TimeBasis.Exact => $"at {LogTime.Write(From)}",
+        _ => $"{Start}, now over",
     };
 }
 

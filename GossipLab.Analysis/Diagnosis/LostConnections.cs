@@ -14,6 +14,14 @@ internal sealed class LostConnections(LogFacts facts)
 
     private List<LogEvent> Losses => field ??= [.. FindLosses()];
 
+    // The first refusal of each time in which a replica is without its primary.
+    private List<LogEvent> Refusals => field ??=
+        [.. facts.Authors.SelectMany(FindFirstRefusals).OrderBy(found => found.At).TakeLast(MaxLosses)];
+
+    /// <summary>Returns whether a failed member without a log had refused the replica that replaced it.</summary>
+    public bool HasEndedWithoutLog(LogOutage outage) =>
+        outage.IsOpen && !facts.Log.Members[outage.Member].HasFile && FindRefusalOfSuccessor(outage) is not null;
+
     /// <summary>Returns when the process ended; null unless each outage of that time has such a loss.</summary>
     public TimeSpan? FindEndOf(LogOutage outage)
     {
@@ -44,11 +52,13 @@ internal sealed class LostConnections(LogFacts facts)
     }
 
     /// <summary>Returns the line with which a replica lost a process that has ended; null if there is none.</summary>
-    public static LogEvent? FindFirstLoss(LogFacts facts, ProcessEnd end)
+    public LogEvent? FindFirstLoss(ProcessEnd end)
     {
         var loss = end switch
         {
             { Shutdown: not null } => null,
+            { Restart: not null, Outage: { } outage } when FindRefusalOfSuccessor(outage) is { } refusal =>
+                FindLossBeforeRefusal(facts, refusal.At) ?? refusal,
             { Restart: { } restart } => FindLossBeforeRestart(facts, restart),
             { EndedAt: { } at } => FindLossBeforeRefusal(facts, at),
             _ => null,
@@ -78,9 +88,35 @@ internal sealed class LostConnections(LogFacts facts)
     }
 
     // A replica is elected only if its primary is flagged. So if it knows of just one flag, that one refused it.
-    private LogEvent? FindRefusalOfSuccessor(LogOutage outage) => Losses.LastOf(loss =>
-        loss.Kind == LogEventKind.PrimaryRefused && IsBefore(loss, outage)
-        && !(facts.Log.Members[outage.Member].Last > loss.At) && IsSuccessor(loss, outage.Member));
+    private LogEvent? FindRefusalOfSuccessor(LogOutage outage) => Refusals.LastOf(refusal =>
+        IsBefore(refusal, outage) && IsSilentSince(refusal, outage) && IsSuccessor(refusal, outage.Member));
+
+    // Its next line, if it has one, is that of a new process.
+    private bool IsSilentSince(LogEvent refusal, LogOutage outage) =>
+        !(facts.Log.Members[outage.Member].Last > refusal.At)
+        || (facts.By(outage.Member, refusal.At, facts.End).FirstOrNull() is { Kind: LogEventKind.Started } start
+            && start.At > outage.From);
+
+    private IEnumerable<LogEvent> FindFirstRefusals(int member)
+    {
+        TimeSpan? previous = null;
+        foreach (var found in facts.By(member))
+        {
+            if (found.Kind == LogEventKind.Synchronized)
+            {
+                previous = null;
+            }
+            else if (found.Kind == LogEventKind.PrimaryRefused)
+            {
+                if (!(found.At - previous <= MaxDetection / 4))
+                {
+                    yield return found;
+                }
+
+                previous = found.At;
+            }
+        }
+    }
 
     private bool IsSuccessor(LogEvent refusal, int member)
     {
@@ -90,7 +126,8 @@ internal sealed class LostConnections(LogFacts facts)
         }
 
         var flagged = facts.By(refusal.Author, TimeSpan.MinValue, won.At).Where(found => found.IsFailure)
-            .Where(found => found.Kind != LogEventKind.Unheard).Select(found => found.Subject).Distinct().ToList();
+            .Where(found => found.Kind != LogEventKind.Unheard).Select(found => found.Subject).Distinct()
+            .Where(other => MajorityLosses.ListsAsFailed(facts.By(refusal.Author, TimeSpan.MinValue, won.At), other));
         return flagged.SequenceEqual([member]) && !facts.By(refusal.Author, refusal.At, won.At).Any(found =>
             found.Kind is LogEventKind.Synchronized or LogEventKind.FailoverRequested or LogEventKind.Started);
     }
@@ -111,11 +148,9 @@ internal sealed class LostConnections(LogFacts facts)
     {
         var reasons = new EventIndex(facts.Log, _ => 0, found => found.Kind is LogEventKind.Stopped
             or LogEventKind.Promoted or LogEventKind.ReplicationRefused or LogEventKind.Joined);
-        var refusals = facts.Authors.SelectMany(member => LogFacts.Split(
-            facts.By(member).Where(found => found.Kind == LogEventKind.PrimaryRefused), MaxDetection / 4));
         var closed = facts.Log.Events.Where(found => found.Kind == LogEventKind.ReplicaLost);
         return
-            from loss in refusals.Select(series => series[0]).Concat(closed).OrderBy(one => one.At).TakeLast(MaxLosses)
+            from loss in Refusals.Concat(closed).OrderBy(one => one.At).TakeLast(MaxLosses)
             where !reasons.Of(0, loss.At - Moment, loss.At + Moment).Any(reason => IsReason(reason, loss))
                 && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3)
                     .Any(next => next.Kind is LogEventKind.Synchronized or LogEventKind.ReplicaConnected)

@@ -32,7 +32,7 @@ internal static class MissedMembers
         int[] members = [.. outages.Select(outage => outage.Member).Distinct().Order()];
         var losses = outages.Select(outage => LossOf(facts, outage)).ToHashSet();
         var isAlone = !facts.AllOutages.Any(
-            other => !members.Contains(other.Member) && (other.From - first.From).Duration() < Together);
+            other => !members.Contains(other.Member) && (other.From - first.From).Duration() < Together / 4);
         var noticedAt = losses.Min(loss => loss?.At) ?? first.From;
         var isLate = noticedAt - first.From > MaxDelay;
         var names = facts.NamesOf(members);
@@ -40,11 +40,12 @@ internal static class MissedMembers
             + $"{LogFacts.Seconds(noticedAt - first.From)} before. Either it noticed that late, or a freeze came "
             + "first, or the clocks differ.";
         var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
+        var ran = members.Length == 1 ? "was running when it was" : "were running when they were";
         var when = isLate ? "Later" : "At the same time";
         var who = members.Length == 1 ? $"{when} it" : $"Each of {names}";
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
-            Title = isLate ? late : $"{names} kept running, cut off from the {majority}.",
+            Title = isLate ? late : $"{names} {ran} cut off from the {majority}.",
             Advice = Partitions.Advice,
             IsStated = true,
             For =

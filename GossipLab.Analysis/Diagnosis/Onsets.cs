@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Dates the end or the freeze of a process in logs with probes. The first suspicion can be too early for that: a
-/// member that is cut off suspects all others, also those that fail only later.
+/// Decides which start the answer states for an incident or an absence, and on what basis. The first suspicion can be
+/// too early: a member that is cut off suspects all others, also those that fail only later.
 /// </summary>
 internal static class Onsets
 {
@@ -12,8 +12,14 @@ internal static class Onsets
     // A member that is cut off can accuse another before it is accused itself.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns the time of the first accusation that tells something about the accused.</summary>
-    public static TimeSpan Of(LogFacts facts, LogOutage outage)
+    // A replica that has lost its primary tries it again within a second.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // A member that leaves goes on for some seconds before it writes that it ends.
+    private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the time of the first line that can be about the end or the freeze of a process.</summary>
+    public static TimeSpan Of(LogFacts facts, LogOutage outage, bool isFreeze)
     {
         if (!facts.Log.Program.ReportsProbes)
         {
@@ -23,36 +29,168 @@ internal static class Onsets
         // A process that writes its last lines still runs.
         var last = facts.Log.Members[outage.Member].Last;
         var from = outage.From;
-        if (last > from && last <= from + Noticing && outage.IsOpen)
+        var isEnding = last <= from + Noticing && outage.IsOpen;
+        var isOnlyEndKnown = LogCoverage.BeginsLate(facts, outage) && outage.ReturnedAt is null;
+        if (last > from && (isEnding || isOnlyEndKnown))
         {
             from = last.Value;
         }
 
-        // Those who are cut off together with it still know about it.
-        if (outage.IsWithinSide)
+        from = FindCredible(facts, outage, from) ?? from;
+        if (facts.Log.Members[outage.Member].HasFile)
         {
             return from;
         }
 
-        var first = facts.About(outage.Member, from, outage.To).FirstOf(found =>
-            (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found));
-        return first?.At ?? from;
+        // Without its log, it may have run cut off until a connection shows the state of its process.
+        var telling = isFreeze ? LogEventKind.ConnectionSilent : LogEventKind.ConnectionRefused;
+        var until = outage.IsOpen ? facts.End : outage.End;
+        var shown = facts.About(outage.Member, outage.From - Moment, until).Where(found => found.Kind == telling)
+            .Concat(isFreeze ? [] : RaftPort.During(facts, outage)).Min(found => (TimeSpan?)found.At);
+        return shown > from + Moment ? shown.Value : from;
     }
 
-    /// <summary>Returns the end or the freeze of processes with a start that no line contradicts.</summary>
+    /// <summary>Returns an incident with a start that no line contradicts, and with the basis of that start.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        var own = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
-        if (own.Count == 0
-            || cause.Kind is not (FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.FrozenProcess))
+        var from = StartOf(facts, cause);
+        var basis = cause switch
         {
-            return cause;
+            _ when IsStatedAt(facts, cause, from) => TimeBasis.Exact,
+            _ when MayFollowOtherFault(facts, cause, from) => TimeBasis.Missed,
+            _ => BoundOf(facts, cause.Members, from),
+        };
+        return cause with { Period = cause.Period with { From = from, Basis = basis } };
+    }
+
+    /// <summary>Returns since when the member of an outage is down.</summary>
+    public static StatedTime OfEnd(LogFacts facts, LogOutage outage, LikelyCause? cause)
+    {
+        if (OwnLines.FindFinalShutdown(facts, outage.Member) is { } shutdown)
+        {
+            return OfShutdown(facts, shutdown);
         }
 
-        var onset = own.Min(outage => Of(facts, outage));
-        var isLater = onset > own.Min(outage => outage.From) && onset > cause.Period.From;
-        return isLater && !(onset > cause.Period.Until) ? cause with { Period = cause.Period with { From = onset } }
-            : cause;
+        var isOnlyEnd = cause is { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown, Members.Count: 1 }
+            && (cause.Outages.Count == 1 || IsRefusedAt(facts, outage.Member, cause.Period.From));
+        if (cause is not null && isOnlyEnd)
+        {
+            return Amend(facts, cause).Period.Start;
+        }
+
+        return Bound(facts, outage.Member, Of(facts, outage, cause?.Kind == FaultKind.FrozenProcess));
+    }
+
+    /// <summary>Returns the time of a line about a shutdown or a leave, with its basis.</summary>
+    public static StatedTime OfShutdown(LogFacts facts, LogEvent line) =>
+        new(line.At, IsOwnEnd(facts, line) ? TimeBasis.Exact : TimeBasis.Noticed);
+
+    /// <summary>Returns since when the member of an outage is missed, whether it runs or not.</summary>
+    public static StatedTime OfAbsence(LogFacts facts, LogOutage outage) =>
+        Bound(facts, outage.Member, FindCredible(facts, outage, outage.From) ?? outage.From);
+
+    /// <summary>Returns when a member was missed well before a time, if it has not returned since.</summary>
+    public static TimeSpan? FindEarlierMiss(LogFacts facts, int member, TimeSpan before) => facts.OutagesOf(member)
+        .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
+        .Select(outage => FindCredible(facts, outage, outage.From)).FirstOrDefault(at => at < before - Noticing);
+
+    /// <summary>Returns a time at which the fault of a member had begun, but that is not its start.</summary>
+    public static StatedTime Bound(LogFacts facts, int member, TimeSpan at) => new(at, BoundOf(facts, [member], at));
+
+    private static TimeSpan? FindCredible(LogFacts facts, LogOutage outage, TimeSpan from)
+    {
+        // Those who are cut off together with it still know about it.
+        if (outage.IsWithinSide || !facts.Log.Program.ReportsProbes)
+        {
+            return from;
+        }
+
+        return facts.About(outage.Member, from, outage.To).FirstOf(found =>
+            (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found))?.At;
+    }
+
+    private static TimeSpan StartOf(LogFacts facts, LikelyCause cause)
+    {
+        var from = cause.Period.From;
+        var own = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
+        if (own.Count == 0 || IsRefusedAt(facts, own[0].Member, from))
+        {
+            return from;
+        }
+
+        var onset = cause.Kind switch
+        {
+            FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.FrozenProcess =>
+                own.Min(outage => Of(facts, outage, cause.Kind == FaultKind.FrozenProcess)),
+            FaultKind.Unknown => own.Min(outage => OfAbsence(facts, outage).At),
+            _ => from,
+        };
+        var isLater = onset > own.Min(outage => outage.From) && onset > from;
+        return isLater && !(onset > cause.Period.Until) ? onset : from;
+    }
+
+    private static bool IsRefusedAt(LogFacts facts, int member, TimeSpan at) =>
+        RaftPort.RefusalsOf(facts, member).Any(found => found.At == at);
+
+    // A restart shows that a process ended, and a lost majority that it ran cut off. Neither shows that this was
+    // already so when it was missed.
+    private static bool MayFollowOtherFault(LogFacts facts, LikelyCause cause, TimeSpan from)
+    {
+        if (cause.Kind == FaultKind.Partition)
+        {
+            return cause.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority)?.At > from + Noticing;
+        }
+
+        return cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
+            && cause.Downtimes.Any(down => down.Restart > from + Moment)
+            && !facts.Within(from - Moment, from + Moment).Any(found => found.Kind == LogEventKind.PrimaryRefused
+                || (found.Kind == LogEventKind.ConnectionRefused && cause.Members.Contains(found.Subject)));
+    }
+
+    // Only these lines are written in the moment in which something happens.
+    private static bool IsStatedAt(LogFacts facts, LikelyCause cause, TimeSpan at)
+    {
+        var lines = facts.Within(at, at);
+        return cause.Kind switch
+        {
+            FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart =>
+                lines.Any(found => IsOwnEnd(facts, found) ? cause.Members.Contains(found.Author) : IsClosed(found)),
+            FaultKind.FrozenProcess => cause.Problems.Any(found => found.Kind == LogEventKind.Paused),
+            FaultKind.PlannedFailover or FaultKind.StrayTraffic => true,
+            _ => false,
+        };
+
+        // A connection also ends after a timeout. Then the next attempt is not refused.
+        bool IsClosed(LogEvent found) => cause.Kind != FaultKind.Shutdown && (found.Kind == LogEventKind.ReplicaLost
+            || (found.Kind == LogEventKind.PrimaryLost
+                && facts.Next(found.Author, LogEventKind.PrimaryRefused, at)?.At - at <= Moment));
+    }
+
+    // A leave is reported only when it has spread. A log that begins late can lack one.
+    private static bool IsOwnEnd(LogFacts facts, LogEvent found)
+    {
+        if (found.Kind != LogEventKind.Stopped || !facts.Log.Program.ReportsProbes)
+        {
+            return found.Kind is LogEventKind.Crashed or LogEventKind.Stopped;
+        }
+
+        var before = facts.By(found.Author, found.At - MaxLeave, found.At);
+        var isCovered = facts.Log.Members[found.Author].First < found.At - MaxLeave
+            || before.Any(one => one.Kind == LogEventKind.Started);
+        return isCovered && OwnLines.BeginOf(facts, found) == found;
+    }
+
+    private static TimeBasis BoundOf(LogFacts facts, IReadOnlyList<int> members, TimeSpan at)
+    {
+        var wasWell = members.Count == 0 ? facts.Authors.Any(WasThere) : members.All(WasThere);
+        return wasWell ? TimeBasis.Noticed : TimeBasis.Open;
+
+        // A log that has the start of its process has every failure since.
+        bool WasThere(int member) => facts.Log.Members[member].First < at - Noticing
+            || facts.About(member, TimeSpan.MinValue, at - Moment)
+                .Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Started)
+            || (!facts.Log.Members[member].HasFile && !facts.Log.Program.ReportsProbes
+                && facts.Within(TimeSpan.MinValue, at).Any(found => found.Kind == LogEventKind.Identified));
     }
 
     private static bool IsMissedByMost(LogFacts facts, LogEvent accusation)

@@ -39,7 +39,7 @@ internal static class PartitionEnds
     /// </summary>
     public static IEnumerable<LogOutage> FindDoubted(LogFacts facts, LikelyCause cause)
     {
-        var returned = ReturnsOf(cause).Max(outage => (TimeSpan?)outage.End);
+        var returned = MemberReturns.Of(cause).Max(outage => (TimeSpan?)outage.End);
         return cause.Outages.Where(outage => IsSilentSince(outage, returned)
             || (outage.Next is { IsOpen: true } next && IsSilentSince(outage, next.From)));
 
@@ -50,29 +50,4 @@ internal static class PartitionEnds
     /// <summary>Marks the end of a partition as a bound. No line reports the repair, only the returns.</summary>
     public static LikelyCause WithBound(LikelyCause cause) => cause is { Kind: FaultKind.Partition, Period.Until: { } }
         ? cause with { Period = cause.Period with { MayEndEarlier = true } } : cause;
-
-    /// <summary>Adds to a partition that seems to last that some of its members have returned.</summary>
-    public static LikelyCause WithReturns(LogFacts facts, LikelyCause cause)
-    {
-        if (cause is not { Kind: FaultKind.Partition, Period.Until: null } || ReturnsOf(cause) is not [_, ..] returns)
-        {
-            return cause;
-        }
-
-        int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
-        var were = back.Length == 1 ? "was" : "were";
-        var at = LogTime.Write(returns.Max(outage => outage.End));
-        return cause with
-        {
-            Title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {at}, so the network may be "
-                + "repaired, and what is still missing may have another cause.",
-        };
-    }
-
-    private static List<LogOutage> ReturnsOf(LikelyCause cause)
-    {
-        var missing = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
-        var back = cause.Members.Except(missing).ToHashSet();
-        return [.. cause.Outages.Where(outage => outage.IsFailed && back.Contains(outage.Member))];
-    }
 }

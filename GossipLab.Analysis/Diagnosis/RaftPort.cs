@@ -36,7 +36,7 @@ internal static class RaftPort
     /// <summary>Returns an incident for each member that nobody misses, but that is silent and refuses.</summary>
     public static IEnumerable<LikelyCause> FindStopped(LogFacts facts, EndState state)
     {
-        foreach (var (member, _, last) in state.Absent.Where(one => one.Kind == Absence.Silent))
+        foreach (var (member, _, _) in state.Absent.Where(one => one.Kind == Absence.Silent))
         {
             var refusals = AfterLog(facts, member).ToList();
             if (refusals.Count == 0 || facts.End - refusals[^1].At > MaxPause)
@@ -44,19 +44,38 @@ internal static class RaftPort
                 continue;
             }
 
-            var first = refusals[0].At;
-            yield return new LikelyCause(FaultKind.StoppedProcess, [member])
-            {
-                Title = $"{facts.NameOf(member)} stopped between {LogTime.Write(last)}, when its log ends, and "
-                    + $"{LogTime.Write(first)}.",
-                Advice = StoppedProcesses.Advice,
-                IsStated = true,
-                From = first,
-                To = refusals[^1].At,
-                Period = new IncidentPeriod(first, Until: null),
-                For = [Cite(facts, refusals)],
-            };
+            yield return DescribeEnd(facts, member, refusals);
         }
+    }
+
+    /// <summary>Returns an incident for each failed member without a cause that is silent and refuses.</summary>
+    public static List<LikelyCause> FindFailed(LogFacts facts, List<LikelyCause> causes)
+    {
+        var lasting = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
+        var failed = facts.AllOutages.Except(causes.SelectMany(cause => cause.Outages))
+            .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && !lasting.Contains(outage.Member))
+            .GroupBy(outage => outage.Member);
+        var stopped = new List<LikelyCause>();
+        foreach (var outages in failed)
+        {
+            var member = outages.Key;
+            var outage = outages.Last();
+            var back = facts.About(member).LastOf(found => found.Kind == LogEventKind.Joined)?.At;
+            var refusals = During(facts, outage).Where(found => !(found.At <= back)).ToList();
+
+            // Without its log, only further refusals show that it was not started again.
+            if (refusals.Count == 0 || OwnLines.FindFinalShutdown(facts, member) is not null
+                || (!facts.Log.Members[member].HasFile && facts.End - refusals[^1].At > MaxPause))
+            {
+                continue;
+            }
+
+            var cause = facts.Explain(new Explanation(DescribeEnd(facts, member, refusals), found =>
+                found.Subject == member && found.At >= outage.From && ProcessEnds.CanExplain(found)));
+            stopped.Add(cause with { Outages = [outage] });
+        }
+
+        return stopped;
     }
 
     /// <summary>Returns the server with which connections time out without trouble of the gossip, if any.</summary>
@@ -101,6 +120,24 @@ internal static class RaftPort
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
         LinesOf(facts, refusals));
+
+    private static LikelyCause DescribeEnd(LogFacts facts, int member, List<LogEvent> refusals)
+    {
+        var first = refusals[0].At;
+        var when = facts.Log.Members[member].Last is { } last
+            ? $"stopped between {LogTime.Write(last)}, when its log ends, and" : "had stopped by";
+        return new LikelyCause(FaultKind.StoppedProcess, [member])
+        {
+            Title = $"{facts.NameOf(member)} {when} {LogTime.Write(first)}.",
+            Advice = StoppedProcesses.Advice,
+            IsStated = true,
+            From = first,
+            To = refusals[^1].At,
+            Period = new IncidentPeriod(first, Until: null),
+            For = [Cite(facts, refusals)],
+            Against = facts.Log.Members[member].HasFile ? [] : [StoppedProcesses.MayBeRejected],
+        };
+    }
 
     private static string[] LinesOf(LogFacts facts, List<LogEvent> events) =>
     [

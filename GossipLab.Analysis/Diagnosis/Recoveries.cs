@@ -54,7 +54,7 @@ internal static class Recoveries
                where !missing.Contains(outage.Member) && IsJustBack(facts, outage)
                    && present.Exists(other => HoldsFlag(facts, other, outage.Member))
                orderby outage.Member
-               select new AbsentMember(outage.Member, Absence.StillFlagged, outage.From),
+               select new AbsentMember(outage.Member, Absence.StillFlagged, Onsets.OfAbsence(facts, outage)),
         ];
     }
 

@@ -45,18 +45,31 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     {
         var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause);
         var period = cause.Period == default ? PeriodOf(facts, cause, outages, isRecent) : cause.Period;
-        var isPast = period.Status == IncidentStatus.Over || (period.Status == IncidentStatus.Unknown && !isRecent);
+
+        // The present tense has to hold for each member.
+        var back = MemberReturns.Of(cause).DistinctBy(outage => outage.Member).Count();
+        var isPast = period.Status == IncidentStatus.Over || (period.Status == IncidentStatus.Unknown && !isRecent)
+            || (back > 0 && back < cause.Members.Count);
         return cause with { Period = period, Title = isPast ? PastTitle : cause.Title };
     }
 
-    // Servers that have lost each other in the second pool only write their attempts to reconnect.
     private static TimeSpan LastSignOf(LogFacts facts, LikelyCause cause)
     {
+        // The others miss a member in the same way after it has ended, so only its own lines show this fault.
+        if (cause.Kind == FaultKind.SendRefused)
+        {
+            var failed = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member)
+                .Intersect(cause.Members).ToHashSet();
+            return cause.Problems.LastOf(found => found.Kind == LogEventKind.SendRefused
+                || failed.Contains(found.Author))?.At ?? cause.To;
+        }
+
         if (cause.Kind != FaultKind.SecondPool)
         {
             return cause.To;
         }
 
+        // Servers that have lost each other in the second pool only write their attempts to reconnect.
         var lost = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member).ToHashSet();
         return facts.Within(cause.To, facts.End)
             .LastOf(found => found is { IsReconnect: true, IsSecondPool: true } && lost.Contains(found.Subject))?.At

@@ -18,18 +18,22 @@ internal static class SilentMembers
         .. from member in facts.Authors
            let last = facts.Log.Members[member].Last.GetValueOrDefault()
            where !absent.Contains(member) && facts.End - last > Moment && IsSilent(facts, member, last)
-           select new AbsentMember(member, Absence.Silent, last),
+           select Of(facts, member),
         .. FindWithEmptyLog(facts, absent),
     ];
 
-    // An empty log has no line since the others begin.
-    private static IEnumerable<AbsentMember> FindWithEmptyLog(LogFacts facts, HashSet<int> absent)
+    /// <summary>Returns a silent member. An empty log has no line since the others begin, or for longer.</summary>
+    public static AbsentMember Of(LogFacts facts, int member)
     {
-        var start = facts.Log.Members.Min(member => member.First).GetValueOrDefault();
-        return from member in Enumerable.Range(0, facts.MemberCount).Except(facts.Authors).Except(absent)
-               where IsStillUnheard(facts, member, TimeSpan.MinValue)
-               select new AbsentMember(member, Absence.Silent, start);
+        var since = facts.Log.Members[member].Last is { } last ? new StatedTime(last, TimeBasis.Exact)
+            : new StatedTime(facts.Log.Members.Min(one => one.First).GetValueOrDefault(), TimeBasis.Open);
+        return new AbsentMember(member, Absence.Silent, since);
     }
+
+    private static IEnumerable<AbsentMember> FindWithEmptyLog(LogFacts facts, HashSet<int> absent) =>
+        from member in Enumerable.Range(0, facts.MemberCount).Except(facts.Authors).Except(absent)
+        where IsStillUnheard(facts, member, TimeSpan.MinValue)
+        select Of(facts, member);
 
     private static bool IsSilent(LogFacts facts, int member, TimeSpan last)
     {

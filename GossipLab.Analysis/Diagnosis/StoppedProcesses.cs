@@ -12,6 +12,10 @@ internal static class StoppedProcesses
     public const string LateLog =
         "A log that begins with the restart, or just before, does not tell whether a crash or a shutdown came first.";
 
+    /// <summary>The reservation for an end that only refused connections show.</summary>
+    public static readonly LogEvidence MayBeRejected =
+        new("Its log is missing. A firewall that rejects connections causes the same lines.", []);
+
     private const int ManyMembers = 3;
     private const int MaxCitedEnds = 8;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
@@ -34,15 +38,16 @@ internal static class StoppedProcesses
 
         int[] members = [.. ends.Select(end => end.Member).Distinct().Order()];
         var isStated = ends.Exists(end => end.Restart is not null || end.Shutdown is not null || end.IsRefusing);
+        var lost = new LostConnections(facts);
         var cause = Describe(facts, ends, members) with
         {
-            For = [.. Evidence(facts, ends), .. ConsequencesOf(facts, ends)],
+            For = [.. Evidence(facts, ends, lost), .. ConsequencesOf(facts, ends)],
             IsStated = isStated,
-            Period = new IncidentPeriod(ends.Min(end => LostConnections.FindFirstLoss(facts, end)?.At ?? end.Start),
+            Period = new IncidentPeriod(ends.Min(end => lost.FindFirstLoss(end)?.At ?? end.Start),
                 ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
             Downtimes = [.. ends.DistinctBy(end => end.Member).Select(end => (end.Member, end.From, end.Restart?.At))],
             Rivals = isStated ? [] : [FaultKind.Partition],
-            Against = isStated ? [.. FindEarlierHang(facts, ends)] : [DescribeDoubt(facts, ends)],
+            Against = isStated ? [.. FindReservations(facts, ends)] : [DescribeDoubt(facts, ends)],
         };
         if (ends.TrueForAll(end => end is { MayHang: true, Outage: { } one } && LoneRefusals.MayBeRemovals(facts, one)))
         {
@@ -74,6 +79,10 @@ internal static class StoppedProcesses
             : facts.Cite("A replica is refused by its primary, so some process has ended. The line does not "
                 + "name it, and it is not certain that it belongs to this incident.", refusals.Contains);
     }
+
+    private static IEnumerable<LogEvidence> FindReservations(LogFacts facts, List<ProcessEnd> ends) =>
+        ends.Exists(end => end.EndedAt is not null && !facts.Log.Members[end.Member].HasFile)
+            ? [MayBeRejected] : FindEarlierHang(facts, ends);
 
     // A restart shows that the process ended, but not when.
     private static IEnumerable<LogEvidence> FindEarlierHang(LogFacts facts, List<ProcessEnd> ends) =>
@@ -254,7 +263,8 @@ internal static class StoppedProcesses
             {
                 yield return end with { Shutdown = shutdown };
             }
-            else if (restart is null && HasEnded(facts, outage, outages[outage.Member]))
+            else if (restart is null
+                && (HasEnded(facts, outage, outages[outage.Member]) || lost.HasEndedWithoutLog(outage)))
             {
                 var endedAt = lost.FindEndOf(outage);
                 var isRefusing = outage.IsRefusing || endedAt is not null || RaftPort.During(facts, outage).Any()
@@ -385,7 +395,7 @@ internal static class StoppedProcesses
         _ => false,
     };
 
-    private static IEnumerable<LogEvidence> Evidence(LogFacts facts, List<ProcessEnd> ends)
+    private static IEnumerable<LogEvidence> Evidence(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
         var periods = new ProcessEnds(ends, TimeSpan.Zero);
         var refused = facts.Log.Events.Count(IsRefused);
@@ -442,9 +452,9 @@ internal static class StoppedProcesses
                 $"The same holds for {LogFacts.Count(ended.Count - MaxCitedEnds, "more log")}.", []);
         }
 
-        if (ends.Exists(end => end.EndedAt is not null))
+        var first = ends.Select(lost.FindFirstLoss).OfType<LogEvent>().ToHashSet();
+        if (first.Count > 0 || ends.Exists(end => end.EndedAt is not null))
         {
-            var first = ends.Select(end => LostConnections.FindFirstLoss(facts, end)).ToHashSet();
             yield return facts.Cite("A replication connection was closed or refused, as when a process ends.", found =>
                 first.Contains(found) || (OwnLines.IsClosed(found) && ends.Exists(end => end.EndedAt == found.At)));
         }
@@ -453,47 +463,5 @@ internal static class StoppedProcesses
             found.Kind == LogEventKind.UnexpectedPing && found.Subject != found.Author && periods.Explain(found);
 
         bool IsRefused(LogEvent found) => found.Kind == LogEventKind.ConnectionRefused && periods.Explain(found);
-    }
-
-    // Tells whether a problem is in the time of an end, with one search in the ends of its subject.
-    private sealed class ProcessEnds(List<ProcessEnd> ends, TimeSpan before)
-    {
-        private readonly Dictionary<int, (TimeSpan[] From, TimeSpan[] To)> _byMember = ends.GroupBy(end => end.Member)
-            .ToDictionary(own => own.Key, own => (own.Select(end => end.From - before).ToArray(), Latest(own)));
-
-        // A member that answers over TCP runs, and one that reports a fault does too.
-        public static bool CanExplain(LogEvent found) =>
-            found.Kind == LogEventKind.Started
-            || (found.Kind != LogEventKind.OnlyTcpAnswered && found.Subject != found.Author);
-
-        public bool Explain(LogEvent found)
-        {
-            if (!CanExplain(found) || !_byMember.TryGetValue(found.Subject, out var times))
-            {
-                return false;
-            }
-
-            var next = Array.BinarySearch(times.From, found.At + TimeSpan.FromTicks(1));
-            if (next < 0)
-            {
-                next = ~next;
-            }
-
-            return next > 0 && found.At <= times.To[next - 1];
-        }
-
-        private static TimeSpan[] Latest(IEnumerable<ProcessEnd> own)
-        {
-            var latest = own.Select(end => end.To).ToArray();
-            for (var place = 1; place < latest.Length; place++)
-            {
-                if (latest[place] < latest[place - 1])
-                {
-                    latest[place] = latest[place - 1];
-                }
-            }
-
-            return latest;
-        }
     }
 }

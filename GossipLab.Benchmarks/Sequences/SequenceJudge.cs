@@ -47,6 +47,8 @@ internal sealed class SequenceJudge
     public List<string> FindWrong()
     {
         var wrong = Diagnosis.Causes.Select(JudgeCause).Concat(Absent.Select(JudgeAbsence)).OfType<string>().ToList();
+        wrong.AddRange(Diagnosis.Incidents.Select(JudgeStart).Concat(Absent.Select(JudgeStart)).OfType<string>());
+        wrong.AddRange(Diagnosis.Causes.SelectMany(JudgeAffected));
         if (!_excerpt.IsComplete)
         {
             return wrong;
@@ -118,6 +120,51 @@ internal sealed class SequenceJudge
         };
     }
 
+    // Any fault of a member can make it missed. A cause without its fault is already wrong for that reason.
+    private string? JudgeStart(LikelyCause incident)
+    {
+        var faults = incident.Kind != FaultKind.Unknown && incident.Period.Basis != TimeBasis.Missed
+            ? FaultsOf(incident)
+            : _faults.FindAll(fault => fault.Step.IsCut || incident.Members.Select(MemberOf).Any(fault.Stops));
+        return faults.Count == 0 || TimeJudge.Fits(incident.Period.Start, faults.Select(fault => fault.Step.At))
+            ? null : $"not {incident.Period.Start}: {incident.Title}";
+    }
+
+    private string? JudgeStart(AbsentMember absent)
+    {
+        var member = MemberOf(absent.Member);
+        var faults = _faults.FindAll(fault => absent.Kind switch
+        {
+            Absence.Down or Absence.Left => fault.Stops(member),
+            Absence.Unreached or Absence.ListedAsFailed => fault.Stops(member) || fault.Step.IsCut,
+            _ => false,
+        });
+        return faults.Count == 0 || TimeJudge.Fits(absent.Since, faults.Select(fault => fault.Step.At))
+            ? null : $"not {absent.Since}: {Diagnosis.Log.Members[absent.Member].Name} is {absent.Kind}";
+    }
+
+    // The claim is about the time of the last line. A member that others have seen back gets no allowance for a cut.
+    private IEnumerable<string> JudgeAffected(LikelyCause cause)
+    {
+        if (cause.Period.IsFlagHeld || cause.Kind == FaultKind.FailoverBlocked)
+        {
+            return [];
+        }
+
+        var at = Diagnosis.State?.At ?? _end;
+        return cause.Affected.Where(member => !IsAffected(member))
+            .Select(member => $"is over for {Diagnosis.Log.Members[member].Name}: {cause.Title}");
+
+        bool IsAffected(int member)
+        {
+            var isBack = Diagnosis.Outages.LastOrDefault(outage => outage.Member == member)
+                is { IsFailed: true, IsOpen: false };
+            var lag = Diagnosis.Log.Program.ReportsProbes && !isBack ? Reconnection : _notice;
+            return _faults.Exists(fault => fault.Step.IsCut ? fault.Overlaps(at - lag, _end)
+                : fault.Stops(MemberOf(member)) && fault.Overlaps(at - _notice, _end));
+        }
+    }
+
     // It was started without a contact in reach, and still had none when the answer last claims that.
     private bool CouldNotJoin(int member, IncidentPeriod period)
     {
@@ -163,7 +210,7 @@ internal sealed class SequenceJudge
         var isTrue = absent.Kind switch
         {
             Absence.Down when _excerpt.IsComplete
-                && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since + Moment) => false,
+                && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since.At + Moment) => false,
             Absence.Down => _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at - Moment, _end)),
             Absence.Left => !_excerpt.IsComplete || _faults.Exists(fault =>
                 fault.Stops(member) && fault.Step.IsExit && fault.Overlaps(at - Moment, _end)),

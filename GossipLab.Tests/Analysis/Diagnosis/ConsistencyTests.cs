@@ -39,9 +39,9 @@ public sealed class ConsistencyTests
     {
         var diagnosis = Of("consul-crash-within-a-side");
 
-        Assert.Contains("n4 and n5 are down", diagnosis.State?.Text);
+        Assert.Contains("n4 (since 10:07:39 or earlier) and n5 (noticed at 10:09:05) are down", diagnosis.State?.Text);
         Assert.StartsWith("n5 stopped.", diagnosis.Incidents[^1].Title);
-        Assert.Equal("since 10:09:05, still going on", $"{diagnosis.Incidents[^1].Period}");
+        Assert.Equal("noticed at 10:09:05, still going on", $"{diagnosis.Incidents[^1].Period}");
     }
 
     [Fact]
@@ -101,8 +101,8 @@ public sealed class ConsistencyTests
     }
 
     [Theory]
-    [InlineData("redis-removed-then-crash", "n1 seems to be down (since 10:19:39). n6 refuses commands.")]
-    [InlineData("redis-reset-then-crash", "n1 seems to be down (since 10:17:04).")]
+    [InlineData("redis-removed-then-crash", "n1 seems to be down (noticed at 10:19:39). n6 refuses commands.")]
+    [InlineData("redis-reset-then-crash", "n1 seems to be down (noticed at 10:17:04).")]
     [InlineData("redis-reset-then-crash", "n6 was taken out of the cluster at 10:16:52 (CLUSTER RESET).")]
     public void A_removal_does_not_date_a_later_crash(string log, string state) =>
         Assert.Contains(state, Of(log).State?.Text);

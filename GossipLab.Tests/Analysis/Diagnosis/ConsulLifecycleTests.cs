@@ -30,7 +30,7 @@ public sealed class ConsulLifecycleTests
     {
         var diagnosis = Of("force-leave");
 
-        Assert.Contains("client6 was taken for failed and removed (since 17:16:25)", diagnosis.State?.Text);
+        Assert.Contains("client6 was taken for failed and removed (by 17:16:25)", diagnosis.State?.Text);
         Assert.EndsWith("It was removed at 17:16:25, by force-leave or automatically.", diagnosis.Incidents[0].Title);
     }
 

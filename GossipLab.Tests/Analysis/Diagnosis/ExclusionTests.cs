@@ -17,8 +17,8 @@ public sealed class ExclusionTests
         Assert.Empty(failed.Split(' ').Except(AbsentIn(Diagnose(Read(log)))));
 
     [Theory]
-    [InlineData(BetweenKills, "12:54:34 to 12:55:29, now over")]
-    [InlineData(BeforeKills, "12:57:57 to 12:58:39, now over")]
+    [InlineData(BetweenKills, "noticed at 12:54:34, until 12:55:29, now over")]
+    [InlineData(BeforeKills, "noticed at 12:57:57, until 12:58:39, now over")]
     public void A_conflict_lasts_from_its_first_line_until_the_new_address_is_accepted(string log, string period)
     {
         var conflict = Assert.Single(Diagnose(Read(log)).Causes, cause => cause.Kind == FaultKind.NameConflict);

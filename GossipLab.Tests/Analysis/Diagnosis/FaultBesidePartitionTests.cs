@@ -21,8 +21,10 @@ public sealed class FaultBesidePartitionTests
     {
         var diagnosis = Of("consul-frozen-before-the-healing");
 
-        Assert.Equal("11:40:49 to 11:41:43 at the latest, now over", $"{diagnosis.Incidents[0].Period}");
-        Assert.EndsWith("n3 is down (since 11:41:16).", diagnosis.State?.Text);
+        Assert.Equal("noticed at 11:40:49, until 11:41:43 at the latest, now over", $"{diagnosis.Incidents[0].Period}");
+        Assert.EndsWith(
+            "n3 is down (noticed at 11:41:16; missed already at 11:40:51, and not back since).",
+            diagnosis.State?.Text);
     }
 
     [Theory]
@@ -41,7 +43,7 @@ public sealed class FaultBesidePartitionTests
 
     [Fact]
     public void A_freeze_that_lasts_does_not_begin_with_an_earlier_one() => Assert.Equal(
-        ["12:12:58 to 12:13:07, now over", "since 12:13:56, still going on"],
+        ["noticed at 12:12:58, until 12:13:07, now over", "noticed at 12:13:56, still going on"],
         Of("consul-frozen-twice").Incidents.Select(one => $"{one.Period}"));
 
     [Fact]
@@ -49,7 +51,7 @@ public sealed class FaultBesidePartitionTests
         Assert.DoesNotContain(Of("valkey-starts-without-majority").State!.Absent, one => one.Kind == Absence.Down);
 
     [Theory]
-    [InlineData("consul-starts-cut-off", "n6 is listed as failed (since 11:45:03).")]
+    [InlineData("consul-starts-cut-off", "n6 is listed as failed (noticed at 11:45:03).")]
     [InlineData("consul-left-and-starts-alone", "n1 was started again, but has not rejoined (since 11:41:49).")]
     public void A_start_is_no_return_until_the_others_report_one(string log, string state) =>
         Assert.EndsWith(state, Of(log).State?.Text);
@@ -57,9 +59,10 @@ public sealed class FaultBesidePartitionTests
     [Fact]
     public void The_old_list_of_a_member_that_wakes_up_does_not_revive_those_that_ended_meanwhile() => Assert.Equal(
         [
-            "11:48:08 to 11:50:28, now over", "11:48:48 to 11:49:34 at the latest, now over",
-            "since 11:49:33, still going on",
-            "since 11:49:41, still going on",
+            "noticed at 11:48:08, until 11:50:28, now over",
+            "noticed at 11:48:48, until 11:49:34 at the latest, now over",
+            "noticed at 11:49:33, still going on",
+            "noticed at 11:49:41, still going on",
         ],
         Of("consul-wakes-with-old-list").Incidents.Select(one => $"{one.Period}"));
 
@@ -102,13 +105,14 @@ public sealed class FaultBesidePartitionTests
     {
         var diagnosis = Of("redis-healed-while-one-is-frozen");
 
-        Assert.EndsWith("n2 and n4 are flagged as failed.", diagnosis.State?.Text);
+        Assert.Contains(
+            "n2 (noticed at 11:42:35) and n4 (noticed at 11:42:16) are flagged as failed.", diagnosis.State?.Text);
         Assert.Contains("n1 and n5 were reached again by 11:42:33", diagnosis.Incidents[0].Title);
     }
 
     [Fact]
     public void A_node_that_serves_again_is_no_longer_cut_off_although_no_log_clears_it() =>
-        Assert.EndsWith("11:41:49, n3 is flagged as failed (since 11:41:45).",
+        Assert.EndsWith("11:41:49, n3 is flagged as failed (noticed at 11:41:45).",
             Of("redis-return-without-witness").State?.Text);
 
     [Fact]

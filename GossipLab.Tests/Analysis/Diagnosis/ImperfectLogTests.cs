@@ -36,7 +36,7 @@ public sealed class ImperfectLogTests
 
     [Fact]
     public void A_quiet_member_is_not_down_because_one_that_is_cut_off_says_so() => Assert.Equal(
-        "At the end of the logs, 05:49:41, n5 runs, but is not reached (since 05:48:30).",
+        "At the end of the logs, 05:49:41, n5 runs, but is not reached (noticed at 05:48:30).",
         Between("consul-3", "00:00:00", "05:49:55").State?.Text);
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class ImperfectLogTests
     }
 
     [Theory]
-    [InlineData("consul-109", "06:20:35", "n4 is still listed as failed (since before ")]
+    [InlineData("consul-109", "06:20:35", "n4 is still listed as failed (since 06:")]
     [InlineData("consul-104", "06:19:06", "n2 is listed as failed in the WAN pool")]
     [InlineData("redis-14", "05:48:53", "Logs without their start cannot show one that failed earlier.")]
     public void Logs_that_begin_after_a_failure_do_not_say_that_nobody_is_missing(

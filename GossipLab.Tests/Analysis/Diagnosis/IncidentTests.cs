@@ -39,7 +39,7 @@ public sealed class IncidentTests
 
     [Fact]
     public void A_member_is_down_since_its_connections_closed_and_not_since_it_was_flagged() => Assert.Contains(
-        "r2 is down (since 16:11:06)", Of("redis-no-failover").State?.Text, StringComparison.Ordinal);
+        "r2 is down (noticed at 16:11:06)", Of("redis-no-failover").State?.Text, StringComparison.Ordinal);
 
     [Fact]
     public void Partitions_that_overlap_in_time_are_not_mistaken_for_others() =>
@@ -50,9 +50,9 @@ public sealed class IncidentTests
     {
         var diagnosis = Of("old-udp-then-crash");
 
-        Assert.Equal("At the end of the logs, 16:26:46, fir is down (since 16:25:57).", diagnosis.State?.Text);
+        Assert.Equal("At the end of the logs, 16:26:46, fir is down (noticed at 16:25:57).", diagnosis.State?.Text);
         Assert.Equal(
-            ["16:23:45 to 16:24:24, now over", "since 16:25:57, still going on"],
+            ["noticed at 16:23:45, until 16:24:24, now over", "noticed at 16:25:57, still going on"],
             diagnosis.Incidents.Select(incident => $"{incident.Period}"));
     }
 
@@ -168,8 +168,8 @@ public sealed class IncidentTests
     [Fact]
     public void A_log_of_Cassandra_tells_who_was_down_when_however_late_its_gossip_begins() => Assert.Equal(
         [
-            "10.61.0.13 was marked DOWN for 5 s. The logs do not tell why.",
-            "10.61.0.14 was marked DOWN for 0.2 s. The logs do not tell why.",
+            "10.61.0.13 was marked DOWN for at least 5 s. The logs do not tell why.",
+            "10.61.0.14 was marked DOWN for at least 0.2 s. The logs do not tell why.",
         ],
         Of("cassandra").Incidents.Select(incident => incident.Title));
 

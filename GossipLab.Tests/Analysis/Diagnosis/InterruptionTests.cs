@@ -25,7 +25,7 @@ public sealed class InterruptionTests
     [Fact]
     public void The_time_of_a_failover_says_from_when_it_counts() => Assert.Contains(
         Diagnose(Read("situations/redis-102")).Causes.SelectMany(cause => cause.For),
-        evidence => evidence.Text.Contains("0.6 s after the failure was noticed", StringComparison.Ordinal));
+        evidence => evidence.Text.Contains("0.6 s after its primary was flagged", StringComparison.Ordinal));
 
     [Fact]
     public void The_loss_of_a_leader_ends_with_the_next_election() => Assert.Equal(

@@ -15,7 +15,7 @@ public sealed class NodeReportTests
         var cause = Assert.Single(Diagnose(Read(Swap)).Causes, one => one.Kind == FaultKind.OldAddresses);
 
         Assert.StartsWith("n1 and n2 restarted at addresses that they had saved for other nodes", cause.Title);
-        Assert.Equal("since 17:12:05, still going on", $"{cause.Period}");
+        Assert.Equal("noticed at 17:12:05, still going on", $"{cause.Period}");
     }
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class NodeReportTests
         var evidence = Diagnose(Read(Crash)).Causes.SelectMany(cause => cause.For);
 
         Assert.Contains(diagnosis.Interruptions, one => one.Text.EndsWith("may have failed before that."));
-        Assert.Contains(evidence, one => one.Text.EndsWith("Requests may have failed before it was noticed."));
+        Assert.Contains(evidence, one => one.Text.EndsWith("after it had lost the connection to it."));
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class NodeReportTests
     {
         var state = Diagnose(Read("sequences/valkey-wiped-at-once")).State;
 
-        Assert.EndsWith("7f4a4ee8 (10.71.0.1:6379) is flagged as failed (since 17:15:54).", state?.Text);
+        Assert.EndsWith("7f4a4ee8 (10.71.0.1:6379) is flagged as failed (noticed at 17:15:54).", state?.Text);
     }
 
     [Fact]

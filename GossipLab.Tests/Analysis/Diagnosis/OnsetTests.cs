@@ -13,8 +13,8 @@ public sealed class OnsetTests
         var diagnosis = Diagnose(Read("sequences/consul-killed-after-a-false-suspicion"));
 
         var cause = Assert.Single(diagnosis.Causes, cause => cause.Title == "server2 stopped.");
-        Assert.Equal("since 20:09:45, still going on", $"{cause.Period}");
-        Assert.Contains("server2 is down (since 20:09:45)", diagnosis.State?.Text, StringComparison.Ordinal);
+        Assert.Equal("noticed at 20:09:45, still going on", $"{cause.Period}");
+        Assert.Contains("server2 is down (noticed at 20:09:45)", diagnosis.State?.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -27,7 +27,7 @@ public sealed class OnsetTests
         var absent = Assert.Single(Diagnose(log).State?.Absent ?? []);
 
         Assert.Equal(Absence.Down, absent.Kind);
-        Assert.True(absent.Since >= new DateTime(2026, 12, 29, 19, 53, 41, DateTimeKind.Utc) - DateTime.MinValue);
+        Assert.True(absent.Since.At >= new DateTime(2026, 12, 29, 19, 53, 41, DateTimeKind.Utc) - DateTime.MinValue);
     }
 
     [Fact]
@@ -36,6 +36,6 @@ public sealed class OnsetTests
         var diagnosis = Diagnose(Read("sequences/consul-raft-port-of-the-leader-blocked"));
 
         var cause = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.BlockedRaft);
-        Assert.StartsWith("since 20:11:44,", $"{cause.Period}", StringComparison.Ordinal);
+        Assert.StartsWith("noticed at 20:11:44,", $"{cause.Period}", StringComparison.Ordinal);
     }
 }

@@ -11,7 +11,7 @@ public sealed class OverlappingFaultTests
     {
         var cut = Assert.Single(Of("cut-beside-a-freeze").Causes, cause => cause.Kind == FaultKind.Partition);
 
-        Assert.Equal("14:49:13 to 14:49:32 at the latest, now over", $"{cut.Period}");
+        Assert.Equal("noticed at 14:49:13, until 14:49:32 at the latest, now over", $"{cut.Period}");
     }
 
     [Fact]
@@ -24,7 +24,9 @@ public sealed class OverlappingFaultTests
 
     [Fact]
     public void A_member_that_falls_silent_while_it_is_cut_off_is_not_said_to_run() =>
-        Assert.Contains("n2 and n6 are not reached", Of("frozen-while-cut-off").State?.Text);
+        Assert.Contains(
+            "n2 (noticed at 14:48:28) and n6 (noticed at 14:48:32) are not reached",
+            Of("frozen-while-cut-off").State?.Text);
 
     [Fact]
     public void Pings_that_arrive_over_TCP_when_a_cut_ends_do_not_show_blocked_UDP() =>

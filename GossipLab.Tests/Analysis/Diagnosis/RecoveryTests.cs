@@ -30,7 +30,7 @@ public sealed class RecoveryTests
 
     [Fact]
     public void Nodes_that_clear_a_flag_some_seconds_after_the_first_are_not_suspected() => Assert.StartsWith(
-        "At the end of the logs, 18:27:44, n1 runs, but is still flagged as failed (since 18:27:13). n2 and n4 "
+        "At the end of the logs, 18:27:44, n1 runs, but is still flagged as failed (noticed at 18:27:13). n2 and n4 "
             + "refuse commands. The flag",
         Between(Cut, until: "18:27:45").State?.Text);
 
@@ -40,7 +40,7 @@ public sealed class RecoveryTests
 
     [Fact]
     public void A_primary_that_restarts_keeps_its_flag() => Assert.Contains(
-        "n1 runs, but is still flagged as failed (since 18:35:06). n2, n3, n4 and n6 refuse commands. The flag",
+        "n1 runs, but is still flagged as failed (noticed at 18:35:06). n2, n3, n4 and n6 refuse commands. The flag",
         Between("redis-flag-outlasts-restart").State?.Text);
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class RecoveryTests
     {
         var diagnosis = Between("redis-script-killed");
 
-        Assert.Equal("18:22:40 to 18:23:00, now over", $"{Assert.Single(diagnosis.Causes).Period}");
+        Assert.Equal("noticed at 18:22:40, until 18:23:00, now over", $"{Assert.Single(diagnosis.Causes).Period}");
         Assert.Empty(diagnosis.Notes);
     }
 
@@ -126,7 +126,7 @@ public sealed class RecoveryTests
 
         Assert.Contains("n1 seems to be down", diagnosis.State?.Text);
         Assert.Contains("n1 may be back already", diagnosis.State?.Text);
-        Assert.Contains("A hang may be over already", Assert.Single(diagnosis.Causes).Title);
+        Assert.Contains("a hang may be over already", Assert.Single(diagnosis.Causes).Title);
     }
 
     [Theory]
@@ -163,7 +163,7 @@ public sealed class RecoveryTests
 
     [Theory]
     [InlineData("valkey-unflagged-restart-at-new-address", "18:24:49 to 18:25:11, now over")]
-    [InlineData("redis-restarted-replica-stays-replica", "since 18:21:41, still going on")]
+    [InlineData("redis-restarted-replica-stays-replica", "noticed at 18:21:41, still going on")]
     public void A_crash_is_dated_by_the_connection_that_its_replica_lost(string log, string period) =>
         Assert.Equal(period, $"{Between(log).Incidents[0].Period}");
 

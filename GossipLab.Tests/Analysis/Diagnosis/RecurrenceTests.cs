@@ -35,7 +35,7 @@ public sealed class RecurrenceTests
 
     [Fact]
     public void A_fault_whose_repair_leaves_no_line_is_last_seen() => Assert.Equal(
-        "since 18:32:05, last seen at 18:32:33, not known to be over",
+        "noticed at 18:32:05, last seen at 18:32:33, not known to be over",
         $"{CauseIn(Of("udp-blocked-then-repaired"), FaultKind.BlockedUdp).Period}");
 
     [Fact]

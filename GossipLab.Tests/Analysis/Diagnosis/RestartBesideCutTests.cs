@@ -29,6 +29,6 @@ public sealed class RestartBesideCutTests
         var causes = Diagnose(string.Join('\n', lines)).Causes;
 
         var restart = Assert.Single(causes, cause => cause.Kind == FaultKind.StoppedProcess);
-        Assert.StartsWith("13:28:18", $"{restart.Period}", StringComparison.Ordinal);
+        Assert.StartsWith("noticed at 13:28:18", $"{restart.Period}", StringComparison.Ordinal);
     }
 }

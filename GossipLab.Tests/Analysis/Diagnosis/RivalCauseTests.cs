@@ -48,7 +48,7 @@ public sealed class RivalCauseTests
         var diagnosis = Diagnose(Of(Join));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
-        Assert.Equal("18:32:38 to 18:32:53, now over", $"{Assert.Single(diagnosis.Incidents).Period}");
+        Assert.Equal("noticed at 18:32:38, until 18:32:53, now over", $"{Assert.Single(diagnosis.Incidents).Period}");
     }
 
     [Fact]
@@ -60,8 +60,8 @@ public sealed class RivalCauseTests
     {
         var diagnosis = Diagnose(Of("same-id-restarted"));
 
-        Assert.Equal("since 18:32:07, still going on as of the last line at 18:32:42",
-            diagnosis.Describe(diagnosis.Causes[0].Period));
+        Assert.Equal("since 18:32:07 or earlier, still going on as of the last line at 18:32:42",
+            diagnosis.Describe(diagnosis.Causes[0]));
         Assert.Contains(diagnosis.Notes, note => note.Contains("may be repaired by now"));
     }
 

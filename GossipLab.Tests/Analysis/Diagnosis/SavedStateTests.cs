@@ -26,7 +26,7 @@ public sealed class SavedStateTests
 
         Assert.Equal($"n1 failed to start at 12:02:00, because it could not load its {file}.", diagnosis.Summary);
         Assert.EndsWith(error, Assert.Single(Assert.Single(diagnosis.Causes).For).Lines[0]);
-        Assert.EndsWith("n1 is down (since 12:02:00).", diagnosis.State?.Text);
+        Assert.EndsWith("n1 is down (noticed at 12:02:00).", diagnosis.State?.Text);
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class SavedStateTests
     }
 
     [Fact]
-    public void A_later_start_ends_the_incident() => Assert.Contains("12:02:00 to 12:03:00, now over",
+    public void A_later_start_ends_the_incident() => Assert.Contains("noticed at 12:02:00, until 12:03:00, now over",
         Diagnose(Log("n1", Starting, Resumed, ShortRead, Starting, Resumed, Serving)).Causes
             .Select(cause => $"{cause.Period}"));
 

@@ -35,6 +35,31 @@ public sealed class SequenceJudgeTests : IDisposable
         Assert.Contains("until-3 | not named at the end: 41:15 Freeze n5", $"{_output}");
     }
 
+    [Fact]
+    public void The_judge_rejects_a_time_before_the_fault()
+    {
+        Judge("consul-frozen-before-the-healing", hour: 11,
+            [("Divide", [0, 2], 40, 58), ("Freeze", [2], 41, 15), ("Heal", [], 41, 41), ("End", [], 42, 30)]);
+
+        Assert.Contains("until-3 | not noticed at 11:40:", $"{_output}");
+    }
+
+    [Fact]
+    public void The_judge_rejects_a_fault_that_is_said_to_go_on_for_a_member_that_is_well()
+    {
+        Judge("consul-frozen-before-the-healing", hour: 11,
+        [
+            ("Divide", [0, 2], 40, 48), ("Freeze", [2], 41, 15), ("Resume", [2], 41, 20), ("End", [], 42, 30),
+        ]);
+
+        Assert.DoesNotContain("is over for", $"{_output}"); // It is still cut off.
+
+        Judge("consul-frozen-before-the-healing", hour: 11,
+            [("Freeze", [2], 41, 15), ("Resume", [2], 41, 20), ("End", [], 42, 30)]);
+
+        Assert.Contains("until-2 | is over for n3", $"{_output}");
+    }
+
     [Theory]
     [InlineData(4, false)]
     [InlineData(3, true)]

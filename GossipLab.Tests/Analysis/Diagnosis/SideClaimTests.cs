@@ -7,8 +7,8 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class SideClaimTests
 {
     [Fact]
-    public void A_server_that_cannot_send_pings_has_no_blocked_port_of_Raft() =>
-        Assert.Equal(FaultKind.SendRefused, Assert.Single(Of("one-log-cannot-send").Causes).Kind);
+    public void A_server_that_cannot_send_pings_has_no_blocked_port_of_Raft() => Assert.Equal(
+        [FaultKind.SendRefused, FaultKind.StoppedProcess], Of("one-log-cannot-send").Causes.Select(one => one.Kind));
 
     [Fact]
     public void A_suspicion_in_the_WAN_pool_is_not_denied() =>
@@ -31,7 +31,10 @@ public sealed class SideClaimTests
     {
         var diagnosis = Of("lone-accuser-without-start");
 
-        Assert.Contains("client6 and server2 are listed as failed only by client4", diagnosis.State?.Text);
+        Assert.Contains(
+            "client6 (since 19:41:20 or earlier) and server2 (since 19:41:11 or earlier) are listed as failed only by "
+                + "client4",
+            diagnosis.State?.Text);
         Assert.Contains("client4 alone accuses several members", diagnosis.Summary);
         Assert.All(diagnosis.Incidents, incident => Assert.StartsWith("client4 alone accuses", incident.Advice));
     }
@@ -68,7 +71,7 @@ public sealed class SideClaimTests
     {
         var refusal = Assert.Single(Of("frozen-then-cannot-send").Causes, one => one.Kind == FaultKind.SendRefused);
 
-        Assert.StartsWith("since 20:10:59", refusal.Period.ToString());
+        Assert.StartsWith("noticed at 20:10:59", refusal.Period.ToString());
     }
 
     [Fact]

@@ -110,8 +110,8 @@ internal static class DiagnoseText
         CultureInfo.InvariantCulture, $"{accuser} suspected {accused} {count.Suspicions:N0} times and got no "
             + $"answer to {count.FailedPings:N0} pings in time");
 
-    public static string When(ClusterDiagnosis diagnosis, IncidentPeriod period) =>
-        UiSentence.Of(diagnosis.Describe(period));
+    public static string When(ClusterDiagnosis diagnosis, LikelyCause incident) =>
+        UiSentence.Of(diagnosis.Describe(incident));
 
     public static string Heading(ClusterDiagnosis diagnosis) => diagnosis.Verdict switch
     {

@@ -1,0 +1,46 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Decides for each member of an incident whether it lasts. One that is out does not speak for all.</summary>
+internal static class MemberReturns
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns the outages of those members of an incident that had failed, and are back.</summary>
+    public static List<LogOutage> Of(LikelyCause cause)
+    {
+        var missing = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
+        var back = cause.Members.Except(missing).ToHashSet();
+        return [.. cause.Outages.Where(outage => outage.IsFailed && back.Contains(outage.Member))];
+    }
+
+    /// <summary>Takes the members that are back out of an incident that seems to last.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
+    {
+        var returns = Of(cause);
+        int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
+        int[] rest = [.. cause.Members.Except(back)];
+        var isPartition = cause.Kind == FaultKind.Partition;
+        if (cause.Period.Until is not null || back.Length == 0 || (rest.Length == 0 && !isPartition))
+        {
+            return cause;
+        }
+
+        var at = returns.Max(outage => outage.End);
+        var were = back.Length == 1 ? "was" : "were";
+        var title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {LogTime.Write(at)}";
+        if (!isPartition)
+        {
+            return cause with { Title = $"{title}.", Returned = back };
+        }
+
+        // Only a member that runs on after the return of the others shows that a part of the cut has remained.
+        var isShown = Array.Exists(rest, member => facts.Log.Members[member].Last > at + Moment);
+        var last = cause.To < at ? cause.To : at;
+        return cause with
+        {
+            Title = $"{title}, so the network may be repaired, and what is still missing may have another cause.",
+            Returned = back,
+            Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
+        };
+    }
+}

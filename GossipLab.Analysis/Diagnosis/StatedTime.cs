@@ -1,0 +1,49 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What a time in the logs tells about the start of a fault.</summary>
+public enum TimeBasis
+{
+    /// <summary>The fault was noticed then. It began earlier, by a time that the logs do not tell.</summary>
+    Noticed,
+
+    /// <summary>The fault began then: its member says so itself, or a connection to it was closed.</summary>
+    Exact,
+
+    /// <summary>No line shows that all was well before, so the fault can be much older than the logs.</summary>
+    Open,
+
+    /// <summary>Its member was missed then, perhaps because of another fault. This one can have begun later.</summary>
+    Missed,
+}
+
+/// <summary>The start of a fault or of a state. Its text claims no more than its basis allows.</summary>
+/// <param name="At">Time of the first line that shows it, since the start of year 1.</param>
+/// <param name="Basis">What that time tells about the real start.</param>
+public readonly record struct StatedTime(TimeSpan At, TimeBasis Basis)
+{
+    /// <summary>Returns the start of something that lasts, such as "noticed at 16:23:45".</summary>
+    public override string ToString() => Basis switch
+    {
+        TimeBasis.Exact => $"since {LogTime.Write(At)}",
+        TimeBasis.Open => $"since {LogTime.Write(At)} or earlier",
+        TimeBasis.Missed => $"missed at {LogTime.Write(At)}",
+        _ => $"noticed at {LogTime.Write(At)}",
+    };
+
+    /// <summary>Returns the time from this start to an end, such as "16:23:45 to 16:24:24".</summary>
+    internal string Until(TimeSpan end)
+    {
+        var isOneDay = end.Days == At.Days;
+        var from = Write(At);
+        var to = Write(end);
+        return Basis switch
+        {
+            TimeBasis.Exact => $"{from} to {to}",
+            TimeBasis.Open => $"{from} or earlier to {to}",
+            TimeBasis.Missed => $"missed at {from}, until {to}",
+            _ => $"noticed at {from}, until {to}",
+        };
+
+        string Write(TimeSpan time) => isOneDay ? LogTime.Write(time) : IncidentPeriod.Write(time).Replace('T', ' ');
+    }
+}
