@@ -37,7 +37,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>Number of members that the cluster should have.</summary>
     public int Expected { get; init; }
 
-    /// <summary>The names of the members that have failed.</summary>
+    /// <summary>The names of the members that the others take for failed. They may only be cut off.</summary>
     public IReadOnlyList<string> Down { get; init; } = [];
 
     /// <summary>The names of the members that answer, and about which others disagree.</summary>
@@ -52,8 +52,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>The headline, the names and the notes.</summary>
     public string Text => string.Join(' ', new[]
     {
-        Headline, Sentence("Down:", WithAddresses(Down)), Sentence("Disputed:", WithAddresses(Disputed)),
-        Sentence("No answer from", WithAddresses(Silent)),
+        Headline, Sentence("The members take for failed:", WithAddresses(Down)),
+        Sentence("Disputed:", WithAddresses(Disputed)), Sentence("No answer from", WithAddresses(Silent)),
     }.OfType<string>().Concat(Notes));
 
     // Of the members whose names are only ids.
@@ -82,7 +82,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             [
                 .. new[]
                 {
-                    MissingNote(facts, missing), facts.Outage, facts.Doubt,
+                    facts.Doubt, MissingNote(facts, missing), facts.Outage,
                     facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
                     Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
                     Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:",
@@ -96,12 +96,13 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
             _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
-            _ when facts is { MissingServers: > 0, Failed.Count: > 0 } =>
-                (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or missing."),
+            _ when facts is { MissingServers: > 0, Failed.Count: > 0 } => (VerdictKind.Down,
+                $"{Servers(facts.MissingServers)} missing, and at least {Share(down, all, "is", "are")} down or "
+                + "cut off."),
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
-                $"{Share(failed, all, "is", "are")} down, and {missing:N0} more {(missing == 1 ? "is" : "are")} "
-                + "missing."),
-            _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down."),
+                $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
+                + $"{(missing == 1 ? "is" : "are")} missing."),
+            _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off."),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
             { Disputed.Count: > 0 and var disputed } =>
@@ -143,6 +144,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return missing == 0 || facts.IsOutOfSight
             ? null : $"The cluster lists {Fewer(missing, "member")} than expected.";
     }
+
+    private static string Servers(int count) => count == 1 ? "1 server is" : $"{count:N0} servers are";
 
     private static string Fewer(int count, string noun) =>
         count == 1 ? $"1 {noun} fewer" : $"{count:N0} fewer {noun}s";

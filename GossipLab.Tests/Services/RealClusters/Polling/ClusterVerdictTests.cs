@@ -40,7 +40,8 @@ public sealed class ClusterVerdictTests
 
         WatchReport[] reports = [Round([Dead]), Round([Removed]), Round([])];
 
-        Assert.All(reports, report => Assert.Equal("Down: 1 of 3 members is down. Down: n2.", TextOf(report)));
+        Assert.All(reports, report => Assert.Equal(
+            "Down: 1 of 3 members is down or cut off. The members take for failed: n2.", TextOf(report)));
         var last = Round([Third], answering: Third);
         Assert.Equal(VerdictKind.Healthy, last.Verdict.Kind);
         var failure = Assert.Single(last.History);
@@ -64,7 +65,8 @@ public sealed class ClusterVerdictTests
         Assert.Equal("Healthy: All 2 members answer and agree.", TextOf(Round([Left])));
         _assessor = new MemberAssessor(_cluster) { Expected = 3 };
         Assert.Equal(
-            "Down: 1 of 3 members is down. The cluster lists 1 member fewer than expected.", TextOf(Round([Left])));
+            "Down: 1 of 3 members is down or cut off. The cluster lists 1 member fewer than expected.",
+            TextOf(Round([Left])));
     }
 
     [Fact]
@@ -72,7 +74,9 @@ public sealed class ClusterVerdictTests
     {
         _assessor = new MemberAssessor(_cluster) { Expected = 4 };
 
-        Assert.StartsWith("Down: 1 of 4 members is down, and 1 more is missing. Down: n2.", TextOf(Round([Dead])));
+        Assert.StartsWith(
+            "Down: 1 of 4 members is down or cut off, and 1 more is missing. The members take for failed: n2.",
+            TextOf(Round([Dead])));
     }
 
     [Fact]
@@ -85,7 +89,7 @@ public sealed class ClusterVerdictTests
     {
         _answer = _answer with { FailedNames = ["old"] };
 
-        Assert.Equal("Down: 1 of 3 members is down. Down: old.", TextOf(Round([])));
+        Assert.Equal("Down: 1 of 3 members is down or cut off. The members take for failed: old.", TextOf(Round([])));
     }
 
     [Fact]
@@ -93,8 +97,8 @@ public sealed class ClusterVerdictTests
     {
         var server = Third with { Servers = new ServerGroup("dc1", 3) };
 
-        Assert.Equal("Down: 2 of 5 members are down. The cluster lists 2 fewer servers than its bootstrap_expect. "
-            + "A server that was removed leaves no name in the list: look for it in the logs.",
+        Assert.Equal("Down: 2 of 5 members are down or cut off. The cluster lists 2 fewer servers than its "
+            + "bootstrap_expect. A server that was removed leaves no name in the list: look for it in the logs.",
             TextOf(Round([server], answering: server)));
     }
 
@@ -105,8 +109,9 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { FailedNames = ["old"] };
 
         Assert.Equal(
-            "Down: At least 2 of 5 members are down or missing. Down: old. The cluster lists 2 fewer servers than "
-                + "its bootstrap_expect. Members that are down can be among them.",
+            "Down: 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take for "
+                + "failed: old. The cluster lists 2 fewer servers than its bootstrap_expect. "
+                + "Members that are down can be among them.",
             TextOf(Round([server], answering: server)));
     }
 
@@ -116,7 +121,7 @@ public sealed class ClusterVerdictTests
         var server = Third with { Servers = new ServerGroup("dc1", 2) };
         _answer = _answer with { FailedNames = ["old"] };
 
-        Assert.StartsWith("Down: At least 1 of 4 members is down or missing.",
+        Assert.StartsWith("Down: 1 server is missing, and at least 1 of 4 members is down or cut off.",
             TextOf(Round([server], answering: server)), StringComparison.Ordinal);
     }
 
@@ -193,7 +198,7 @@ public sealed class ClusterVerdictTests
 
     [Fact]
     public void A_member_that_is_named_by_an_id_gets_its_address() =>
-        Assert.EndsWith("Down: n2 (10.0.0.1:3).", TextOf(Round([Dead with { IsNamedById = true }])));
+        Assert.EndsWith("take for failed: n2 (10.0.0.1:3).", TextOf(Round([Dead with { IsNamedById = true }])));
 
     [Fact]
     public void Replicas_without_a_link_are_named()
