@@ -34,7 +34,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
                 return ExitCode.Interrupted;
             }
 
-            var judged = IsCheck ? before : search.After ?? before;
+            var judged = search.After ?? before;
             reports.Add(new(group, Report(search, before), judged.Deaths == 0 ? ExitCode.Done : ExitCode.BreaksLimit));
             searches.Add(search);
         }
@@ -60,7 +60,8 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
 
         var replicas = Replicas ?? TimeoutSearch.UsualReplicas(nodes);
         return TimeoutSearch.FindError(detector, nodes, pauseSeconds, replicas) is { } error
-            ? throw new FormatException($"{Path}: {error}") : new(detector, nodes, pauseSeconds, replicas);
+            ? throw new FormatException($"{Path}: {error}")
+            : new(detector, nodes, pauseSeconds, replicas) { IsCheck = IsCheck };
     }
 
     private string Report(TimeoutSearch search, TimeoutFigures before)

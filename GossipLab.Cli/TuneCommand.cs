@@ -97,6 +97,11 @@ internal static class TuneCommand
 
     private static async Task<int> RunAsync(ParseResult given, Terminal terminal, CancellationToken interrupt)
     {
+        if (given.GetValue(Check) && given.GetValue(Write))
+        {
+            throw new FormatException("--write cannot be used with --check, which tries no other settings");
+        }
+
         var path = given.GetRequiredValue(File);
         var read = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength),
             given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, FindProgram(given),
@@ -188,11 +193,6 @@ internal static class TuneCommand
 
     private static TuningPlan PlanOf(ParseResult given, GossipConfiguration configuration)
     {
-        if (given.GetValue(Check) && given.GetValue(Write))
-        {
-            throw new FormatException("--write cannot be used with --check, which tries no other settings");
-        }
-
         var usual = TuningCluster.Default;
         var plan = TuningPlan.For(configuration, usual with
         {

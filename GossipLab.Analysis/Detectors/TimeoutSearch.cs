@@ -63,6 +63,9 @@ public sealed class TimeoutSearch
     /// <summary>Number of runs with a pause for each value of the timeout: 100 up to 20 nodes, 10 for 200.</summary>
     public int Runs { get; }
 
+    /// <summary>Whether only the present settings are judged, and no other value is tried.</summary>
+    public bool IsCheck { get; init; }
+
     /// <summary>Number of runs that were played so far.</summary>
     public int Played { get; private set; }
 
@@ -144,7 +147,8 @@ public sealed class TimeoutSearch
         var high = (int)(enough / step); // The same.
         high = Math.Max(high, Math.Min(low + 1, (int)(setting.Max / step)));
         var isSurvived = false;
-        while (Before?.Deaths > 0 && high - low > 1)
+        var isWanted = Before?.Deaths > 0 && !IsCheck;
+        while (isWanted && high - low > 1)
         {
             var middle = (low + high) / 2;
             var hasDeath = false;
@@ -158,7 +162,7 @@ public sealed class TimeoutSearch
             isSurvived |= !hasDeath;
         }
 
-        var isNeeded = Before?.Deaths > 0 && high > low;
+        var isNeeded = isWanted && high > low;
         foreach (var run in isNeeded ? Measure(At(high), isSurvived, figures => After = figures) : [])
         {
             yield return run;
@@ -221,17 +225,30 @@ public sealed class TimeoutSearch
         var oldTime = Seconds(before.Failover ?? before.Detection);
         var crash = _replicas > 0 ? "When a primary crashes, writes work again" : "A crash is noticed";
         var laterCrash = _replicas > 0 ? "When a primary crashes, writes then work again" : "A crash is then noticed";
+        var reason = ExplainShortTimeout(best);
         return (before.Deaths, best.Deaths) switch
         {
-            (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death. "
+            (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death.{reason} "
                 + $"{crash} after {time}.",
+            _ when IsCheck => $"{key} is too low at {value}: {before.Deaths} of {Runs} simulated {pauses} ended in a "
+                + "false death.",
             (_, 0) => $"Set {key} to {value}: false deaths in {Runs} simulated {pauses} fall from {before.Deaths} to "
-                + $"0. {laterCrash} after {time} instead of {oldTime}.",
+                + $"0.{reason} {laterCrash} after {time} instead of {oldTime}.",
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
         } + size + string.Concat(Configuration.Caveats.Select(caveat => $" {caveat}"));
 
         static string Seconds(TimeSpan span) =>
             string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#} s");
+    }
+
+    private string ExplainShortTimeout(TimeoutFigures figures)
+    {
+        var timeoutMs = Configuration.Timeout.GetNumber?.Invoke(figures.Node);
+        var isShorter = timeoutMs < (decimal?)_trial.Pause?.TotalMilliseconds;
+        return figures.Deaths == 0 && isShorter && HasReplicas(Configuration)
+            ? " The value can be shorter than the pause, because it counts from the first ping without an answer, "
+                + "and a majority of the primaries must then agree."
+            : "";
     }
 }

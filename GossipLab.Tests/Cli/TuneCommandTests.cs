@@ -57,6 +57,20 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_check_of_a_timeout_names_no_other_value_and_advice_explains_one_below_the_pause()
+    {
+        await File.WriteAllTextAsync(_file, "cluster-node-timeout 5000\n", TestContext.Current.CancellationToken);
+
+        await RunAsync("--pause", "10", "--check");
+        var check = $"{_out}";
+        await RunAsync("--pause", "10");
+
+        Assert.StartsWith("cluster-node-timeout is too low at 5000: 100 of 100", check, StringComparison.Ordinal);
+        Assert.DoesNotContain("CONFIG SET", check, StringComparison.Ordinal);
+        Assert.Contains("The value can be shorter than the pause", $"{_out}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_check_does_not_pass_while_a_line_that_is_not_read_can_set_another_timeout()
     {
         const string Script = "cat > /data/redis.conf <<EOF\ncluster-enabled yes\ncluster-node-timeout 20000\nEOF\n"
