@@ -156,6 +156,31 @@ public sealed class LessonReaderTests
                 .ToString());
     }
 
+    [Theory]
+    [InlineData("subject: key f", "subject names no key: the run has only one value")]
+    [InlineData("exchange: true", "exchange needs a run with many keys: set payload.kind")]
+    public void A_key_or_an_exchange_can_be_shown_only_with_many_keys(string show, string error)
+    {
+        var text = Sound.Replace("    until:", $"    show: {{ {show} }}\n    until:", StringComparison.Ordinal);
+
+        Assert.Equal($"line 16: {error}", LessonCatalog.Check(text, out _).Single().ToString());
+    }
+
+    [Fact]
+    public void A_step_with_many_keys_shows_a_key_or_the_exchange_only_if_it_asks()
+    {
+        static LessonView ViewOf(string show)
+        {
+            var step = $"    change: {{ payload: {{ kind: store }} }}\n    show: {{ {show} }}\n    until:";
+            var text = Sound.Replace("    until:", step, StringComparison.Ordinal);
+            Assert.Empty(LessonCatalog.Check(text, out var read));
+            return read!.Steps[0].View;
+        }
+
+        Assert.True(ViewOf("subject: key f") is { Subject.Key: 5, ShowsExchange: false });
+        Assert.True(ViewOf("exchange: true") is { Subject: null, ShowsExchange: true });
+    }
+
     [Fact]
     public void More_than_sixty_words_before_a_question_are_rejected()
     {
