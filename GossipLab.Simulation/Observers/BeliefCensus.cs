@@ -137,6 +137,11 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     /// <inheritdoc/>
     public void OnCommand(in TraceStamp stamp, ClusterCommand command)
     {
+        if (command is RestartNode && isRunning(stamp.Node))
+        {
+            return; // It has no effect, so the node keeps its beliefs.
+        }
+
         if (command is RestartNode)
         {
             _startedAt[stamp.Node.Index] = stamp.At;

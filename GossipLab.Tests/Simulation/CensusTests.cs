@@ -134,6 +134,21 @@ public sealed class CensusTests
         Assert.Equal(6, beliefs.Suspecting(N2));
     }
 
+    [Fact]
+    public void A_planned_restart_of_a_running_node_leaves_its_beliefs_counted()
+    {
+        TimedCommand[] commands =
+        [
+            new(Instant.FromMilliseconds(1), new KillNode(N2)),
+            new(Instant.FromMilliseconds(19_000), new RestartNode(N1, KeepDisk: true)),
+        ];
+        var rig = RunWithBeliefs(ClusterRig.Swim(8) with { Commands = commands }, out var beliefs);
+
+        rig.RunUntil(Instant.FromMilliseconds(19_001));
+
+        Assert.Equal(7, beliefs.BelievingDead(N2));
+    }
+
     private static SimulatedCluster RunWithBeliefs(Scenario scenario, out BeliefCensus beliefs)
     {
         SimulatedCluster? cluster = null;
