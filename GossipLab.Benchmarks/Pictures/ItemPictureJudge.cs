@@ -81,7 +81,7 @@ internal sealed class ItemPictureJudge(LabRun run)
         }
 
         var wrong = _seen.Nodes.Count(node => run.Cluster.ClockOffsetOf(new NodeId(node)) != TimeSpan.Zero);
-        if (picture.Texts.Count(text => text.Contains("clock ", StringComparison.Ordinal)) > wrong)
+        if (picture.Texts.Count(text => text.Split("clock ") is [_, ['+' or '−', ..]]) > wrong)
         {
             yield return $"more than {wrong} clocks are drawn as wrong";
         }

@@ -182,7 +182,8 @@ async ([summaryId, count]) => {
     const meaningOf = (color) => meanings.find(([, names, shares]) =>
       names.some((name) => shares.some((share) => isSame(color, pale(token(name), share)))))?.[0] ?? "unknown color";
     const nearest = ({ x, y }) => {
-      const distances = places.map((place) => Math.hypot(place.x - x, place.y - y));
+      const distanceOf = stage.cellsOf(0).length > 0 ? Math.max : Math.hypot;
+      const distances = places.map((place) => distanceOf(Math.abs(place.x - x), Math.abs(place.y - y)));
       return distances.indexOf(Math.min(...distances));
     };
     return paths.flatMap((curve, index) => {
@@ -214,8 +215,10 @@ async ([summaryId, count]) => {
     const own = paths.filter(({ layer, steps }) => layer === "nodes" && steps.length > 0 && steps.every((step) =>
       isIn({ ...box, width: box.width + 0.5, height: box.height + 0.5 }, step)));
     const pixels = pixelsAround(box, Math.max(1, Math.min(box.width, box.height) / 2 - scale));
+    const tone = mostFrequent(pixels, tones, isSame, 1);
+    const filled = own.filter(({ isFilled }) => isFilled).slice(0, 1).map(colorOf); // A sign can cover a tiny cell.
     return [
-      mostFrequent(pixels, tones, isSame, 1),
+      tone === "nothing" ? mostFrequent(filled, tones, isSame, 1) : tone,
       own.some(({ steps, isFilled }) => !isFilled && steps.length === 4) ? "cross" : "",
       own.some(({ steps, isFilled }) => isFilled && steps.length === 3) ? "split" : "",
       own.some(({ isDashed }) => isDashed) ? "dashed" : "",

@@ -32,7 +32,7 @@ public enum SketchVerdict
     /// <summary>Both nodes have the same.</summary>
     Equal,
 
-    /// <summary>The nodes differ.</summary>
+    /// <summary>The two nodes differ there.</summary>
     Different,
 }
 

@@ -214,7 +214,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
 
     private FlightMark? MarkOfItems(in Flight flight, in Message message, ItemMessage body)
     {
-        var relevance = _filter.JudgeItems(flight, body, out var news);
+        var relevance = _filter.JudgeItems(flight, body, out var effect);
         if (relevance == Relevance.None)
         {
             return null;
@@ -222,7 +222,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
 
         var cargo = new ItemCargo(body, MessageSize.Of(message, flight.From), _filter.Subject.Key);
         return new FlightMark(
-            flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, (byte)news, cargo.Weight,
+            flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, (byte)effect, cargo.Weight,
             FlightFate.Arrives, byte.MaxValue)
         {
             Traits = (byte)(FlightMark.HasWeight | (relevance == Relevance.Redundant ? FlightMark.Redundant : 0)),

@@ -6,7 +6,7 @@ using GossipLab.Simulation.Observers;
 namespace GossipLab.Labs.Playback.Frames;
 
 /// <summary>What a message brings its receiver. The numbers are the colors of messages in a frame.</summary>
-public enum ItemNews : byte
+public enum ItemEffect : byte
 {
     /// <summary>Nothing that makes it more up to date.</summary>
     None,
@@ -50,12 +50,12 @@ public sealed record ItemCargo(ItemMessage Body, int Bytes, int? Key)
     /// <param name="flight">The sender and the receiver.</param>
     /// <param name="body">The content.</param>
     /// <param name="key">The only key that counts; null for all.</param>
-    public static ItemNews NewsOf(ItemCensus census, in Flight flight, ItemMessage body, int? key)
+    public static ItemEffect EffectOf(ItemCensus census, in Flight flight, ItemMessage body, int? key)
     {
-        var news = ItemNews.None;
+        var effect = ItemEffect.None;
         if (census.CountStale(flight.From) == 0 && census.CountStale(flight.To) == 0)
         {
-            return news; // An idle round must cost nothing per key.
+            return effect; // An idle round must cost nothing per key.
         }
 
         foreach (var version in body.Versions.Where(one => one.Item == (key ?? one.Item)))
@@ -63,16 +63,16 @@ public sealed record ItemCargo(ItemMessage Body, int Bytes, int? Key)
             var held = census.Of(flight.To, version.Item);
             if (held is { Status: ItemStatus.Absent } && !version.IsTombstone)
             {
-                return ItemNews.Deleted;
+                return ItemEffect.Deleted;
             }
 
             if (!held.IsUpToDate && !held.Versions.Contains(version) && census.NewestOf(version.Item).Contains(version))
             {
-                news = ItemNews.Newest;
+                effect = ItemEffect.Newest;
             }
         }
 
-        return news;
+        return effect;
     }
 
     private string LabelOf(int key)

@@ -73,19 +73,19 @@ public sealed class MessageFilter(RunNarration run)
     /// <summary>Returns what a message of a payload means for the subject of the stage.</summary>
     /// <param name="flight">The sender and the receiver.</param>
     /// <param name="body">The content.</param>
-    /// <param name="news">What it brings the receiver; with a key as the subject, only of that key.</param>
-    public Relevance JudgeItems(in Flight flight, ItemMessage body, out ItemNews news)
+    /// <param name="effect">What it brings the receiver; with a key as the subject, only of that key.</param>
+    public Relevance JudgeItems(in Flight flight, ItemMessage body, out ItemEffect effect)
     {
         var subject = Subject;
-        news = ItemNews.None;
+        effect = ItemEffect.None;
         if (run.Items is not { } census || flight.To.Index >= run.NodeCount
             || (subject.Key is { } key && !body.Carries(key)))
         {
             return Relevance.None;
         }
 
-        news = ItemCargo.NewsOf(census, flight, body, subject.Key);
-        if (news != ItemNews.None)
+        effect = ItemCargo.EffectOf(census, flight, body, subject.Key);
+        if (effect != ItemEffect.None)
         {
             var canArrive = run.ProcessOf(flight.To) == ProcessState.Running
                 && !run.AreSeparated(flight.From, flight.To);

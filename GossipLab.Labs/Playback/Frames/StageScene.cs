@@ -173,12 +173,20 @@ public sealed record StageScene(int Nodes, int Epoch)
         }
     }
 
-    private static string[] ClocksOf(LabRun run) => run.Cluster.NodeCount > FrameBuilder.MaxLabelled ? [] :
-    [
-        .. from index in Enumerable.Range(0, run.Cluster.NodeCount)
-           let offset = run.Cluster.ClockOffsetOf(new NodeId(index))
-           select offset == TimeSpan.Zero ? "" : $"clock {Quantity.Offset(offset)}",
-    ];
+    private static string[] ClocksOf(LabRun run)
+    {
+        if (run.Cluster.NodeCount > FrameBuilder.MaxLabelled)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. from index in Enumerable.Range(0, run.Cluster.NodeCount)
+               let offset = run.Cluster.ClockOffsetOf(new NodeId(index))
+               select offset == TimeSpan.Zero ? "" : $"clock {Quantity.Offset(offset)}",
+        ];
+    }
 
     private static string[] RolesOf(LabRun run)
     {

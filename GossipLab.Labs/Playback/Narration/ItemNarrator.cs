@@ -173,7 +173,7 @@ public sealed class ItemNarrator
     /// <summary>Says what the last event has led to.</summary>
     internal void Settle(Instant at, RemarkLog log)
     {
-        // After the ending, an exchange that was still under way is no news.
+        // After the ending, an exchange that was still under way is not told.
         if (Exchanges.TakeCompleted() is { } course && _run.ShowsExchange && _isBehind)
         {
             SayOutcome(at, course, log);
@@ -221,7 +221,9 @@ public sealed class ItemNarrator
     private void SayWrite(Instant at, KeyCommand write, RemarkLog log)
     {
         _watchedWrites = [.. _watchedWrites.TakeLast(MaxWatchedWrites - 1), Census.Writes.Count + 1];
-        var isJoined = log.HasJustSaid(WriteTopic, at);
+
+        // The sentence of an earlier moment may have been read already.
+        var isJoined = log.Last is { Topic: WriteTopic } last && last.At == at;
         _requested = isJoined ? _requested.Add(write) : [write];
         var (sentence, label) = ItemSentences.OfWrites(_requested);
         if (isJoined)

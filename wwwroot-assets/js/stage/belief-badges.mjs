@@ -29,6 +29,7 @@ const TileSides = [[0.45, -0.94], [0.45, 0.94], [0.1, 0.94], [0.1, -0.94], [-0.1
 /** In a row, a badge at a corner would be as near to the next tile. @type {[number, number][]} */
 const RowSides = [[0, 0.94], [0, -0.94]];
 
+/** @param {import('./layouts.mjs').Layout} layout */
 function sidesOf({ isSquare, isRow }) {
   if (!isSquare) return Sides;
   return isRow ? RowSides : TileSides;

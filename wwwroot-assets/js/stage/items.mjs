@@ -87,8 +87,8 @@ function toExchange(raw) {
     nodes: raw.nodes.map(Number), title: String(raw.title), method: String(raw.method),
     rows: list(raw.rows).map(looksOf), sent: list(raw.sent), lines: list(raw.lines).filter(Boolean),
     total: String(raw.total), tree: list(raw.tree).map(String), leafStarts: list(raw.leafStarts),
-    levels: list(raw.levels).filter(Boolean), bars: list(raw.bars).map(list).filter(bars => bars.length === 3),
-    moreBars: Number(raw.moreBars) || 0,
+    levels: list(raw.levels).filter(Boolean), moreBars: Number(raw.moreBars) || 0,
+    bars: list(raw.bars).map(list).map(([label, first, second]) => [String(label), first ?? null, second ?? null]),
     packets: list(raw.packets).filter(packet => Array.isArray(packet?.items) && Array.isArray(packet.leftOut)),
   };
 }
@@ -110,6 +110,6 @@ export function itemPartsOf({ scene, items }, index, r) {
     return { text: r >= MinRadiusWithCount ? text : '', below, level: items.levels[index] / FullLevel };
   }
   const look = items.looks[index];
-  const isTombstone = [Look.Tombstone, Look.NewTombstone, Look.OldTombstone].includes(look);
+  const isTombstone = [Look.Tombstone, Look.NewTombstone, Look.OldTombstone].some(one => one === look);
   return { text: text || (isTombstone ? '×' : '–'), below: Words[look] ?? '', isMissing: look === Look.Missing };
 }

@@ -90,7 +90,8 @@ function marksOfItems({ cluster, layout, panel }) {
   const isMissing = looks.some((look, index) => look === Look.Missing && !haltOf(cluster.badges[index]));
   const marks = [...drawn.map(markOfLook), isMissing ? 'lacks-key' : ''];
   if (drawn.length > 0 && cluster.scene.items.names[0] === '') marks.push('ranges');
-  return exchange ? [...marks, ...marksOfFigure(exchange), exchange.sent.length > 0 ? 'cell-sent' : ''] : marks;
+  if (exchange?.sent.length > 0) marks.push('cell-sent');
+  return exchange ? [...marks, ...marksOfFigure(exchange)] : marks;
 }
 
 function marksOf(picture, mode) {

@@ -90,7 +90,8 @@ function grid(n, size, order, columns) {
   const name = nameHeightOf(size);
   const across = (size.width - 10) / columns;
   const down = (size.height - 4) / rows;
-  layout.r = Math.max(2, Math.min(maxHalfSideOf(size), across * (rows === 1 ? 0.44 : 0.4), (down - name - 6) / 2));
+  const [share, gap] = rows === 1 ? [0.44, 6] : [0.35, down * 0.13];
+  layout.r = Math.max(2, Math.min(maxHalfSideOf(size), across * share, (down - name - gap) / 2));
   order.forEach((index, place) => {
     const row = Math.floor(place / columns);
     const inRow = Math.min(columns, n - row * columns);

@@ -73,8 +73,9 @@ export function drawTree(ctx, picture, board) {
   /** @type {Arrow[]} */
   const past = shown.map(({ from, to, text, isDirect, isLost }) =>
     ({ from, to, text, isLost, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
+  const margin = layout.isSquare ? 4 : Math.min(13, layout.r * 0.28);
   const arrows = [...past, ...tree].filter(({ from, to }) => Math.max(from, to) < layout.x.length)
-    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(13, layout.r * 0.28)) }))
+    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, margin) }))
     .map(arrow => ({ ...arrow, until: endOf(layout, arrow, arrow.link) }));
   const width = Math.max(1.2, Math.min(2.8, layout.r * 0.068));
   const head = Math.max(6, Math.min(14, layout.r * 0.36));

@@ -343,7 +343,7 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         return faults;
     }
 
-    [GeneratedRegex(@"^(A client|Clients|A partition|The (partition|network|link)|\d+ nodes (are killed|start)"
+    [GeneratedRegex(@"^(A client|Clients|A partition|The (partition|network|link|clock)|\d+ nodes (are killed|start)"
         + @"|n\d+ (is killed|is paused|is fast|resumes|starts|restarts|leaves|becomes slow|now loses))")]
     private static partial Regex CommandWords();
 
