@@ -4,7 +4,6 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
-using static System.FormattableString;
 
 namespace GossipLab.Labs.Playback.Narration;
 
@@ -248,13 +247,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words, ItemNarrato
 
         if (what.IsAboutItem)
         {
-            Items?.OnItem(stamp, what);
-            if (what.Kind == NodeEventKind.ItemChanged && _member is null && (Subject.Key ?? what.Item) == what.Item)
-            {
-                _rule = (stamp, what.Rule, Tone.Value);
-                Log.NoteChange(stamp.At);
-            }
-
+            OnItem(stamp, what);
             return;
         }
 
@@ -444,6 +437,23 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words, ItemNarrato
         }
     }
 
+    private void OnItem(in TraceStamp stamp, in NodeEvent what)
+    {
+        Items?.OnItem(stamp, what);
+        if (what.Kind != NodeEventKind.ItemChanged || _member is not null || (Subject.Key ?? what.Item) != what.Item)
+        {
+            return;
+        }
+
+        _rule = (stamp, what.Rule, Tone.Value);
+
+        // The sentence of a write describes the change at its own node.
+        if (what.From != stamp.Node)
+        {
+            Log.NoteChange(stamp.At);
+        }
+    }
+
     private void OnLearned(in TraceStamp stamp, in NodeEvent what)
     {
         if (_member is null)
@@ -452,13 +462,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words, ItemNarrato
         }
         else if (_member is { IsRoutine: false } && _member.Member == stamp.Node && what.Rule == Rule.ValueAccepted)
         {
-            var from = what.From.IsValid ? $" from {what.From}" : "";
-            var sentence = new StageSentence(Invariant($"{stamp.Node} learns {what.Value}{from}."),
-                _value.ToneOfValue(what.Value), Invariant($"Generation {what.Number} is higher than its own."));
-            var condition = RemarkCondition.ProcessStays(facts, stamp.Node)
-                .And(ValueNarrator.Holds(stamp.Node, what.Value));
-            var dated = sentence with { Node = stamp.Node, At = stamp.At };
-            Log.Add(new Remark(stamp.At, RemarkRank.Essential, dated, condition), Invariant($"learns {what.Value}"));
+            _value.SayLearned(stamp, what, Log);
         }
     }
 

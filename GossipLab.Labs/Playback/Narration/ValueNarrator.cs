@@ -148,6 +148,18 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         }
     }
 
+    /// <summary>Says that the member which is the subject has caught up with the value.</summary>
+    public void SayLearned(in TraceStamp stamp, in NodeEvent what, RemarkLog log)
+    {
+        var from = what.From.IsValid ? $" from {what.From}" : "";
+        var sentence = new StageSentence(Invariant($"{stamp.Node} learns {what.Value}{from}."),
+            ToneOfValue(what.Value), Invariant($"Generation {what.Number} is higher than its own."));
+        var condition = RemarkCondition.ProcessStays(facts, stamp.Node)
+            .And(Holds(stamp.Node, what.Value));
+        var dated = sentence with { Node = stamp.Node, At = stamp.At };
+        log.Add(new Remark(stamp.At, RemarkRank.Essential, dated, condition), Invariant($"learns {what.Value}"));
+    }
+
     public void OnTie(in TraceStamp stamp, in NodeEvent what, RemarkLog log)
     {
         if (_isTieSaid || !IsOpen || what.Number != _generation.Number)
