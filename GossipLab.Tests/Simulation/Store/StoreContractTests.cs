@@ -35,7 +35,7 @@ public sealed class StoreContractTests
     {
         var payload = variant is null ? null : WrongStores.Of(variant);
 
-        Assert.Empty(Seeds(100).Where(seed => !HasMergeOfAllWrites(RandomRun(seed, settings, payload).After(End))));
+        Assert.DoesNotContain(Seeds(100), seed => !HasMergeOfAllWrites(RandomRun(seed, settings, payload).After(End)));
     }
 
     /// <summary>A purged tombstone no longer beats a late write, so these cannot end with the merge of all.</summary>

@@ -122,7 +122,7 @@ public sealed class StoreTrapTests
         rig.RunUntil(900);
 
         Assert.Equal((8, 1), (before, rig.Cluster.Holders(86)));
-        Assert.Equal(86, rig.Reported(StoreRules.DigestTooLarge.Id).First().What.Number);
+        Assert.Equal(86, rig.Reported(StoreRules.DigestTooLarge.Id)[0].What.Number);
     }
 
     /// <summary>Mimir, issue 11275, and Cassandra's guide to repair. The figures are the nodes with the key.</summary>
