@@ -1,4 +1,6 @@
 using System.Globalization;
+using GossipLab.Labs.Playback;
+using GossipLab.Views.Texts;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -70,7 +72,11 @@ internal static class CompareText
 
     public static string Value(string parameter, string value) => $"{parameter} {value}";
 
-    public static string Informed(string informed, string running) => $"{informed} of {running} informed";
+    public static string Informed(LabView view)
+    {
+        var state = view.Items is null ? "informed" : "up to date";
+        return $"{Numbers.Of(view.Informed)} of {Numbers.Of(view.Running)} {state}";
+    }
 
     public static string TooMany(int most) => string.Create(CultureInfo.InvariantCulture,
         $"A comparison can have at most {most} nodes");
