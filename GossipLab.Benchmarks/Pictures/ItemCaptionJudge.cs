@@ -126,6 +126,8 @@ internal sealed class ItemCaptionJudge
                 && (!Has(claim, "free") || LacksTombstones(KeyOf(claim))));
         Add($"^{Share} (?:has|have) {Key} = {Values}", claim => IsShare(
             claim, node => TextOf(_seen.ValuesAt(node, KeyOf(claim))) == claim.Groups["values"].Value));
+        Add("Not all tombstones are purged", _ => _seen.Up.Any(
+            node => _seen.Keys.Any(key => _seen.HeldBy(node, key).Any(version => version.IsTombstone))));
         Add($"^No running node has a value for {Key}",
             claim => _seen.Up.All(node => _seen.ValuesAt(node, KeyOf(claim)).Length == 0));
         Add($"^{Share} holds? (?:(?<none>no)|the same|(?:the same )?{Count}) keys?"
@@ -167,7 +169,7 @@ internal sealed class ItemCaptionJudge
         Add($@"^The write {Key} = {Count} at {Node} is lost\. (?:No disk holds it any more"
             + $"|The (?:deletion|write of {Count}) at {Node} wins(?<early>, although it came earlier)?)",
             claim => _seen.Writes.Any(lost => IsLoss(claim, lost)));
-        Add($"^{Node} cannot send its digest: {Count} origins do not fit into a packet", claim => _seen.Reports.Exists(
+        Add($"^{Node} cannot send its digest: {Count} writers do not fit into a packet", claim => _seen.Reports.Exists(
             report => report.Stamp.Node.Index == NodeOf(claim) && report.What.Number == NumberOf(claim, "count")
                 && _run.Cluster.Now - report.Stamp.At <= 2 * MaxAge));
     }

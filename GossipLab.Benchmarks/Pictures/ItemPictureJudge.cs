@@ -75,7 +75,7 @@ internal sealed class ItemPictureJudge(LabRun run)
 
         var sent = _seen.Sent.FindAll(one => one.Body.Exchange == run.Narration.ShownExchange);
         var total = string.Create(CultureInfo.InvariantCulture, $"{sent.Sum(one => one.Bytes):N0} B");
-        if (sent.Count > 0 && picture.HasLabels && !picture.Texts.Intersect([total, $"total {total}"]).Any())
+        if (sent.Count > 0 && picture.HasLabels && !picture.Texts.Intersect([total, $"this exchange: {total}"]).Any())
         {
             yield return $"the exchange on the stage has {total}, but no text says so";
         }
@@ -89,10 +89,15 @@ internal sealed class ItemPictureJudge(LabRun run)
 
     private string TextOf(int node, int key) => string.Join(" | ", ItemHolding.ValuesOf(_seen.ValuesAt(node, key)));
 
+    // The node that has brought a deleted key back holds the same value as the others.
+    private bool HoldsReturned(int node, int key) => _seen.HasReturned(node, key)
+        || (_seen.ValuesAt(node, key).Length > 0 && _seen.NewestValues(key).Length == 0
+            && _seen.Up.Any(other => _seen.HasReturned(other, key)));
+
     private string FillOf(int node, int key) => _seen.HeldBy(node, key) switch
     {
         [] => "plain",
-        _ when _seen.HasReturned(node, key) => "value 2",
+        _ when HoldsReturned(node, key) => "value 2",
         _ when !_seen.IsUpToDate(node, key) => "older value",
         var held => held.Any(version => version.Write.Number > 0) ? "value 1" : "plain",
     };
@@ -117,7 +122,7 @@ internal sealed class ItemPictureJudge(LabRun run)
         return values switch
         {
             [] => isCrossed ? "pale cross" : "white dashed",
-            _ when _seen.HasReturned(node, key) => "second",
+            _ when HoldsReturned(node, key) => "second",
             [{ IsPartOfSum: false }, ..] when !values.Except(_seen.NewestValues(key)).Any() => "pale split",
             _ => "pale",
         };

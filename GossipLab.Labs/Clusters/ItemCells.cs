@@ -39,7 +39,7 @@ public enum CellLook : byte
     /// <summary>Nothing, although the key exists.</summary>
     Missing,
 
-    /// <summary>A value whose deletion the node once knew.</summary>
+    /// <summary>A value whose deletion the node once knew, or that of a deleted key that is back.</summary>
     Returned,
 }
 
@@ -69,6 +69,7 @@ public static class ItemCells
             ItemStatus.Partial when !holding.Versions[0].IsPartOfSum => CellLook.SomeSiblings,
             ItemStatus.Missing => CellLook.Missing,
             ItemStatus.Returned => CellLook.Returned,
+            ItemStatus.Stale when census.IsBack(key) => CellLook.Returned,
             _ => holding.IsTombstone ? CellLook.OldTombstone : CellLook.Stale,
         };
     }

@@ -378,7 +378,7 @@ internal sealed class ItemExplainer
             _summary.AddRange(_obstacles.Add(root, new Lack(node, version, from, purge.At)));
         }
 
-        _summary.Add($"no node holds the tombstone any more: {purge.Node} purged it at {Time(purge.At)}");
+        _summary.Add($"no node holds the tombstone any more; {purge.Node} purged its own at {Time(purge.At)}");
         ExplainPurge(_chains.Add(root, purge, senders: 0), purge);
         Say(_chains.AddNote(root, ItemProblem.MissedDeletion).Text);
     }

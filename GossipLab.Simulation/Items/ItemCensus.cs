@@ -114,6 +114,11 @@ public sealed class ItemCensus
     /// <param name="node">The node.</param>
     public bool IsRunning(NodeId node) => _nodes[node.Index].IsRunning;
 
+    /// <summary>Returns whether an item is deleted, and an old value has returned at a running node.</summary>
+    /// <param name="item">The number of the item.</param>
+    public bool IsBack(int item) => _records.TryGetValue(item, out var record) && record.Returned > 0
+        && Array.TrueForAll(record.Newest, version => version.IsTombstone);
+
     /// <summary>Returns whether a version is one of <see cref="LostWrites"/>.</summary>
     /// <param name="version">A version of this run.</param>
     public bool IsLost(ItemVersion version)

@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Teaching.Lessons;
@@ -20,7 +21,10 @@ internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
     private StoryScene? _own;
     private List<(string Label, double Number)> _bars = [];
 
-    protected internal override Scene? Previous => SceneOf(_before);
+    // A new cluster with many keys has content from the start, and the text of its step is about that.
+    protected internal override Scene? Previous => Step.NewCluster is { Payload: not null } fresh
+        ? SceneOf(new StoryScene(fresh, Instant.Zero, Instant.Zero, new(StoryState.Empty, null)) { View = Step.View })
+        : SceneOf(_before);
 
     protected override StoryState StateBefore => _before?.Outcome.State ?? StoryState.Empty;
 

@@ -17,19 +17,19 @@ internal static class KeyText
 
     public const string Same = "same everywhere";
     public const string SameWhereRunning = "same at all running nodes";
-    public const string Newest = "newest, still spreading";
+    public const string Newest = "newest, not everywhere";
     public const string Stale = "out of date";
     public const string Missing = "missing";
     public const string Tombstone = "tombstone";
-    public const string NewTombstone = "tombstone, still spreading";
+    public const string NewTombstone = "tombstone, not everywhere";
     public const string OldTombstone = "tombstone, out of date";
     public const string Siblings = "siblings";
-    public const string NewSiblings = "siblings, still spreading";
+    public const string NewSiblings = "siblings, not everywhere";
     public const string SomeSiblings = "lacks a sibling";
     public const string Returned = "deleted, but returned";
     public const string Empty = "no value";
     public const string Sent = "sent";
-    public const string Gap = "gap: what one node has more";
+    public const string Gap = "writes that one node lacks";
     public const string Different = "differs";
     public const string Equal = "equal";
     public const string OnItsWay = "on its way";
@@ -45,7 +45,7 @@ internal static class KeyText
 
     public static string UnwrittenOf(int key) => $"{ItemNames.Of(key)} as at the start, or no value";
 
-    public static string Ranges(int keys) => $"a cell shows the worst of about {Quantity.Of(keys, "key")}";
+    public static string Ranges(int keys) => $"one cell: about {Quantity.Of(keys, "key")}";
 
     public static string StaleKeys(int count) => count == 0 ? UpToDate : $"{Quantity.Of(count, "key")} behind";
 

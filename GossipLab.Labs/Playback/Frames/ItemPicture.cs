@@ -53,7 +53,7 @@ internal sealed class ItemPicture(LabRun run)
     public NodeMark Complete(NodeMark mark, NodeId node)
     {
         var key = run.Narrator.Subject.Key;
-        var fill = key is { } shown ? FillOf(Census.Of(node, shown)) : FillOfAll(node);
+        var fill = key is { } shown ? FillOf(Census.Of(node, shown), Census.IsBack(shown)) : FillOfAll(node);
         return mark with
         {
             Fill = (byte)(mark.Fill & NodeMark.ShutDown | fill),
@@ -61,11 +61,12 @@ internal sealed class ItemPicture(LabRun run)
         };
     }
 
-    private static byte FillOf(ItemHolding holding) => holding.Status switch
+    private static byte FillOf(ItemHolding holding, bool isBack) => holding.Status switch
     {
         ItemStatus.Absent or ItemStatus.Missing => 0,
         ItemStatus.Current or ItemStatus.Deleted => holding.Versions[^1].Write.Number > 0 ? Newest : (byte)0,
         ItemStatus.Returned => Returned,
+        ItemStatus.Stale when isBack => Returned,
         _ => NodeMark.Stale,
     };
 

@@ -97,7 +97,7 @@ public sealed class ItemNarrator
         {
             _ when Census.Running == 0 => Plain("No node runs."),
             { } one => ItemSentences.OfKey(Census, one),
-            _ when Census.IsConverged && !isLoaded => Plain($"{ItemSentences.OfEquality(Census)}."),
+            _ when Census.IsConverged && !isLoaded => ItemSentences.OfRest(Census),
             _ => ItemSentences.OfSpread(Census, namesKeys: !isLoaded),
         };
         _described = (Census.Revision, key, isLoaded, state);
@@ -292,7 +292,8 @@ public sealed class ItemNarrator
         var condition = new RemarkCondition(
             facts => facts.Items is { } census && IsGone(census, lost) && FindWinner(census, lost) == winner);
         var remark = new Remark(at, RemarkRank.Essential, ItemSentences.OfLoss(lost, winner), condition);
-        log.Add(remark with { Key = lost.Item }, FormattableString.Invariant($"{lost.Value} lost"));
+        var label = FormattableString.Invariant($"{ItemNames.Of(lost.Item)} = {lost.Value} lost");
+        log.Add(remark with { Key = lost.Item }, label);
     }
 
     private void SayEnding(Instant at, RemarkLog log)

@@ -61,13 +61,24 @@ internal static class ItemSentences
         return $"{Share(census, census.Running, "holds", "hold")} {held}";
     }
 
+    /// <summary>Returns the state of equal nodes. Without any key, it tells of the tombstones that remain.</summary>
+    public static StateSentence OfRest(ItemCensus census)
+    {
+        var lead = $"{OfEquality(census)}.";
+        var isEmpty = !Enumerable.Range(0, census.Count).Any(key => Exists(census, key));
+        var hasTombstones = isEmpty
+            && census.ChangedItems.Any(key => census.CountNodes(key, holding => holding.IsTombstone) > 0);
+        var detail = hasTombstones ? "Not all tombstones are purged." : "";
+        return new(new(lead, Tone.Plain, detail), $"{lead}{detail}");
+    }
+
     /// <summary>Returns the state of a cluster in which a running node is not up to date.</summary>
     /// <param name="census">What the nodes hold.</param>
     /// <param name="namesKeys">Whether a few keys that are behind are named.</param>
     public static StateSentence OfSpread(ItemCensus census, bool namesKeys)
     {
         var behind = census.ChangedItems.Where(key => census.CountUpToDate(key) < census.Running).ToList();
-        if (census.ReturnedItems > 0 && behind.FindIndex(key => IsBack(census, key)) is >= 0 and var back)
+        if (behind.FindIndex(census.IsBack) is >= 0 and var back)
         {
             return OfKey(census, behind[back]);
         }
@@ -101,7 +112,7 @@ internal static class ItemSentences
         StageSentence sentence = holders switch
         {
             0 => new($"No running node has a value for {name}.", Tone.Plain),
-            _ when IsBack(census, key) =>
+            _ when census.IsBack(key) =>
                 new($"{Share(census, holders, "holds", "hold")} the deleted key {name}.", Tone.SecondValue, detail),
             _ => new($"{Share(census, holders, "still holds", "still hold")} the deleted key {name}.", Tone.Plain),
         };
@@ -110,9 +121,6 @@ internal static class ItemSentences
 
     /// <summary>Returns whether the merge of all writes has a value for a key.</summary>
     public static bool Exists(ItemCensus census, int key) => census.NewestOf(key).Any(version => !version.IsTombstone);
-
-    private static bool IsBack(ItemCensus census, int key) =>
-        !Exists(census, key) && census.CountNodes(key, holding => holding.Status == ItemStatus.Returned) > 0;
 
     // A deleted key of which no machine has a tombstone.
     private static bool IsUnguarded(ItemCensus census, int key) => !Exists(census, key)

@@ -31,7 +31,7 @@ internal static class StoreNotes
                 Trials = [(StoreSettings.Comparison, true)],
             },
             ItemProblem.FullPacket => OfPacket(options, "the entries of each writer go oldest first"),
-            ItemProblem.UnsentMessage => OfPacket(options, "a digest has a line for each origin and cannot be cut"),
+            ItemProblem.UnsentMessage => OfPacket(options, "a digest has a line for each writer and cannot be cut"),
             _ => new($"each node begins an exchange with one random member every {CommandText.Span(options.Interval)}")
             {
                 Trials = [Time(StoreSettings.Interval, options.Interval / Factor)],

@@ -27,13 +27,13 @@ internal static class StoreRules
     private static readonly string[] DigestCode =
     [
         "on digest(their counters):",
-        "  for each origin where I have more:",
+        "  for each writer where I have more:",
         "    take its entries, oldest first",
         "  stop when the packet is full",
     ];
 
     private static readonly string[] RoundCode =
-        ["every round:", "  digest = a counter for each origin", "  if it fits: send it", "  else: give up"];
+        ["every round:", "  digest = a counter for each writer", "  if it fits: send it", "  else: give up"];
 
     private static readonly string[] PurgeCode =
         ["every round:", "  for each tombstone:", "    if older than the grace time:", "      forget it"];
@@ -112,9 +112,9 @@ internal static class StoreRules
         };
 
     public static ProtocolRule DigestTooLarge { get; } = new(
-        First + 9, "Store.Digest.TooLarge", "{node} cannot send its digest: {number} origins do not fit into a packet")
+        First + 9, "Store.Digest.TooLarge", "{node} cannot send its digest: {number} writers do not fit into a packet")
     {
-        PastSentence = "{node} could not send its digest to {subject} at {time}: {number} origins did not fit",
+        PastSentence = "{node} could not send its digest to {subject} at {time}: {number} writers did not fit",
         Importance = 6,
         Problem = ItemProblem.UnsentMessage,
         Code = new(RoundCode, [3]) { Section = "digests" },

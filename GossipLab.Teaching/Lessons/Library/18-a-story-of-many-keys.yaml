@@ -31,19 +31,19 @@ chapters:
           anti-entropy.
         show: { exchange: true }
         until: stale == 0
-        result: All have the new f. One key changed, but each exchange sent all {keys}. That took {bytes} bytes.
+        result: Each exchange sent all {keys} keys for one change. Together they took {bytes} bytes.
   - title: Say what you have
     steps:
       - title: Send a digest first
         text: >-
-          Each writer numbers its writes. A digest says how far a node has got with each writer. The partner sends only
-          the writes after that.
+          Each writer numbers its writes. A digest has one line per writer: the last number seen. The partner sends only
+          later writes, the delta.
         change: { payload: { exchange: digest } }
         button: Write f at n0
         do: [ { do: put-key, node: 0, key: f, value: 7 } ]
         show: { exchange: true }
         until: stale == 0
-        result: Only f was sent, and {bytes} bytes were enough. A digest grows with the writers, not with the keys.
+        result: Of all keys, only f was sent. All exchanges together took {bytes} bytes.
   - title: A full packet
     steps:
       - title: More than fits
@@ -60,18 +60,18 @@ chapters:
     steps:
       - title: A Merkle tree
         text: >-
-          A leaf is the hash of two keys, and a parent is the hash of its children. Where two hashes are equal, nothing
-          below them is sent.
+          A leaf is a hash of two keys and their values, a parent a hash of its children. Where two hashes are equal,
+          nothing below them is sent.
         change: { payload: { exchange: merkle-tree } }
         button: Write f at n0
         do: [ { do: put-key, node: 0, key: f, value: 7 } ]
         show: { exchange: true }
         until: stale == 0
-        result: The hashes led to one leaf. Both its keys were sent, although only f had changed.
+        result: The hashes led to one leaf, with e and f. All exchanges together took {bytes} bytes.
       - title: Many writers, one change
         text: >-
-          80 writers have used this cluster, so each digest has 80 lines. The tree still begins with one hash. Which
-          sends less?
+          A node that loses its disk returns as a new writer. After 75 such restarts, each digest has 80 lines. The tree
+          still begins with one hash.
         change: { payload: { exchange: merkle-tree, retiredWriters: 75 } }
         button: Write f at n0
         do: [ { do: put-key, node: 0, key: f, value: 7 } ]
@@ -80,13 +80,15 @@ chapters:
           title: Bytes until all have the write
           measure: bytes
           runs:
-            - { label: digest, change: { payload: { exchange: digest } } }
-            - { label: Merkle tree }
-        result: The tree wins when there are many writers and few changes.
+            - { label: "digest, 5 writers", change: { payload: { exchange: digest, retiredWriters: 0 } } }
+            - { label: "digest, 80 writers", change: { payload: { exchange: digest } } }
+            - { label: "tree, 5 writers", change: { payload: { retiredWriters: 0 } } }
+            - { label: "tree, 80 writers" }
+        result: Only the digest grows with the writers. So many writers and few changes favor the tree.
       - title: Few writers, many changes
         text: >-
-          Now 5 writers share 1,000 keys, and 25 of them change. The tree sends whole leaves, with their unchanged keys.
-          Which sends less?
+          Back to 5 writers. Now 25 of 1,000 keys change. For each change, the tree sends a path of hashes and a whole
+          leaf, with its unchanged keys.
         change:
           payload: { exchange: merkle-tree, keys: 1000, treeChildren: 4, treeDepth: 4, leavesInKeyOrder: false }
         button: Write 25 keys at n0
@@ -98,7 +100,7 @@ chapters:
           runs:
             - { label: digest, change: { payload: { exchange: digest } } }
             - { label: Merkle tree }
-        result: The digest wins when there are few writers and many changes.
+        result: Only the tree sends unchanged keys. So few writers and many changes favor the digest.
   - title: Two writers
     steps:
       - title: The last writer wins
@@ -122,8 +124,8 @@ chapters:
     steps:
       - title: A deletion is a write
         text: >-
-          A key that is simply missing would be copied back. So a deletion writes a tombstone, which spreads like a
-          value. But n4 is cut off.
+          With Merkle trees, a key that is simply missing is copied back. So a deletion writes a tombstone, which
+          spreads like a value. But n4 is cut off.
         change: { payload: { exchange: merkle-tree, graceMs: 30000 } }
         button: Cut n4 off, and delete k
         do: [ { do: create-partition, name: cut, side: [ 4 ] }, { do: delete-key, node: 0, key: k } ]
@@ -137,7 +139,7 @@ chapters:
         result: The tombstones are gone. Now nothing says that k was ever deleted.
       - title: The deleted key returns
         text: >-
-          n4 comes back with its old k. To the others it looks like a new key that they lack.
+          n4 comes back with its old k. The Merkle trees show that k differs, not why. So it looks like a new key.
         button: Reconnect n4
         do: [ { do: heal-network } ]
         until: key_holders('k') == 5

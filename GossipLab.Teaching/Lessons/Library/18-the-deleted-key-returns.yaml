@@ -9,7 +9,7 @@ why: >-
 minutes: 5
 see: keys-deleted-returns
 takeaway: >-
-  A deletion is safe only if every node gets the tombstone before it is purged, or later compares what it has seen.
+  A deletion is safe only if every node gets the tombstone before it is purged, or a repair removes the old value.
 scenario:
   name: the-deleted-key-returns
   seed: 1
@@ -99,17 +99,17 @@ steps:
       tolerance: "0"
       unit: nodes
     explain: >-
-      Only n7. Nobody asks for its c, and nobody has a tombstone to send, so the nodes differ for ever. A comparison of
-      whole states mends that: n7 drops what the others have seen and no longer hold.
+      Only n7. Nobody asks for its c, and nobody has a tombstone to send, so the nodes differ for ever. A repair that
+      compares states and digests mends that: the others have seen c and no longer hold it, so n7 drops it.
     claims:
       - says: Only n7. ... differ for ever
         when: key_holders('c') == 1 && key_values(n7, 'c') == 1 && key_tombstones('c') == 0
         until: now >= 99
-      - says: A comparison of whole states
+      - says: A repair that compares
         when: key_holders('c') == 0 && count_at('Store.Comparison.Dropped', n7) == 1
         change: { payload: { comparison: true } }
       - says: A deletion is safe only if
         when: key_holders('c') > 0
     try:
-      - text: a comparison of states
+      - text: such a repair
         change: { payload: { comparison: true } }

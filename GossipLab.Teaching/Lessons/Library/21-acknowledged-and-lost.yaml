@@ -39,8 +39,8 @@ steps:
       tolerance: "0"
       unit: items
     explain: >-
-      One: item {key_value(n0, 'a')}. Each client had read an empty cart, so the last write replaced {lost_writes} that
-      it had never seen. No node failed, and no message was lost.
+      One: item {key_value(n0, 'a')}. Each client had read an empty cart, so the last write replaced the other
+      {lost_writes} items, which it had never seen. No node failed, and no message was lost.
     claims:
       - says: "One: item ... never seen"
         when: key_value(n0, 'a') == 5 && lost_writes == 4

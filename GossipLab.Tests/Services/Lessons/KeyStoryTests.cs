@@ -37,14 +37,30 @@ public sealed class KeyStoryTests
         }
 
         Assert.Equal("Only n0 has the new f. At the other 4 nodes, f is out of date.", results[0]);
-        Assert.Equal(
-            "Bytes until all have the write: digest 21,204; Merkle tree 1,432. "
-            + "The tree wins when there are many writers and few changes.", results[5]);
+        Assert.StartsWith(
+            "Bytes until all have the write: digest, 5 writers 2,004; digest, 80 writers 21,204; "
+            + "tree, 5 writers 1,432; tree, 80 writers 1,432. ", results[5], StringComparison.Ordinal);
         Assert.DoesNotContain(results, result => result.Length == 0 || result.Contains('{'));
     }
 
     [Theory]
-    [InlineData("Many writers, one change", "Merkle tree")]
+    [InlineData(0, 16)]
+    [InlineData(6, 1_000)]
+    [InlineData(9, 16)]
+    public async Task A_step_with_a_new_cluster_shows_that_cluster_before_its_button_is_pressed(int index, int keys)
+    {
+        await using var lab = LabRig.Open();
+        var player = new CoursePlayer(Course.Of(Lesson), lab, new CoursePosition(index));
+        await player.Opened;
+
+        var shown = await lab.ReadAsync(run => (run.Cluster.Items?.Count, run.Cluster.Items?.Writes.Count));
+
+        Assert.Equal(SlidePhase.Waiting, player.Slide.Phase);
+        Assert.Equal((keys, 0), shown);
+    }
+
+    [Theory]
+    [InlineData("Many writers, one change", "tree, 80 writers")]
     [InlineData("Few writers, many changes", "digest")]
     public void The_winner_of_a_comparison_sends_less_than_half_with_every_seed(string title, string winner)
     {

@@ -46,13 +46,10 @@ export function drawExchange(ctx, { panel, palette, cluster }) {
   drawTitle(sheet, title, isRoomy);
   if (scene.items.hasFigure) drawFigure(sheet, figure);
   drawRows(sheet, rows);
-  if (isRoomy) {
-    const text = `The keys before the exchange.${exchange.sent.length > 0 ? ' Framed ones are sent.' : ''}`;
-    write(sheet, text, { x: note.left + sheet.gutter, y: middleOf(note), color: 'text2', scale: 0.85 });
-    drawTable(sheet, lines);
-  } else {
-    drawColumns(sheet, lines);
-  }
+  const text = `The keys before the exchange.${exchange.sent.length > 0 ? ' Framed ones are sent.' : ''}`;
+  write(sheet, text, { x: note.left + sheet.gutter, y: middleOf(note), color: 'text2', scale: isRoomy ? 0.85 : 0.95 });
+  if (isRoomy) drawTable(sheet, lines);
+  else drawColumns(sheet, lines);
 }
 
 const middleOf = ({ top, height }) => top + height / 2;
@@ -66,7 +63,7 @@ function divide({ scene, font, gutter }, panel, isRoomy) {
   const line = font * Math.max(1.45, Math.min(1.9, panel.height / 260));
   const heights = isRoomy
     ? [font * 2, 0, 2 * cell + 10, font * 1.7, (count + 1) * line]
-    : [17, 0, 2 * cell + 8, 0, Math.ceil(count / 2) * 14.5];
+    : [17, 0, 2 * cell + 6, 14, Math.ceil(count / 2) * 14.5];
   const spare = panel.height - 1.4 * pad - heights.reduce((sum, height) => sum + height);
   heights[1] = Math.max(0, scene.items.hasFigure ? spare : spare / 2);
   let top = panel.top + pad * 0.7;
@@ -81,7 +78,7 @@ function drawTitle(sheet, area, isRoomy) {
   const { exchange } = sheet;
   const y = area.top + sheet.font * 0.7;
   const side = isRoomy ? { color: 'text2', scale: 0.88 } : { weight: 700 };
-  const used = write(sheet, isRoomy ? exchange.method : `total ${exchange.total}`,
+  const used = write(sheet, isRoomy ? exchange.method : `this exchange: ${exchange.total}`,
     { x: area.left + area.width, y, align: 'right', ...side });
   write(sheet, exchange.title, { x: area.left, y, weight: 700, scale: 1.1, maxWidth: area.width - used - 10 });
 }
@@ -128,7 +125,7 @@ function drawTable(sheet, area) {
   const y = area.top + (count + 0.5) * height + 2;
   ctx.fillStyle = palette.css('border');
   ctx.fillRect(area.left, y - height / 2, area.width, 1);
-  write(sheet, 'Total', { x: area.left, y, weight: 700 });
+  write(sheet, 'This exchange', { x: area.left, y, weight: 700 });
   write(sheet, exchange.total, { x: area.left + area.width, y, weight: 700, align: 'right' });
 }
 

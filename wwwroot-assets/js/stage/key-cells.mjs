@@ -52,6 +52,7 @@ export function drawCell(ctx, palette, box, { look, name, value }) {
   const { tone, isCrossed, isSplit } = Styles[look] ?? Styles[Look.Empty];
   const { fill, line, ink } = colorsOf(palette, tone);
   const size = Math.min(width, height);
+  if (!(size > 0)) return;
   ctx.beginPath();
   ctx.roundRect(x - width / 2, y - height / 2, width, height, Math.min(5, size * 0.18));
   ctx.fillStyle = fill;

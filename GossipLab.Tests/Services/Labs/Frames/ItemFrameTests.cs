@@ -25,12 +25,14 @@ public sealed class ItemFrameTests
     }
 
     [Fact]
-    public void A_returned_key_differs_from_one_that_a_node_never_saw_deleted()
+    public void A_deleted_key_is_out_of_date_until_it_returns_and_then_looks_the_same_at_all_nodes()
     {
+        var before = RunOf(KeyVisits.With("keys-deleted-returns"), 50_000);
         var run = RunOf(KeyVisits.With("keys-deleted-returns"), 70_000);
 
+        Assert.Equal(CellLook.Stale, ItemCells.LookOf(before.Cluster.Items!, new NodeId(7), 10));
         Assert.Equal(CellLook.Returned, ItemCells.LookOf(run.Cluster.Items!, new NodeId(0), 10));
-        Assert.Equal(CellLook.Stale, ItemCells.LookOf(run.Cluster.Items!, new NodeId(7), 10));
+        Assert.Equal(CellLook.Returned, ItemCells.LookOf(run.Cluster.Items!, new NodeId(7), 10));
     }
 
     [Fact]
