@@ -93,7 +93,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(RaftPort.FindFailed(facts, causes));
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
-            return WithoutEvents(log);
+            return WithoutCluster(facts);
         }
 
         var harmless = search.FindHarmless(isQuiet);
@@ -116,6 +116,7 @@ public sealed record ClusterDiagnosis
         var unexplained = search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state))
             .Concat(JoinDelays.FindIncidents(facts, causes));
         var gap = Consistency.FindGap(facts, state, causes);
+        causes = causes.ConvertAll(cause => NewIdentities.Amend(facts, cause));
         var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
         return new ClusterDiagnosis
@@ -178,6 +179,13 @@ public sealed record ClusterDiagnosis
     {
         var (verdict, summary) = OpenQuestions.WithoutEvents(log);
         return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary, Notes = DiagnosisNotes.Of(log) };
+    }
+
+    private static ClusterDiagnosis WithoutCluster(LogFacts facts)
+    {
+        var diagnosis = WithoutEvents(facts.Log);
+        return ReplicaCauses.DescribeRefused(facts) is { } refused
+            ? diagnosis with { Summary = $"{refused} {diagnosis.Summary}" } : diagnosis;
     }
 
     private static string SummaryOf(IEnumerable<LikelyCause> causes) =>

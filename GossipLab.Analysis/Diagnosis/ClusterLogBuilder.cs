@@ -137,6 +137,7 @@ internal sealed class ClusterLogBuilder
                 [.. side.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
+            RaftExclusions = [.. side.Where(found => found.Kind == LogEventKind.RaftExcluded)],
             OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
         };
@@ -145,7 +146,7 @@ internal sealed class ClusterLogBuilder
             found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
 
         static bool IsSideEvent(LogEvent found) => IsOfLeader(found)
-            || found.Kind is LogEventKind.RaftTimeout or LogEventKind.OwnHost
+            || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }
 

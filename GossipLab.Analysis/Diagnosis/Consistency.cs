@@ -27,7 +27,9 @@ internal static class Consistency
                 + "their logs are complete.";
         }
 
-        if ((SwappedAddresses.FindDoubt(facts, causes) ?? OwnReports.FindDoubt(facts, causes)) is { } doubt)
+        var doubt = SwappedAddresses.FindDoubt(facts, causes) ?? OwnReports.FindDoubt(facts, causes)
+            ?? NewIdentities.FindDoubt(facts, causes);
+        if (doubt is not null)
         {
             return doubt;
         }
@@ -56,7 +58,8 @@ internal static class Consistency
         && cause is { Members: [var member], Period.Until: null } && member == outage.Member
         && outage.From >= cause.Period.From - Moment;
 
-    private static bool IsEnd(LikelyCause cause) => cause.Kind
+    /// <summary>Returns whether a cause is the end of processes.</summary>
+    public static bool IsEnd(LikelyCause cause) => cause.Kind
         is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown or FaultKind.MassRestart;
 
     private static bool Contradicts(LikelyCause end, LikelyCause freeze) => IsEnd(end)

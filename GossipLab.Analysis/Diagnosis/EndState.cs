@@ -39,7 +39,7 @@ public enum Absence
     /// <summary>Nobody reports it as failed, but its log lacks lines that a running member writes.</summary>
     Silent,
 
-    /// <summary>It has left and was started again, and no line shows it together with another member since.</summary>
+    /// <summary>It was started after a leave or under a new id, and no line shows it in the cluster since.</summary>
     NotRejoined,
 
     /// <summary>It runs, but some have yet to clear their verdict on it.</summary>
@@ -88,6 +88,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
         absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
+        absent.AddRange(NewIdentities.FindOutside(facts).FindAll(one => absent.TrueForAll(
+            other => other.Member != one.Member)));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         var flagged = Recoveries.FindStillFlagged(facts, absent);
         absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
@@ -108,6 +110,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
+        text = string.Join(' ', LoneVerdicts.DescribeView(facts, absent).Prepend(text));
         if (awake.Length > 0)
         {
             text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";
@@ -124,6 +127,20 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             return new EndState(facts.End, absent, $"{text} {facts.NamesOf(refusing)} {refusal}. {wait}");
         }
 
+        var remarks = FindRemarks(facts, causes, absent, refusing);
+        text = $"{text} {facts.NamesOf(refusing)} {refusal}. {string.Join(' ', remarks)}";
+        return new EndState(facts.End, absent, text) { MayLackMembers = true };
+    }
+
+    /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
+    internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
+        && facts.Log.Members[outage.Member].IsRenamed
+        && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
+            found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
+
+    private static List<string> FindRemarks(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent, int[] refusing)
+    {
         // Without a majority nobody is declared failed, and a node that refuses commands does not report its loss.
         const string Limit = "More nodes may be down: in this state, a further failure can leave no line.";
         var lone = refusing.Select(member => LoneRefusals.FindLasting(facts, member)).OfType<LogEvent>().ToList();
@@ -141,18 +158,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         else if (lone.Count < refusing.Length && absent.TrueForAll(one => one.Kind == Absence.Silent)
             && causes.All(cause => cause.Period.Until is not null))
         {
-            remarks.Add("All nodes may also run: check the network between the primaries, and the cluster bus port.");
+            remarks.Add(ReplicaCauses.DescribeRefused(facts)
+                ?? "All nodes may also run: check the network between the primaries, and the cluster bus port.");
         }
 
-        text = $"{text} {facts.NamesOf(refusing)} {refusal}. {string.Join(' ', remarks)}";
-        return new EndState(facts.End, absent, text) { MayLackMembers = true };
+        return remarks;
     }
-
-    /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
-    internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
-        && facts.Log.Members[outage.Member].IsRenamed
-        && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
-            found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
 
     private static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
         one.Kind == Absence.Down && causes.Any(cause =>
@@ -169,6 +180,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             _ when !outage.IsOpen && !isUnanswered => null,
             { Kind: FaultKind.SecondPool } => null,
+            _ when outage.IsOpen && shutdown is { } stop && outage.From >= OwnLines.BeginOf(facts, stop).At
+                && StoppedProcesses.SawLeave(facts, outage, stop) => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when outage.IsOpen && facts.By(outage.Member).LastOrDefault().IsLoadFailure => Absence.Down,
             not { Kind: FaultKind.Partition } when LoneVerdicts.IsOutdated(facts, outage) => Absence.Disputed,

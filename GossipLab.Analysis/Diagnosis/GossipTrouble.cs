@@ -5,16 +5,17 @@ internal static class GossipTrouble
 {
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(60);
 
-    /// <summary>Returns whether a line near an event shows trouble of the gossip at one of its two ends.</summary>
-    public static bool IsNear(LogFacts facts, LogEvent center, TimeSpan margin)
-    {
-        var from = center.At - margin;
-        var to = center.At + margin;
-        int[] ends = [center.Author, center.Subject];
-        var echoes = EventIndex.Within(facts.Echoes, from, to).Where(found => ends.Any(found.Concerns));
-        return ends.SelectMany(end => facts.By(end, from, to).Concat(facts.About(end, from, to))).Concat(echoes)
-            .Any(IsTrouble);
-    }
+    /// <summary>
+    /// Returns whether a line near an event shows trouble of the gossip at one of its two ends. Trouble with a third
+    /// member that both ends miss is that member's, and says nothing about the way between them.
+    /// </summary>
+    public static bool IsNear(LogFacts facts, LogEvent center, TimeSpan margin) => FindNear(facts, center, margin)
+        .Select(found => ThirdOf(found, center)).Distinct().Any(third => third is not { } member
+            || !Misses(facts, center.Author, member, center.At) || !Misses(facts, center.Subject, member, center.At));
+
+    /// <summary>Returns whether a line near an event shows trouble of the gossip without a third member.</summary>
+    public static bool IsBetween(LogFacts facts, LogEvent center, TimeSpan margin) =>
+        FindNear(facts, center, margin).Any(found => ThirdOf(found, center) is null);
 
     /// <summary>Returns whether any line suspects a member or takes it for failed.</summary>
     public static bool HasAccusation(LogFacts facts) => facts.Log.Events.Concat(facts.Echoes).Any(IsAccusation);
@@ -30,8 +31,8 @@ internal static class GossipTrouble
     /// <summary>Returns the members that were removed after a failure, and have not left on purpose.</summary>
     public static int[] FindRemoved(LogFacts facts) =>
     [
-        .. facts.Log.Events.Where(found => found.IsForced).Select(found => found.Subject).Except(FindLeavers(facts))
-            .Order(),
+        .. facts.Log.Events.Where(found => found is { Kind: LogEventKind.Left, IsForced: true })
+            .Select(found => found.Subject).Except(FindLeavers(facts)).Order(),
     ];
 
     /// <summary>
@@ -57,6 +58,33 @@ internal static class GossipTrouble
             : "their authors may themselves be the ones that were";
         var logs = facts.OnlyAuthor >= 0 ? "This log accuses" : "These logs accuse";
         return $"{logs} several members within a minute, so {who} cut off or slow.";
+    }
+
+    private static IEnumerable<LogEvent> FindNear(LogFacts facts, LogEvent center, TimeSpan margin)
+    {
+        var from = center.At - margin;
+        var to = center.At + margin;
+        int[] ends = [center.Author, center.Subject];
+        var echoes = EventIndex.Within(facts.Echoes, from, to).Where(found => ends.Any(found.Concerns));
+        return ends.SelectMany(end => facts.By(end, from, to).Concat(facts.About(end, from, to))).Concat(echoes)
+            .Where(IsTrouble);
+    }
+
+    private static int? ThirdOf(LogEvent found, LogEvent center)
+    {
+        var other = center.Concerns(found.Author) ? found.Subject : found.Author;
+        return center.Concerns(other) ? null : other;
+    }
+
+    // It lists the member as gone at that time, or accuses it at about that time.
+    private static bool Misses(LogFacts facts, int author, int member, TimeSpan at)
+    {
+        var lines = facts.About(member, TimeSpan.MinValue, at + Together)
+            .Where(found => found.Author == author && !found.IsSecondPool
+                && (IsAccusation(found) || found.Kind is LogEventKind.Left or LogEventKind.Joined))
+            .ToList();
+        return lines.Exists(found => found.Kind != LogEventKind.Joined && found.At >= at - Together)
+            || lines.LastOf(found => found.At <= at) is { Kind: LogEventKind.Failed or LogEventKind.Left };
     }
 
     private static HashSet<int> FindLeavers(LogFacts facts) =>

@@ -23,9 +23,12 @@ internal static class HeldFlags
         && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen && facts.End - outage.From < Noticing);
 
     /// <summary>Returns the reservation for members that may have woken up.</summary>
-    public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members) =>
-        $"{facts.NamesOf(members)} may be back already, if it is a primary: one that wakes up and was not replaced "
-        + "writes no line, and keeps its flag for twice cluster-node-timeout. Ask it with PING.";
+    public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members)
+    {
+        var role = members.All(member => WasPromoted(facts, member)) ? ": a primary" : ", if it is a primary: one";
+        return $"{facts.NamesOf(members)} may be back already{role} that wakes up and was not replaced writes no "
+            + "line, and keeps its flag for twice cluster-node-timeout. Ask it with PING.";
+    }
 
     /// <summary>Returns how long a member was flagged: a lower bound if some nodes kept the flag for longer.</summary>
     public static string DescribeDuration(LogFacts facts, LogOutage outage)
@@ -59,8 +62,9 @@ internal static class HeldFlags
 
         if (cause.Members.Any(member => MayBeAwake(facts, cause, member)))
         {
-            const string Doubt = "If it is a primary, a hang may be over already: it can keep its flag after that.";
-            return amended with { Title = $"{amended.Title} {Doubt}" };
+            const string Doubt = "a hang may be over already: it can keep its flag after that.";
+            var word = cause.Members.All(member => WasPromoted(facts, member)) ? "As" : "If";
+            return amended with { Title = $"{amended.Title} {word} it is a primary, {Doubt}" };
         }
 
         if (cause.Period.Until is not { } until)
@@ -91,6 +95,9 @@ internal static class HeldFlags
 
     private static bool HasFlags(LogFacts facts) => !facts.Log.Program.ReportsProbes
         && facts.Log.Events.Any(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found));
+
+    private static bool WasPromoted(LogFacts facts, int member) => facts.By(member)
+        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.Kind == LogEventKind.Promoted;
 
     // The lines do not name the shard. After a failover of another one, the holders of the flag still refuse commands.
     private static bool MayKeepSlots(LogFacts facts, LogOutage outage)

@@ -89,7 +89,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
 
         var reservations = Reservations.FindNotes(facts, causes).Concat(JoinDelays.FindNotes(facts, causes));
-        foreach (var note in reservations.Concat(ReplicaCauses.DescribeIdle(facts)))
+        var remarks = ReplicaCauses.DescribeIdle(facts).Concat(RaftPort.FindNotes(facts, causes));
+        foreach (var note in reservations.Concat(remarks))
         {
             yield return note;
         }
@@ -101,6 +102,11 @@ internal sealed class IncidentSearch(LogFacts facts)
             yield return $"{facts.NamesOf(replaced)} started without the saved state of the cluster, under a new id. "
                 + "The old id stays failed until it is removed (CLUSTER FORGET), which no line reports. The new one is "
                 + "a member only after it was added. A later failure of it can appear as part of the first.";
+        }
+
+        if (NewIdentities.Describe(facts) is { } unflagged)
+        {
+            yield return unflagged;
         }
 
         // Nobody removes a node within moments of its failure, and its log is then usually gone with it.

@@ -29,7 +29,7 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a second report of a start, which some members write alone.</summary>
     internal bool IsLateStart { get; init; }
 
-    /// <summary>Whether the line is the leave of a member that the author had listed as failed.</summary>
+    /// <summary>Whether the line is a forced failover, or the leave of a member that was listed as failed.</summary>
     internal bool IsForced { get; init; }
 
     /// <summary>Whether the line is a loss of the majority that no other log confirms.</summary>
@@ -307,4 +307,7 @@ public enum LogEventKind
 
     /// <summary>The author has learned the host at which another node reaches it.</summary>
     OwnHost,
+
+    /// <summary>The author, a server, holds no election, because it is not among the voters of Raft.</summary>
+    RaftExcluded,
 }

@@ -48,7 +48,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <summary>Whether the author reports its start only after it has listed itself.</summary>
     public bool IsLateStart { get; init; }
 
-    /// <summary>Whether the message is the leave of a member that the author had listed as failed.</summary>
+    /// <summary>Whether the message is a forced failover, or the leave of a member listed as failed.</summary>
     public bool IsForced { get; init; }
 
     /// <summary>Whether a process writes the message once for a change, and again only after the opposite.</summary>
@@ -252,7 +252,7 @@ internal readonly ref struct LogMessage
     /// <summary>What the line tells about a subject that is only an id, such as its address; may be empty.</summary>
     public ReadOnlySpan<char> Label { get; init; }
 
-    /// <summary>Whether the message is the leave of a member that the author had listed as failed.</summary>
+    /// <summary>Whether the message is a forced failover, or the leave of a member listed as failed.</summary>
     public bool IsForced { get; init; }
 
     /// <summary>Whether a process writes the message once for a change, and again only after the opposite.</summary>

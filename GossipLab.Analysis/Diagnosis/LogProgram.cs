@@ -57,6 +57,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>The note for a member that stays failed, if its removal would not be seen; otherwise null.</summary>
     internal string? UnseenRemoval { get; init; }
 
+    /// <summary>What follows if a member returns under a new id unnoticed; null if members have no such ids.</summary>
+    internal string? UnflaggedOldId { get; init; }
+
     /// <summary>Tells whether a line was written by a replica; null if its lines have no role.</summary>
     internal Func<string, bool>? IsOfReplica { get; init; }
 

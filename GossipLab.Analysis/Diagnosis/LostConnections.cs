@@ -120,7 +120,7 @@ internal sealed class LostConnections(LogFacts facts)
 
     private bool IsSuccessor(LogEvent refusal, int member)
     {
-        if (facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At) is not { } won)
+        if (facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At) is not { IsForced: false } won)
         {
             return false;
         }

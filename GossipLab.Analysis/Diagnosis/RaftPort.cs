@@ -78,10 +78,11 @@ internal static class RaftPort
         return stopped;
     }
 
-    /// <summary>Returns the server with which connections time out without trouble of the gossip, if any.</summary>
+    /// <summary>Returns the servers with which connections time out without trouble of the gossip, if any.</summary>
     public static IEnumerable<LikelyCause> FindBlocked(LogFacts facts)
     {
-        var timeouts = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsInGossip(facts, one)).ToList();
+        var listed = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsListed(facts, one)).ToList();
+        var timeouts = listed.FindAll(one => !GossipTrouble.IsNear(facts, one, MaxPause));
         if (timeouts.Count < MinTimeouts)
         {
             yield break;
@@ -91,8 +92,12 @@ internal static class RaftPort
         int[] members = [.. ends.Where(end => timeouts.TrueForAll(found => found.Concerns(end))).Order()];
         if (members.Length == 0)
         {
-            yield break;
+            members = [.. timeouts.Select(one => one.Author).Union(timeouts.Select(one => one.Subject)).Order()];
         }
+
+        // Once the block is shown, a new suspicion of a third member does not take back its latest signs.
+        var last = listed.Last(one => one == timeouts[^1] || (!GossipTrouble.IsBetween(facts, one, MaxPause)
+            && timeouts.Exists(known => known.Concerns(one.Author) && known.Concerns(one.Subject))));
 
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);
@@ -106,20 +111,57 @@ internal static class RaftPort
                 + "network policies. A server that is cut off there cannot vote, and requests to it fail.",
             IsStated = true,
             From = from,
-            To = timeouts[^1].At,
-            Period = new IncidentPeriod(from, Until: null) { LastSeen = timeouts[^1].At },
+            To = last.At,
+            Period = new IncidentPeriod(from, Until: null) { LastSeen = last.At },
             For =
             [
                 new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no line near them shows "
-                    + "trouble of the gossip at either end.", LinesOf(facts, timeouts)),
+                    + "trouble of the gossip between their ends.", LinesOf(facts, timeouts)),
             ],
         };
+    }
+
+    /// <summary>Returns what the lines of Raft show beside the causes.</summary>
+    public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
+    {
+        var exclusions = facts.Log.RaftExclusions.Reverse().DistinctBy(found => found.Author)
+            .Where(found => OwnLines.FindFinalShutdown(facts, found.Author) is null && LacksLeaderSince(facts, found));
+        foreach (var found in exclusions.Take(MaxCited))
+        {
+            yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {LogTime.Write(found.At)}, "
+                + "and no election follows. A leader removes a failed server, and only a leader can add it again. So "
+                + "its return does not restore the majority: bring back the other servers.";
+        }
+
+        if (causes.Exists(cause => cause.Kind is FaultKind.BlockedRaft or FaultKind.Partition))
+        {
+            yield break;
+        }
+
+        var concerned = causes.SelectMany(cause => cause.Members).Union(facts.AllOutages.Select(one => one.Member))
+            .ToHashSet();
+        var open = facts.Log.RaftTimeouts.Where(found => !concerned.Contains(found.Author)
+            && !concerned.Contains(found.Subject)).ToList();
+        if (open.Count >= MinTimeouts)
+        {
+            yield return $"No incident accounts for {LogFacts.Count(open.Count, "connection")} to the port of Raft "
+                + $"that timed out, the last from {facts.NameOf(open[^1].Author)} to {facts.AddressOf(open[^1])} at "
+                + $"{LogTime.Write(open[^1].At)}. That port may be blocked, or a server is down or cut off.";
+        }
     }
 
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
         LinesOf(facts, refusals));
+
+    // A server that was removed hears of no leader, so another member has to miss one too.
+    private static bool LacksLeaderSince(LogFacts facts, LogEvent found)
+    {
+        var later = facts.Log.Elections.Where(one => one.At > found.At).ToList();
+        return !later.Exists(one => one.IsElection)
+            && later.Exists(one => one.Kind == LogEventKind.LeaderMissing && one.Author != found.Author);
+    }
 
     private static LikelyCause DescribeEnd(LogFacts facts, int member, List<LogEvent> refusals)
     {
@@ -149,12 +191,12 @@ internal static class RaftPort
     private static LogEvent? FindLossOfLeadership(LogFacts facts, int[] members, LogEvent timeout) =>
         facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipLost && members.Contains(found.Author)
             && found.At < timeout.At && timeout.At - found.At <= MaxDelay
-            && !GossipTrouble.IsNear(facts, found, MaxPause)
+            && !GossipTrouble.IsNear(facts, timeout with { At = found.At }, MaxPause)
             && !facts.By(found.Author, found.At - MaxPause, timeout.At)
                 .Any(own => own.Kind == LogEventKind.Stopped || facts.Restarts.Contains(own)));
 
     // The author's log has to show the join: without it, the member can have failed before that log begins.
-    private static bool IsInGossip(LogFacts facts, LogEvent timeout)
+    private static bool IsListed(LogFacts facts, LogEvent timeout)
     {
         var from = timeout.At - MaxPause;
         var to = timeout.At + MaxPause;
@@ -166,7 +208,7 @@ internal static class RaftPort
         }
 
         // A process that starts while it is cut off lists nobody, so it suspects nobody.
-        return !GossipTrouble.IsNear(facts, timeout, MaxPause) && !facts.By(timeout.Author, join.At, timeout.At)
+        return !facts.By(timeout.Author, join.At, timeout.At)
             .Any(found => found is { Kind: LogEventKind.Started, IsLateStart: false } && found.At > join.At);
     }
 

@@ -53,6 +53,6 @@ internal static class Removals
         return facts.About(outage.Member, outage.From, TimeSpan.MaxValue)
             .Where(found => !found.IsSecondPool && found.Author != found.Subject).Reverse()
             .TakeWhile(found => found.Kind is not (LogEventKind.Failed or LogEventKind.Joined))
-            .LastOf(found => found.IsForced);
+            .LastOf(found => found is { Kind: LogEventKind.Left, IsForced: true });
     }
 }

@@ -134,6 +134,18 @@ internal static class ReplicaCauses
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
             + "and no line shows that it replicates again.");
 
+    /// <summary>Says which replicas are still refused by their primaries at the end; null if none is.</summary>
+    public static string? DescribeRefused(LogFacts facts)
+    {
+        int[] replicas = [.. facts.Authors.Where(IsRefused)];
+        return replicas.Length == 0 ? null : $"{facts.NamesOf(replicas)} cannot replicate: the address of the primary "
+            + "refuses connections, so its process has ended, unless a firewall rejects them.";
+
+        bool IsRefused(int member) => facts.By(member, facts.End - Moment, facts.End).LastOf(found =>
+            found.Kind is LogEventKind.PrimaryRefused or LogEventKind.Synchronized or LogEventKind.Promoted)
+            is { Kind: LogEventKind.PrimaryRefused };
+    }
+
     /// <summary>Finds a replica whose primary refuses its password.</summary>
     public static Explanation? ReplicationBroken(LogFacts facts)
     {
@@ -158,8 +170,9 @@ internal static class ReplicaCauses
     /// <summary>Returns the failovers that were requested, with the planned restarts around them.</summary>
     public static LikelyCause? Planned(LogFacts facts)
     {
-        var requests = facts.Log.Events.Where(found => found.Kind == LogEventKind.FailoverRequested
-            && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together).ToList();
+        var requests = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }
+            || (found.Kind == LogEventKind.FailoverRequested
+                && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together)).ToList();
         if (requests.Count == 0)
         {
             return null;
@@ -177,9 +190,12 @@ internal static class ReplicaCauses
             _ => $"{LogFacts.Count(restarts.Count, "planned restart")} and "
                 + $"{LogFacts.Count(requests.Count, "requested failover")}.",
         };
+        int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
+        var result = forced.Length == 0 ? "That is no fault."
+            : $"The failover to {facts.NamesOf(forced)} was forced: writes that had not been replicated are lost.";
         return new LikelyCause(FaultKind.PlannedFailover, members)
         {
-            Title = $"{title} That is no fault.",
+            Title = $"{title} {result}",
             Advice = "If nobody of you asked for it, look for an operator or a maintenance job that does.",
             From = times.Min(),
             To = times.Max(),
@@ -199,7 +215,7 @@ internal static class ReplicaCauses
     public static string? FindDoubt(LogFacts facts)
     {
         var events = facts.Log.Events;
-        var promotions = events.Count(found => found.Kind == LogEventKind.Promoted);
+        var promotions = events.Count(found => found is { Kind: LogEventKind.Promoted, IsForced: false });
         if (promotions > events.Count(found => found.Kind == LogEventKind.FailoverRequested)
             || events.Any(found => found.Kind is LogEventKind.Unavailable)
             || (events.Any(found => found.Kind == LogEventKind.Joined)

@@ -185,7 +185,8 @@ internal static class StoppedProcesses
         };
     }
 
-    private static bool SawLeave(LogFacts facts, LogOutage outage, LogEvent stop) => outage.IsFailed
+    /// <summary>Returns whether others saw a member leave, although some took it for failed.</summary>
+    public static bool SawLeave(LogFacts facts, LogOutage outage, LogEvent stop) => outage.IsFailed
         && facts.About(outage.Member, stop.At - Ending, stop.At + Ending).Any(found => found.Author != outage.Member
             && found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false });
 

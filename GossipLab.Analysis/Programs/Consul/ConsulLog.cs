@@ -40,6 +40,7 @@ internal static class ConsulLog
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
+            OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),

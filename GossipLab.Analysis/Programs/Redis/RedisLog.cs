@@ -70,6 +70,11 @@ internal static class RedisLog
                     + "CLUSTER NODES lists the address of each id.",
                 UnseenRemoval = "A node that was removed with CLUSTER FORGET after its failure still counts as failed "
                     + "here. CLUSTER NODES shows whether it is listed.",
+                UnflaggedOldId = "If it was a member before, the others can keep its old id as \"noaddr\" without ever "
+                    + "flagging it. Then no replica takes over, and the slots of a primary stay down while "
+                    + "cluster_state is ok. Check with gossiplab watch or CLUSTER NODES. If the old id has slots, run "
+                    + "CLUSTER FAILOVER FORCE on its replica. Then run CLUSTER FORGET with the old id on every node, "
+                    + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) == 'S',
                 Advice = Advice,
             },
@@ -106,6 +111,9 @@ internal static class RedisLog
             OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
             OfAuthor("Cluster reset (user request", LogEventKind.Reset),
+            OfAuthor("Forced failover user request", LogEventKind.FailoverRequested) with { IsForced = true },
+            .. Primary.Select(word =>
+                OfAuthor($"Taking over the {word} (user request", LogEventKind.Promoted) with { IsForced = true }),
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),

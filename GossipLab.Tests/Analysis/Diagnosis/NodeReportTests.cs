@@ -62,7 +62,10 @@ public sealed class NodeReportTests
     {
         var state = Diagnose(Read("sequences/valkey-wiped-at-once")).State;
 
-        Assert.EndsWith("7f4a4ee8 (10.71.0.1:6379) is flagged as failed (noticed at 17:15:54).", state?.Text);
+        Assert.Equal(
+            "At the end of the logs, 17:15:56, 7f4a4ee8 (10.71.0.1:6379) is flagged as failed (noticed at 17:15:54); "
+                + "n1 was started again, but has not rejoined (since 17:15:54).",
+            state?.Text);
     }
 
     [Fact]

@@ -1,0 +1,97 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds nodes that start without their saved state while the cluster exists. Such a process runs, but it is another
+/// node. It is a member only when it serves requests, and the others need not report anything.
+/// </summary>
+internal static class NewIdentities
+{
+    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the nodes that no line shows in the cluster since such a start.</summary>
+    public static List<AbsentMember> FindOutside(LogFacts facts) =>
+    [
+        .. from start in FindStarts(facts)
+           where FindJoin(facts, start) is null
+           select new AbsentMember(start.Author, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
+    ];
+
+    /// <summary>Returns what follows for former members whose old id is not flagged; null if there are none.</summary>
+    public static string? Describe(LogFacts facts)
+    {
+        int[] members =
+        [
+            .. from start in FindStarts(facts)
+               where WasMember(facts, start) || FindJoin(facts, start) is null
+               where !facts.OutagesOf(start.Author).Any(outage => EndState.HasNewId(facts, outage))
+               select start.Author,
+        ];
+        return members.Length == 0 ? null
+            : $"{facts.NamesOf(members)} started without the saved state of the cluster, under a new id. "
+                + facts.Log.Program.UnflaggedOldId;
+    }
+
+    /// <summary>Returns the question about nodes that are outside without an incident; null if there is none.</summary>
+    public static string? FindDoubt(LogFacts facts, List<LikelyCause> causes)
+    {
+        int[] members =
+        [
+            .. from start in FindStarts(facts)
+               where FindJoin(facts, start) is null && !causes.Exists(cause => cause.Members.Contains(start.Author))
+               select start.Author,
+        ];
+        return members.Length == 0 ? null
+            : $"No line shows that {facts.NamesOf(members)} joined the cluster after starting under a new id. A new "
+                + "node has yet to be added; a former member has lost its saved state.";
+    }
+
+    /// <summary>Lets an incident that ends with such a start last until the node has joined.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
+    {
+        if (cause.Period.Until is not { } until || !(Consistency.IsEnd(cause) || cause.Kind == FaultKind.CrashLoop))
+        {
+            return cause;
+        }
+
+        var starts = FindStarts(facts).Where(start => cause.Members.Contains(start.Author)
+            && start.At >= cause.Period.From - StartDuration && start.At <= until + StartDuration).ToList();
+        var outside = starts.FindAll(start => FindJoin(facts, start) is null);
+        if (outside.Count == 0)
+        {
+            var joins = starts.Select(start => FindJoin(facts, start)).OfType<TimeSpan>();
+            return cause with { Period = cause.Period with { Until = joins.Append(until).Max() } };
+        }
+
+        int[] members = [.. outside.Select(start => start.Author)];
+        return cause with
+        {
+            Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no line shows that it "
+                + "joined the cluster again.",
+            Advice = $"Add the node to the cluster again, and remove its old id. {cause.Advice}",
+            Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },
+            Returned = [.. cause.Members.Except(members)],
+            For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", outside.Contains)],
+        };
+    }
+
+    private static IEnumerable<LogEvent> FindStarts(LogFacts facts) => facts.Log.Program.UnflaggedOldId is null
+        ? []
+        : facts.Authors.Select(member => facts.By(member).LastOf(found => found.Kind == LogEventKind.Identified))
+            .OfType<LogEvent>().Where(start => WasMember(facts, start) || HasOlderCluster(facts, start));
+
+    private static TimeSpan? FindJoin(LogFacts facts, LogEvent start) => facts.By(start.Author, start.At, facts.End)
+        .SkipWhile(found => found != start).FirstOf(IsOfMember)?.At;
+
+    private static bool WasMember(LogFacts facts, LogEvent start) =>
+        facts.By(start.Author).TakeWhile(found => found != start).Any(found =>
+            found.Kind is not (LogEventKind.Started or LogEventKind.Identified or LogEventKind.Stopped));
+
+    // A log without a first start is that of a node which had been set up before.
+    private static bool HasOlderCluster(LogFacts facts, LogEvent start) => facts.Authors.Any(other =>
+        other != start.Author && (facts.By(other, TimeSpan.MinValue, start.At).Any(IsOfMember)
+            || !facts.By(other).Any(found => found.Kind == LogEventKind.Identified)));
+
+    // A replica can copy a node that is outside, so the lines of a primary show nothing.
+    private static bool IsOfMember(LogEvent found) => found is { IsInferred: false, Kind: LogEventKind.Available
+        or LogEventKind.Following or LogEventKind.Failed or LogEventKind.DeclaredFailed };
+}
