@@ -6,6 +6,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class NewIdentities
 {
+    private const string Advice = "Add the node to the cluster again, and remove its old id.";
+
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the nodes that no line shows in the cluster since such a start.</summary>
@@ -67,7 +69,7 @@ internal static class NewIdentities
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no line shows that it "
                 + "joined the cluster again.",
-            Advice = $"Add the node to the cluster again, and remove its old id. {cause.Advice}",
+            Advice = cause.Kind == FaultKind.Shutdown ? Advice : $"{Advice} {cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },
             Returned = [.. cause.Members.Except(members)],
             For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", outside.Contains)],
