@@ -109,13 +109,16 @@ internal sealed class ItemPictureJudge(LabRun run)
         if (_seen.IsUpToDate(node, key))
         {
             var isEqualEverywhere = _seen.Up.All(other => _seen.IsUpToDate(other, key));
+            var hasSameVersions = isEqualEverywhere && !_seen.Up.Any(other => _seen.LacksTombstone(other, key));
             var tone = isEqualEverywhere ? "gray" : "solid";
-            return ItemHolding.ValuesOf(values).Count switch
+            return values switch
             {
-                0 when isCrossed => isEqualEverywhere ? "white cross" : "solid cross",
-                0 => "white",
-                1 => tone,
-                _ => $"{tone} split",
+                [] when isCrossed => hasSameVersions ? "white cross" : "solid cross",
+                [] => "white",
+                [{ IsPartOfSum: true }, ..] => tone,
+                _ when _seen.LacksTombstone(node, key) => "pale split",
+                _ when _seen.HeldBy(node, key).Length == 1 => tone,
+                _ => hasSameVersions ? "gray split" : "solid split",
             };
         }
 

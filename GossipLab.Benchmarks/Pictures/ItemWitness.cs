@@ -92,6 +92,10 @@ internal sealed class ItemWitness : IMessageObserver
 
     public bool HasPurged(int node, int key) => _purged.Exists(one => (one.Node, one.Key) == (node, key));
 
+    public bool LacksTombstone(int node, int key) => Newest(key).Except(HeldBy(node, key)).Any(version =>
+        version.IsTombstone && Nodes.Any(other => HeldBy(other, key).Contains(version))
+        && !_purged.Exists(one => (one.Node, one.Tombstone, one.IsOfThisDisk) == (node, version, true)));
+
     public bool HasReturned(int node, int key) => ValuesAt(node, key).Any(value => _purged.Exists(
         one => (one.Node, one.Key, one.IsOfThisDisk) == (node, key, true) && one.Tombstone.Supersedes(value)));
 

@@ -9,7 +9,7 @@ public enum CellLook : byte
     /// <summary>The key does not exist.</summary>
     Empty,
 
-    /// <summary>A tombstone, and no running node holds the value.</summary>
+    /// <summary>A tombstone that no running node lacks.</summary>
     Tombstone,
 
     /// <summary>The value that all running nodes hold.</summary>
@@ -18,7 +18,7 @@ public enum CellLook : byte
     /// <summary>The siblings that all running nodes hold.</summary>
     Siblings,
 
-    /// <summary>A tombstone, while a running node holds the value.</summary>
+    /// <summary>A tombstone, while a running node holds the value or lacks the tombstone.</summary>
     NewTombstone,
 
     /// <summary>All siblings, which a running node lacks.</summary>
@@ -60,11 +60,14 @@ public static class ItemCells
     {
         var holding = census.Of(node, key);
         var isSettled = IsSettled(census, key);
+        bool IsShared() => isSettled && !census.IsTombstoneMissing(key);
         return holding.Status switch
         {
             ItemStatus.Absent => CellLook.Empty,
-            ItemStatus.Deleted => isSettled ? CellLook.Tombstone : CellLook.NewTombstone,
-            ItemStatus.Current when HasSiblings(holding) => isSettled ? CellLook.Siblings : CellLook.NewSiblings,
+            ItemStatus.Deleted => IsShared() ? CellLook.Tombstone : CellLook.NewTombstone,
+            ItemStatus.Current when census.LacksTombstone(node, key)
+                && !holding.Versions.Any(version => version.IsPartOfSum) => CellLook.SomeSiblings,
+            ItemStatus.Current when holding.HasSiblings => IsShared() ? CellLook.Siblings : CellLook.NewSiblings,
             ItemStatus.Current => isSettled ? CellLook.Same : CellLook.Newest,
             ItemStatus.Partial when !holding.Versions[0].IsPartOfSum => CellLook.SomeSiblings,
             ItemStatus.Missing => CellLook.Missing,
@@ -105,8 +108,6 @@ public static class ItemCells
     }
 
     private static bool IsSettled(ItemCensus census, int key) => census.CountUpToDate(key) == census.Running;
-
-    private static bool HasSiblings(ItemHolding holding) => holding.Versions.Count > 1 && holding.Values.Count > 1;
 
     private static int FirstKeyOf(int cell, int keys) =>
         (int)(((long)cell * keys + CountFor(keys) - 1) / CountFor(keys));

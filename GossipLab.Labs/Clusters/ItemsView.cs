@@ -31,6 +31,9 @@ public sealed record KeyRow(int Key, ItemHolding Holding)
     /// <summary>Maximum number of rows of a node.</summary>
     public const int MaxCount = 64;
 
+    /// <inheritdoc cref="ItemCensus.LacksTombstone"/>
+    public bool LacksTombstone { get; init; }
+
     /// <summary>The questions that fit the row; see <see cref="ItemQuestions.Of"/>.</summary>
     public IReadOnlyList<CauseQuestion> Questions { get; init; } = [];
 
@@ -48,7 +51,11 @@ public sealed record KeyRow(int Key, ItemHolding Holding)
         var keys = chosen.Concat(changed.Where(item => !census.Of(node, item).IsUpToDate)).Concat(changed)
             .Concat(Enumerable.Range(0, census.Count)).Distinct().Take(MaxCount);
         var rows = from item in keys.Order()
-                   select new KeyRow(item, census.Of(node, item)) { Questions = ItemQuestions.Of(census, node, item) };
+                   select new KeyRow(item, census.Of(node, item))
+                   {
+                       LacksTombstone = census.LacksTombstone(node, item),
+                       Questions = ItemQuestions.Of(census, node, item),
+                   };
         return [.. rows];
     }
 }

@@ -41,6 +41,7 @@ internal sealed class ItemObstacles(Inquiry inquiry, CauseGraphBuilder graph, It
 
         var series = inquiry.Record.Misses?.Of(lack.Node, lack.Version) ?? [];
         series.RemoveAll(one => one.Last.Sent.Stamp.At < lack.From || one.First.Sent.Stamp.At > EndOf(lack));
+        reasons.InsertRange(0, ExplainTimeBefore(outages, lack, series));
         foreach (var one in series)
         {
             reasons.AddRange(Explain(one, lack, outages));
@@ -120,6 +121,24 @@ internal sealed class ItemObstacles(Inquiry inquiry, CauseGraphBuilder graph, It
         var whom = apart.Count == holders.Count
             ? "all nodes that had it" : ItemPhrases.List(apart.ConvertAll(holder => $"{holder}"));
         return $"{span}, a partition {(lasts ? "has separated" : "separated")} {lack.Node} from {whom}";
+    }
+
+    // An outage does not explain the part of the lack that came before it.
+    private List<Obstacle> ExplainTimeBefore(List<Outage> outages, Lack lack, List<MissSeries> series)
+    {
+        if (outages.Count == 0 || outages.Exists(outage => outage.From <= lack.From))
+        {
+            return [];
+        }
+
+        var start = outages.Min(outage => outage.From);
+        var span = $"from {CausePhrases.Time(lack.From)}{CausePhrases.Until(start)}";
+        var isSilent = !series.Exists(one => one.First.Sent.Stamp.At <= start)
+            && inquiry.Record.Misses?.IsComplete(lack.Node, lack.Version) == true;
+        var text = isSilent
+            ? $"no exchange between {lack.Node} and a node that had it began {span}"
+            : $"it had not reached {lack.Node} by {CausePhrases.Time(start)}";
+        return [new Obstacle(text, CauseForm.ActualState)];
     }
 
     private IEnumerable<Obstacle> Explain(MissSeries series, Lack lack, List<Outage> outages)

@@ -50,7 +50,8 @@ internal static class ItemPhrases
         var writes = values.Select(version => version.Write).Where(write => write.Number > 0)
             .Select(write => $"{write.Node} at {CausePhrases.Time(write.At)}").ToList();
         var origin = writes.Count == 0 ? "the initial value" : $"written by {List(writes)}";
-        return $"{node} holds {name} = {holding.Text}, {origin}";
+        var deletion = values.Count < holding.Versions.Count ? ", beside the tombstone of a concurrent deletion" : "";
+        return $"{node} holds {name} = {holding.Text}, {origin}{deletion}";
     }
 
     /// <summary>Returns a short list, for example <c>n1 and n2</c> or <c>n1, n2, n3 and 4 more</c>.</summary>

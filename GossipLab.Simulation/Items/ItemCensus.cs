@@ -16,6 +16,7 @@ public sealed class ItemCensus
     private Dictionary<int, ItemRecord> _records = [];
     private List<(bool IsRunning, int Behind)> _nodes;
     private (long Revision, int Nodes) _upToDate = (-1, 0);
+    private (long Revision, int Item, bool IsMissing) _missing = (-1, 0, false);
 
     /// <summary>Creates the census of running nodes that all hold the initial content.</summary>
     internal ItemCensus(int nodes, int items, IInitialItems? initial)
@@ -113,6 +114,29 @@ public sealed class ItemCensus
     /// <summary>Returns whether a node runs; a paused node does.</summary>
     /// <param name="node">The node.</param>
     public bool IsRunning(NodeId node) => _nodes[node.Index].IsRunning;
+
+    /// <summary>
+    /// Returns whether a node has neither got nor purged a newest tombstone that another one holds. It can be up to
+    /// date all the same, because that depends only on what a client reads.
+    /// </summary>
+    /// <param name="node">The node.</param>
+    /// <param name="item">The number of the item.</param>
+    public bool LacksTombstone(NodeId node, int item) =>
+        _records.TryGetValue(item, out var record) && record.LacksTombstone(node.Index);
+
+    /// <summary>Returns whether a running node lacks a tombstone; see <see cref="LacksTombstone"/>.</summary>
+    /// <param name="item">The number of the item.</param>
+    public bool IsTombstoneMissing(int item)
+    {
+        // The stage asks for each node.
+        if ((_missing.Revision, _missing.Item) != (Revision, item))
+        {
+            _missing = (Revision, item, Enumerable.Range(0, NodeCount)
+                .Any(node => _nodes[node].IsRunning && LacksTombstone(new NodeId(node), item)));
+        }
+
+        return _missing.IsMissing;
+    }
 
     /// <summary>Returns whether an item is deleted, and an old value has returned at a running node.</summary>
     /// <param name="item">The number of the item.</param>

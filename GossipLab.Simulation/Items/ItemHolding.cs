@@ -38,6 +38,9 @@ public readonly record struct ItemHolding(ItemStatus Status, IReadOnlyList<ItemV
     /// <summary>Whether the node holds a tombstone and no value.</summary>
     public bool IsTombstone => Versions.Count > 0 && Versions.All(version => version.IsTombstone);
 
+    /// <summary>Whether the node holds several values, or a value beside a tombstone. A sum has no siblings.</summary>
+    public bool HasSiblings => Versions.Count > 1 && !IsTombstone && !Versions.Any(version => version.IsPartOfSum);
+
     /// <summary>What a client reads: no value, one, or several siblings. The parts of a sum count as one.</summary>
     public IReadOnlyList<long> Values => ValuesOf(Versions);
 

@@ -63,6 +63,10 @@ internal sealed class ItemRecord
     /// <summary>Returns whether a write is gone although no later writer had read it.</summary>
     public bool IsLost(ItemVersion version) => IsUnreadValue(version) && !_newest.Contains(version);
 
+    /// <summary>Returns whether a machine holds a newest tombstone that a node neither holds nor has purged.</summary>
+    public bool LacksTombstone(int node) => _held.Exists(one => one.Version.IsTombstone && _newest.Contains(one.Version)
+        && !_nodes[node].Held.Contains(one.Version) && !_nodes[node].Purged.Contains(one.Version));
+
     /// <summary>Adds a node that holds nothing. Its status is not yet judged.</summary>
     public void AddNode() => _nodes = [.. _nodes, Nothing];
 

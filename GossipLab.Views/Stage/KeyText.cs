@@ -52,13 +52,14 @@ internal static class KeyText
     public static string Clock(TimeSpan offset) => $"clock {Quantity.Offset(offset)}";
 
     /// <summary>Returns how what a node holds compares with the newest versions.</summary>
-    public static string StatusOf(ItemHolding holding) => holding.Status switch
+    public static string StatusOf(KeyRow row) => row.Holding.Status switch
     {
+        _ when row is { LacksTombstone: true, Holding.IsUpToDate: true } => "lacks the tombstone",
         ItemStatus.Absent => "",
-        ItemStatus.Current when holding.Values.Count > 1 => Siblings,
+        ItemStatus.Current when row.Holding.HasSiblings => Siblings,
         ItemStatus.Current or ItemStatus.Deleted => UpToDate,
         ItemStatus.Missing => Missing,
-        ItemStatus.Partial when !holding.Versions[0].IsPartOfSum => SomeSiblings,
+        ItemStatus.Partial when !row.Holding.Versions[0].IsPartOfSum => SomeSiblings,
         ItemStatus.Returned => Returned,
         _ => Stale,
     };
@@ -68,6 +69,7 @@ internal static class KeyText
     {
         { IsTombstone: true } => Tombstone,
         { Versions.Count: 0 } => Empty,
+        _ when holding.Versions.Any(version => version.IsTombstone) => $"{holding.Text} | {Tombstone}",
         _ => holding.Text,
     };
 }

@@ -71,7 +71,7 @@ chapters:
       - title: Many writers, one change
         text: >-
           A node that loses its disk returns as a new writer. After 75 such restarts, each digest has 80 lines. The tree
-          still begins with one hash.
+          on the stage still begins with one hash.
         change: { payload: { exchange: merkle-tree, retiredWriters: 75 } }
         button: Write f at n0
         do: [ { do: put-key, node: 0, key: f, value: 7 } ]
@@ -87,8 +87,8 @@ chapters:
         result: Only the digest grows with the writers. So many writers and few changes favor the tree.
       - title: Few writers, many changes
         text: >-
-          Back to 5 writers. Now 25 of 1,000 keys change. For each change, the tree sends a path of hashes and a whole
-          leaf, with its unchanged keys.
+          Back to 5 writers. Now 25 of 1,000 keys change. For each, the tree on the stage sends a path of hashes and a
+          whole leaf, unchanged keys too.
         change:
           payload: { exchange: merkle-tree, keys: 1000, treeChildren: 4, treeDepth: 4, leavesInKeyOrder: false }
         button: Write 25 keys at n0

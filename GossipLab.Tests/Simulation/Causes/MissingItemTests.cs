@@ -38,6 +38,17 @@ public sealed class MissingItemTests
     }
 
     [Fact]
+    public void An_outage_after_the_write_is_not_the_only_reason()
+    {
+        var scenario = With(Library("keys-digest"), At(0.45, new KillNode(N(4))));
+
+        var answer = WhyNot(scenario, 4, F, seconds: 0.46);
+
+        Assert.Equal("no exchange between n4 and a node that had it began from 0.4 s until 0.45 s; "
+            + "n4 has been stopped since 0.45 s", answer.Summary);
+    }
+
+    [Fact]
     public void An_outage_is_verified_also_just_after_the_write()
     {
         var scenario = With(Library("keys-digest"), At(0.5, new KillNode(N(4))));

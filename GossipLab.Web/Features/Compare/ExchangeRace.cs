@@ -39,8 +39,8 @@ public sealed record ExchangeRace(ExchangeCase Case, IReadOnlyList<ExchangeEntry
         new("writers", "80 writers", "Three of 16 keys change. A digest has 80 lines, one for each writer so far.",
             With(Small, "retiredWriters", "75")),
         new("many", "25 keys", "25 of 1,000 keys change at once. They just fit into a packet.", Large(25)),
-        new("burst", "200 keys", "200 of 1,000 keys change at once. A packet of a digest exchange holds 28.",
-            Large(200)),
+        new("burst", "200 keys", "200 of 1,000 keys change at once. Digests travel in packets, which hold 28 keys. "
+            + "The other two have no such limit, as over TCP, and so finish sooner.", Large(200)),
     ];
 
     /// <summary>A moment shortly after the slowest exchange is done.</summary>

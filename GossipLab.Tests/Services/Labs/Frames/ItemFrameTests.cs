@@ -7,6 +7,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Views.Stage;
 
 namespace GossipLab.Tests.Services.Labs.Frames;
 
@@ -33,6 +34,39 @@ public sealed class ItemFrameTests
         Assert.Equal(CellLook.Stale, ItemCells.LookOf(before.Cluster.Items!, new NodeId(7), 10));
         Assert.Equal(CellLook.Returned, ItemCells.LookOf(run.Cluster.Items!, new NodeId(0), 10));
         Assert.Equal(CellLook.Returned, ItemCells.LookOf(run.Cluster.Items!, new NodeId(7), 10));
+    }
+
+    [Fact]
+    public void A_deletion_beside_a_concurrent_write_is_a_sibling()
+    {
+        var scenario = KeyVisits.With("keys-siblings") with
+        {
+            Commands = [new(Ms(400), new DeleteKey(new(1), F)), new(Ms(400), new PutKey(new(2), F, 8))],
+        };
+        var census = RunOf(scenario, 10_000).Cluster.Items!;
+
+        Assert.Equal(CellLook.Siblings, ItemCells.LookOf(census, new NodeId(0), F));
+        Assert.Equal("8 | tombstone", KeyText.ValueOf(census.Of(new NodeId(0), F)));
+    }
+
+    [Fact]
+    public void A_tombstone_is_not_everywhere_while_a_node_with_a_new_disk_lacks_it()
+    {
+        var scenario = KeyVisits.With("keys-digest") with
+        {
+            Commands =
+            [
+                new(Ms(400), new DeleteKey(new(0), F)), new(Ms(9_000), new KillNode(new(1))),
+                new(Ms(9_000), new RestartNode(new(1), KeepDisk: false)),
+            ],
+        };
+        int[] times = [8_000, 9_001, 20_000];
+
+        var looks = times.Select(time => ItemCells.LookOf(RunOf(scenario, time).Cluster.Items!, new NodeId(0), F));
+        var row = KeyRow.ListOf(RunOf(scenario, 9_001).Cluster.Items!, new NodeId(1), null)[F];
+
+        Assert.Equal([CellLook.Tombstone, CellLook.NewTombstone, CellLook.Tombstone], looks);
+        Assert.Equal("lacks the tombstone", KeyText.StatusOf(row));
     }
 
     [Fact]
