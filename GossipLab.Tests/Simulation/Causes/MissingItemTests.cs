@@ -40,7 +40,10 @@ public sealed class MissingItemTests
     [Fact]
     public void An_outage_after_the_write_is_not_the_only_reason()
     {
-        var scenario = With(Library("keys-digest"), At(0.45, new KillNode(N(4))));
+        var scenario = Library("keys-digest") with
+        {
+            Commands = [At(0.4, new PutKey(N(0), F, 7)), At(0.45, new KillNode(N(4)))],
+        };
 
         var answer = WhyNot(scenario, 4, F, seconds: 0.46);
 
