@@ -47,7 +47,7 @@ public sealed class MissingItemTests
 
         var answer = WhyNot(scenario, 4, F, seconds: 0.46);
 
-        Assert.Equal("no exchange between n4 and a node that had it began from 0.4 s until 0.45 s; "
+        Assert.Equal("no exchange between n4 and a node that had it began from 0.4 s until 0.45 s. "
             + "n4 has been stopped since 0.45 s", answer.Summary);
     }
 
