@@ -34,6 +34,9 @@ public sealed record KeyRow(int Key, ItemHolding Holding)
     /// <inheritdoc cref="ItemCensus.LacksTombstone"/>
     public bool LacksTombstone { get; init; }
 
+    /// <inheritdoc cref="ItemCensus.IsBack"/>
+    public bool IsBack { get; init; }
+
     /// <summary>The questions that fit the row; see <see cref="ItemQuestions.Of"/>.</summary>
     public IReadOnlyList<CauseQuestion> Questions { get; init; } = [];
 
@@ -54,6 +57,7 @@ public sealed record KeyRow(int Key, ItemHolding Holding)
                    select new KeyRow(item, census.Of(node, item))
                    {
                        LacksTombstone = census.LacksTombstone(node, item),
+                       IsBack = census.IsBack(item),
                        Questions = ItemQuestions.Of(census, node, item),
                    };
         return [.. rows];

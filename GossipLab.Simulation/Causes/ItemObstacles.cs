@@ -132,6 +132,11 @@ internal sealed class ItemObstacles(Inquiry inquiry, CauseGraphBuilder graph, It
         }
 
         var start = outages.Min(outage => outage.From);
+        if (CausePhrases.Time(start) == CausePhrases.Time(lack.From))
+        {
+            return [];
+        }
+
         var span = $"from {CausePhrases.Time(lack.From)}{CausePhrases.Until(start)}";
         var isSilent = !series.Exists(one => one.First.Sent.Stamp.At <= start)
             && inquiry.Record.Misses?.IsComplete(lack.Node, lack.Version) == true;

@@ -61,6 +61,7 @@ internal static class KeyText
         ItemStatus.Missing => Missing,
         ItemStatus.Partial when !row.Holding.Versions[0].IsPartOfSum => SomeSiblings,
         ItemStatus.Returned => Returned,
+        ItemStatus.Stale when row.IsBack => Returned,
         _ => Stale,
     };
 

@@ -8,7 +8,7 @@ source: >-
   The digests are those of Scuttlebutt (van Renesse et al., 2008). Merkle trees and version vectors are those of
   Amazon's Dynamo (DeCandia et al., 2007).
 takeaway: >-
-  Nodes first find the difference, then send it. They can forget a deletion only when no node still has the old value.
+  Nodes first find the difference, then send it. To forget a deletion is safe only when no node has the old value.
 scenario:
   name: many-keys
   seed: 1
@@ -70,8 +70,8 @@ chapters:
         result: The hashes led to one leaf, with e and f. All exchanges together took {bytes} bytes.
       - title: Many writers, one change
         text: >-
-          A node that loses its disk returns as a new writer. After 75 such restarts, each digest has 80 lines. The tree
-          on the stage still begins with one hash.
+          A node that loses its disk returns as a new writer. After 75 such restarts, each digest has 80 lines. A tree
+          still begins with one hash. This run uses trees.
         change: { payload: { exchange: merkle-tree, retiredWriters: 75 } }
         button: Write f at n0
         do: [ { do: put-key, node: 0, key: f, value: 7 } ]
@@ -87,7 +87,7 @@ chapters:
         result: Only the digest grows with the writers. So many writers and few changes favor the tree.
       - title: Few writers, many changes
         text: >-
-          Back to 5 writers. Now 25 of 1,000 keys change. For each, the tree on the stage sends a path of hashes and a
+          Back to 5 writers. Now 25 of 1,000 keys change. This run uses trees: each change costs a path of hashes and a
           whole leaf, unchanged keys too.
         change:
           payload: { exchange: merkle-tree, keys: 1000, treeChildren: 4, treeDepth: 4, leavesInKeyOrder: false }

@@ -17,6 +17,8 @@ import { nameOf } from './scene-names.mjs';
 /** A lower panel lists its messages in two columns, and has their total in its title. CSS px. */
 const MinRoomyHeight = { withFigure: 340, plain: 170 };
 const MaxLines = 8;
+/** In less room, the texts of a figure would cover each other. Multiples of the size of a text. */
+const MinFigureLines = 6;
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -44,7 +46,7 @@ export function drawExchange(ctx, { panel, palette, cluster }) {
 
   const [title, figure, rows, note, lines] = divide(sheet, panel, isRoomy);
   drawTitle(sheet, title, isRoomy);
-  if (scene.items.hasFigure) drawFigure(sheet, figure);
+  if (scene.items.hasFigure && figure.height >= MinFigureLines * font) drawFigure(sheet, figure);
   drawRows(sheet, rows);
   const text = `The keys before the exchange.${exchange.sent.length > 0 ? ' Framed ones are sent.' : ''}`;
   write(sheet, text, { x: note.left + sheet.gutter, y: middleOf(note), color: 'text2', scale: isRoomy ? 0.85 : 0.95 });
