@@ -86,6 +86,11 @@ public sealed record ClusterDiagnosis
         var facts = new LogFacts(log);
         var isQuiet = LogHealth.IsQuiet(facts);
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
+        if (log.SetAside.Count > 0)
+        {
+            question ??= "The usable logs show no fault, but a log that was set aside may show one.";
+        }
+
         var search = new IncidentSearch(facts);
         var causes = isQuiet ? [] : search.FindCauses();
         causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));

@@ -31,6 +31,15 @@ public sealed record ClusterLog
     /// <summary>The lines in which servers say that they are not among the voters of Raft.</summary>
     internal IReadOnlyList<LogEvent> RaftExclusions { get; init; } = [];
 
+    /// <summary>The lines in which replicas get an answer from their primary. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> PrimaryReplies { get; init; } = [];
+
+    /// <summary>The lines in which processes reject their configuration. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> RejectedConfigurations { get; init; } = [];
+
+    /// <summary>Sentences about the logs that were not used, because they have several authors.</summary>
+    internal IReadOnlyList<string> SetAside { get; init; } = [];
+
     /// <summary>The lines of the second pool that repeat a fault of the first. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Echoes { get; init; } = [];
 
@@ -125,4 +134,7 @@ public sealed record LogMember(string Name)
 
     /// <summary>What shows that its log has more than one author, as part of a sentence; null if nothing.</summary>
     internal string? SignOfOthers { get; init; }
+
+    /// <summary>The paths of its logs.</summary>
+    internal IReadOnlyList<string> Paths { get; init; } = [];
 }

@@ -13,6 +13,9 @@ internal sealed class ClusterLogBuilder
 
     private const int MaxTextLength = 300;
 
+    // All logs are linked again for each one that is set aside.
+    private const int MaxSetAside = 3;
+
     // Every member reports every join and failure, so their number grows with the square of the cluster's size.
     private const int MaxRepetitions = 16;
 
@@ -109,9 +112,37 @@ internal sealed class ClusterLogBuilder
     /// <summary>Returns the collected events with the members that wrote them.</summary>
     public ClusterLog Build(IReadOnlyList<LogSource> sources)
     {
-        var assumptions = NumberedFiles.Unite(sources, _names.Names);
+        string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
         JoinRotated(sources);
-        var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build();
+        var log = Link(sources, _events, assumptions);
+        return WithoutMixedLogs(log, sources, assumptions) ?? log;
+    }
+
+    // A log with several authors must not hide what the others tell. Returns null if no usable log remains.
+    private ClusterLog? WithoutMixedLogs(ClusterLog log, IReadOnlyList<LogSource> sources, string[] assumptions)
+    {
+        var paths = new HashSet<string>();
+        var notes = new List<string>();
+        while (MixedAuthors.Find(log) is var (author, sign))
+        {
+            if (notes.Count == MaxSetAside)
+            {
+                return null;
+            }
+
+            notes.Add(MixedAuthors.DescribeUnused(log.Members[author], sign));
+            paths.UnionWith(log.Members[author].Paths);
+            LogSource[] usable =
+                [.. sources.Select(one => paths.Contains(one.Path) ? new LogSource(one.Index, one.Path) : one)];
+            log = Link(usable, _events.FindAll(found => !paths.Contains(sources[found.Author].Path)), assumptions);
+        }
+
+        return log.Events.Count == 0 ? null : log with { SetAside = notes };
+    }
+
+    private ClusterLog Link(IReadOnlyList<LogSource> sources, List<LogEvent> events, string[] assumptions)
+    {
+        var log = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed).Build();
         log = log with
         {
             Listed = Listed,
@@ -139,6 +170,8 @@ internal sealed class ClusterLogBuilder
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
             RaftExclusions = [.. side.Where(found => found.Kind == LogEventKind.RaftExcluded)],
             OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
+            PrimaryReplies = [.. side.Where(found => found.Kind == LogEventKind.PrimaryReplied)],
+            RejectedConfigurations = [.. side.Where(found => found.Kind == LogEventKind.ConfigurationRejected)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
         };
 
@@ -146,6 +179,7 @@ internal sealed class ClusterLogBuilder
             found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
 
         static bool IsSideEvent(LogEvent found) => IsOfLeader(found)
+            || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }

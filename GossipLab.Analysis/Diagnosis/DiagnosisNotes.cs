@@ -7,9 +7,11 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class DiagnosisNotes
 {
     private const int MaxShifts = 3;
+    private const int MaxFailedStarts = 3;
 
     /// <summary>Returns the notes about a log.</summary>
-    public static IReadOnlyList<string> Of(ClusterLog log) => [.. log.Omissions, .. log.Assumptions, .. Find(log)];
+    public static IReadOnlyList<string> Of(ClusterLog log) =>
+        [.. log.SetAside, .. DescribeFailedStarts(log), .. log.Omissions, .. log.Assumptions, .. Find(log)];
 
     /// <summary>Adds the lines of the configuration that can cause a fault to its evidence.</summary>
     public static LikelyCause WithConfiguration(LikelyCause cause, ClusterLog log) => cause with
@@ -26,6 +28,13 @@ internal static class DiagnosisNotes
 
     private static string Describe(DeploymentRisk risk) => string.Create(
         CultureInfo.InvariantCulture, $"Line {risk.Note.Line} of the configuration: {risk.Note.Key} {risk.Note.Text}.");
+
+    // Such a line has the time of the one before it, so any later time shows that a process ran after it.
+    private static IEnumerable<string> DescribeFailedStarts(ClusterLog log) => log.RejectedConfigurations
+        .Where(found => found.Line >= 0 && log.Members[found.Author].Last <= found.At)
+        .DistinctBy(found => found.Author).Take(MaxFailedStarts)
+        .Select(found => $"{log.Members[found.Author].Name} could not start: its log ends with an error in its "
+            + $"configuration, \"{log.Texts[found.Line]}\". The lines after that one have the reason.");
 
     private static IEnumerable<string> Find(ClusterLog log)
     {

@@ -310,4 +310,10 @@ public enum LogEventKind
 
     /// <summary>The author, a server, holds no election, because it is not among the voters of Raft.</summary>
     RaftExcluded,
+
+    /// <summary>The primary of the author has answered it, perhaps with an error.</summary>
+    PrimaryReplied,
+
+    /// <summary>A process of the author rejects its configuration and ends. The line has no time of its own.</summary>
+    ConfigurationRejected,
 }

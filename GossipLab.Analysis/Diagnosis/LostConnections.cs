@@ -64,10 +64,20 @@ internal sealed class LostConnections(LogFacts facts)
             _ => null,
         };
 
+        if (loss is { } early && HasReply(early, end.Start))
+        {
+            return null;
+        }
+
         // A process that writes after that had not ended.
         return loss is { At: var lostAt } && lostAt < end.Start && !(end.From - lostAt > MaxDetection)
             && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any() ? loss : null;
     }
+
+    // A primary that answers runs, also if its answer is an error.
+    private bool HasReply(LogEvent loss, TimeSpan until) =>
+        facts.By(loss.Author, loss.At, until).Any(found => found.Kind == LogEventKind.ReplicationRefused)
+        || facts.Log.PrimaryReplies.Any(found => found.Author == loss.Author && found.At > loss.At && found.At < until);
 
     private static LogEvent? FindLossBeforeRestart(LogFacts facts, LogEvent restart) =>
         Consequences.FindLossByReplica(facts, restart) is { } loss

@@ -285,6 +285,7 @@ internal sealed partial class MemberLinks(
     private LogMember Describe(string name, LogSource[] logs) => logs.Length == 0 ? new(name) : new(name)
     {
         HasFile = true,
+        Paths = [.. logs.Select(log => log.Path)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
         IsInferred = _inferred.Contains(name),

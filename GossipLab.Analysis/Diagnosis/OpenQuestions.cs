@@ -126,7 +126,10 @@ internal static class OpenQuestions
     }
 
     private static string OfFormerMember(LogFacts facts) =>
-        facts.Log.Events.Where(found => found.IsReconnect).Take(1)
+        facts.Log.Events.Where(found => found.IsReconnect).Reverse().DistinctBy(found => found.Subject).Reverse()
+            .Where(found => !facts.About(found.Subject, found.At, facts.End)
+                .Any(later => later.Kind is LogEventKind.Joined or LogEventKind.Started or LogEventKind.Left
+                    or LogEventKind.Removed))
             .Select(found =>
                 $"{facts.NameOf(found.Subject)} failed or left before, and is still tried at its last address. ")
             .FirstOrDefault("");

@@ -84,7 +84,8 @@ internal static class ReplicaCauses
         var own = lines.FindAll(found => found.Author == member);
         var reason = own[^1].Kind == LogEventKind.ElectionLost ? "it got too few votes"
             : "it had been without a connection to its primary for too long";
-        var end = facts.Next(member, LogEventKind.Available, own[^1].At);
+        var end = facts.Next(member, LogEventKind.Available, own[^1].At)
+            ?? facts.By(member, own[^1].At, facts.End).FirstOf(IsEndOfLinkFault);
         var name = facts.NameOf(member);
         var title = $"{name} did not take over from its primary: {reason}.";
         if (facts.Next(member, LogEventKind.Promoted, own[^1].At) is { } won && !(won.At > end?.At + Moment))
@@ -156,10 +157,12 @@ internal static class ReplicaCauses
         }
 
         var own = lines.FindAll(found => found.Author == member);
-        var end = facts.Next(member, LogEventKind.Synchronized, own[^1].At);
+        var end = facts.By(member, own[^1].At, facts.End)
+            .FirstOf(found => IsEndOfLinkFault(found) || found.Kind == LogEventKind.Started);
         return new Explanation(new LikelyCause(FaultKind.ReplicationBroken, [member])
         {
-            Title = $"{facts.NameOf(member)} has lost its primary, which refuses its password.",
+            Title = end is null ? $"{facts.NameOf(member)} has lost its primary, which refuses its password."
+                : $"{facts.NameOf(member)} had lost its primary, which refused its password.",
             Advice = "Give the replica the password of its primary.",
             IsStated = true,
             Period = new IncidentPeriod(own[0].At, end?.At),
@@ -252,6 +255,9 @@ internal static class ReplicaCauses
                 .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
         ];
     }
+
+    private static bool IsEndOfLinkFault(LogEvent found) =>
+        found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted;
 
     // An election follows the verdict on a primary within about a second.
     private static bool IsIdle(LogFacts facts, int member)

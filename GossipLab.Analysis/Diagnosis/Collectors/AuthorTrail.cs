@@ -7,6 +7,9 @@ internal sealed class AuthorTrail
 {
     private const int MaxKept = 8;
 
+    // A replica that gets another primary changes its role twice. Only more turns than that show two processes.
+    private const int MinTurnsOfRole = 6;
+
     // A verdict reaches all members within this time.
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(2);
 
@@ -19,6 +22,7 @@ internal sealed class AuthorTrail
     private readonly List<LogEvent> _changes = [];
     private readonly List<string> _processes = []; // The one that wrote last is at the end.
     private (string Process, TimeSpan At)? _lastReturn;
+    private int _turns; // The returns in quick succession.
 
     /// <summary>The first sign of a second author, as part of a sentence; null if there is none.</summary>
     public string? Sign { get; set; }
@@ -63,7 +67,15 @@ internal sealed class AuthorTrail
         {
             if (_lastReturn is var (other, since) && other != process && at - since <= MaxTurn)
             {
-                Sign ??= $"at {LogTime.Write(at)} lines of \"{other}\" and of \"{process}\" take turns";
+                _turns++;
+                if (_turns >= MinTurnsOfRole || IdOf(other) != IdOf(process))
+                {
+                    Sign ??= $"at {LogTime.Write(at)} lines of \"{other}\" and of \"{process}\" take turns";
+                }
+            }
+            else
+            {
+                _turns = 1;
             }
 
             _lastReturn = (process, at);
@@ -93,6 +105,9 @@ internal sealed class AuthorTrail
 
         Keep(_changes, change);
     }
+
+    // A role can follow the id of a process, after a colon.
+    private static string IdOf(string process) => process.Split(':')[0];
 
     private static void Keep<T>(List<T> latest, T item)
     {

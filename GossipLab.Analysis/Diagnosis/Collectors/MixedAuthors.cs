@@ -11,11 +11,19 @@ internal static class MixedAuthors
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(10);
 
+    /// <summary>Returns a member whose log has several authors, and what shows that; null if there is none.</summary>
+    public static (int Author, string Sign)? Find(ClusterLog log) =>
+        FindRepeatedChange(log) ?? FindSeveralAddresses(log) ?? FindOwnFailure(log) ?? FindNoticed(log);
+
+    /// <summary>Returns the note on a log that is not used.</summary>
+    public static string DescribeUnused(LogMember member, string sign) =>
+        $"The log of {member.Name} was set aside, and counts as not given. It seems to have more than one author: "
+        + $"{sign}. Give one file per member.";
+
     /// <summary>Returns the answer for logs of which one has several authors; null if none has.</summary>
     public static string? Describe(ClusterLog log)
     {
-        var found = FindRepeatedChange(log) ?? FindSeveralAddresses(log) ?? FindOwnFailure(log) ?? FindNoticed(log);
-        if (found is not var (author, sign))
+        if (Find(log) is not var (author, sign))
         {
             return null;
         }

@@ -38,6 +38,7 @@ internal static class ConsulLog
             OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
+            OfAuthor("==> Error parsing ", LogEventKind.ConfigurationRejected),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),

@@ -14,6 +14,7 @@ internal static class RedisLog
 
     private const int IdLetters = 40;
     private const int MaxProcessDigits = 10;
+    private const int MaxDigitsInContainer = 2;
 
     private static readonly SearchValues<char> Hex = SearchValues.Create("0123456789abcdef");
 
@@ -96,6 +97,8 @@ internal static class RedisLog
             OfAuthor("Failed listening on port", LogEventKind.StartFailed),
             OfAuthor("corrupted cluster config file", LogEventKind.StartFailed),
             OfAuthor("is already used by a different", LogEventKind.StartFailed),
+            OfAuthor("Unresolved Configuration(s) Detected", LogEventKind.StartFailed),
+            OfAuthor("FATAL CONFIG FILE ERROR", LogEventKind.ConfigurationRejected),
             OfAuthor("configuration found, I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
             OfAuthor("configuration loaded, I'm ", LogEventKind.Resumed) with { Read = ReadOwnId },
             OfId(" as failing (quorum", LogEventKind.DeclaredFailed) with { IsOnce = true },
@@ -124,6 +127,8 @@ internal static class RedisLog
             .. Primary.Select(word => OfAuthor($"Timeout connecting to the {word}", LogEventKind.PrimaryUnreachable)),
             .. Primary.Select(word => OfAuthor($"Unable to AUTH to {word}", LogEventKind.ReplicationRefused)),
             OfAuthor("aborted replication with an error: NOAUTH", LogEventKind.ReplicationRefused),
+            OfAuthor(" replied to PING, replication can", LogEventKind.PrimaryReplied),
+            OfAuthor("Error reply to PING from ", LogEventKind.PrimaryReplied),
             OfAuthor("for SYNC: Connection refused", LogEventKind.PrimaryRefused),
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
             OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
@@ -188,6 +193,8 @@ internal static class RedisLog
             "This replica got too few votes. It needs those of a majority of all primaries, and tries again."),
         new(Source, "Unable to AUTH to <primary>", ActOnIt,
             "The primary refuses the password of this replica, which therefore gets no data. Check masterauth."),
+        new(Source, "Unexpected reply to PSYNC from <primary>", ActOnIt,
+            "The primary runs, but answers this replica with an error. With NOAUTH, check masterauth."),
         new(Source, "Error condition on socket for SYNC: <reason>", ActOnIt,
             "This replica cannot connect to its primary, and tries again each second. \"Connection refused\", "
             + "\"reset by peer\" and \"Broken pipe\" mean that the process there has ended or restarts; \"No route to "
@@ -237,9 +244,17 @@ internal static class RedisLog
         RoleOf(before) == 'C' ? message with { Kind = LogEventKind.ChildCrashed } : message;
 
     // "1234:M 02 Jan": the id of the process, and M for a primary or S for a replica. Children write C.
-    private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line) =>
-        line.IndexOfAnyExceptInRange('0', '9') is > 0 and <= MaxProcessDigits and var end
-            && line[end..] is [':', 'M' or 'S', ' ', ..] ? line[..(end + 2)] : default;
+    // Only in containers do several nodes have the same id, so only there does the role help to tell them apart.
+    private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line)
+    {
+        var end = line.IndexOfAnyExceptInRange('0', '9');
+        if (end is <= 0 or > MaxProcessDigits || line[end..] is not [':', 'M' or 'S', ' ', ..])
+        {
+            return default;
+        }
+
+        return end <= MaxDigitsInContainer ? line[..(end + 2)] : line[..end];
+    }
 
     // "FAIL message received from ID about ID": the subject is the last id. Valkey can add that of its shard.
     private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)

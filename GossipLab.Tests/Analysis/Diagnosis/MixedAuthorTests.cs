@@ -14,11 +14,36 @@ public sealed class MixedAuthorTests
     private const string Failed = "[INFO] serf: EventMemberFailed: n3 10.0.0.3";
 
     [Theory]
-    [InlineData("11:M", "12:M")]
-    [InlineData("1:M", "1:S")]
-    public void Two_processes_of_Redis_that_take_turns_get_no_cause(string one, string other) => Assert.Contains(
-        $"lines of \"{one}\" and of \"{other}\" take turns",
-        Diagnose(Redis(one, 0, Down), Redis(other, 1), Redis(one, 2), Redis(other, 3)).Summary);
+    [InlineData("11:M", "12:M", 4)]
+    [InlineData("1:M", "1:S", 8)]
+    public void Two_processes_of_Redis_that_take_turns_get_no_cause(string one, string other, int lines) =>
+        Assert.Contains($"lines of \"{one}\" and of \"{other}\" take turns", Diagnose(Turns(one, other, lines)).Summary);
+
+    [Theory]
+    [InlineData("1:M", "1:S", 4)]
+    [InlineData("24459:M", "24459:S", 10)]
+    public void A_process_that_changes_its_role_is_one_author(string one, string other, int lines) =>
+        Assert.DoesNotContain(Refusal, Diagnose(Turns(one, other, lines)).Summary);
+
+    [Fact]
+    public void A_replica_that_gets_another_primary_hides_no_outage()
+    {
+        var diagnosis = Diagnose(Read("sequences/redis-replica-moved-primary-killed"));
+
+        Assert.StartsWith("redis-1 stopped", diagnosis.Summary, StringComparison.Ordinal);
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("set aside", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_log_with_two_authors_is_set_aside_and_the_others_are_used()
+    {
+        var logs = Read("sequences/redis-shard-killed-replica-back");
+
+        var diagnosis = Diagnose([logs, "==> both <==\n", .. Turns("11:M", "12:M", 4)]);
+
+        Assert.Equal(Diagnose(logs).Summary, diagnosis.Summary);
+        Assert.Contains(diagnosis.Notes, note => note.Contains("both was set aside", StringComparison.Ordinal));
+    }
 
     [Fact]
     public void Further_processes_that_end_at_once_are_no_second_author() => Assert.DoesNotContain(Refusal, Diagnose(
@@ -54,6 +79,9 @@ public sealed class MixedAuthorTests
         where Diagnose(File.ReadAllText(file)) is { Verdict: DiagnosisVerdict.Unclear } diagnosis
             && diagnosis.Summary.Contains(Refusal)
         select file);
+
+    private static IEnumerable<string> Turns(string one, string other, int lines) => Enumerable.Range(1, lines - 1)
+        .Select(second => Redis(second % 2 == 0 ? one : other, second)).Prepend(Redis(one, 0, Down));
 
     private static string Redis(string process, int second, string text = Saved) =>
         $"{process} 29 Dec 2026 12:00:0{second}.000 {text}\n";
