@@ -17,7 +17,8 @@ public sealed class MixedAuthorTests
     [InlineData("11:M", "12:M", 4)]
     [InlineData("1:M", "1:S", 8)]
     public void Two_processes_of_Redis_that_take_turns_get_no_cause(string one, string other, int lines) =>
-        Assert.Contains($"lines of \"{one}\" and of \"{other}\" take turns", Diagnose(Turns(one, other, lines)).Summary);
+        Assert.Contains($"lines of \"{one}\" and of \"{other}\" take turns",
+            Diagnose(Turns(one, other, lines)).Summary);
 
     [Theory]
     [InlineData("1:M", "1:S", 4)]
