@@ -74,13 +74,7 @@ public sealed record ClusterDiagnosis
 
         if (MixedAuthors.Describe(log) is { } mixed)
         {
-            return new ClusterDiagnosis
-            {
-                Log = log with { Events = [] }, // Their authors are wrong.
-                Verdict = DiagnosisVerdict.Unclear,
-                Summary = mixed,
-                Notes = log.Omissions,
-            };
+            return WithoutUsableLog(log, mixed);
         }
 
         var facts = new LogFacts(log);
@@ -185,6 +179,14 @@ public sealed record ClusterDiagnosis
         var (verdict, summary) = OpenQuestions.WithoutEvents(log);
         return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary, Notes = DiagnosisNotes.Of(log) };
     }
+
+    private static ClusterDiagnosis WithoutUsableLog(ClusterLog log, string summary) => new()
+    {
+        Log = log with { Events = [] }, // Their authors are wrong.
+        Verdict = DiagnosisVerdict.Unclear,
+        Summary = summary,
+        Notes = log.Omissions,
+    };
 
     private static ClusterDiagnosis WithoutCluster(LogFacts facts)
     {
