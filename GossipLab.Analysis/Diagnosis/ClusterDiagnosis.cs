@@ -74,18 +74,17 @@ public sealed record ClusterDiagnosis
 
         if (MixedAuthors.Describe(log) is { } mixed)
         {
-            return new ClusterDiagnosis
-            {
-                Log = log with { Events = [] }, // Their authors are wrong.
-                Verdict = DiagnosisVerdict.Unclear,
-                Summary = mixed,
-                Notes = log.Omissions,
-            };
+            return WithoutUsableLog(log, mixed);
         }
 
         var facts = new LogFacts(log);
         var isQuiet = LogHealth.IsQuiet(facts);
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
+        if (log.SetAside.Count > 0)
+        {
+            question ??= "The usable logs show no fault, but a log that was set aside may show one.";
+        }
+
         var search = new IncidentSearch(facts);
         var causes = isQuiet ? [] : search.FindCauses();
         causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
@@ -180,6 +179,14 @@ public sealed record ClusterDiagnosis
         var (verdict, summary) = OpenQuestions.WithoutEvents(log);
         return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary, Notes = DiagnosisNotes.Of(log) };
     }
+
+    private static ClusterDiagnosis WithoutUsableLog(ClusterLog log, string summary) => new()
+    {
+        Log = log with { Events = [] }, // Their authors are wrong.
+        Verdict = DiagnosisVerdict.Unclear,
+        Summary = summary,
+        Notes = log.Omissions,
+    };
 
     private static ClusterDiagnosis WithoutCluster(LogFacts facts)
     {
