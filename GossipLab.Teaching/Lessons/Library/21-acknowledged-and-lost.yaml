@@ -129,11 +129,13 @@ steps:
       tolerance: "0"
       unit: items
     explain: >-
-      All {keys_at(n0)}, and no key has two values. A removal replaces only what its node has seen, so the addition of a
-      wins. If the last writer won, a would be gone.
+      All {keys_at(n0)}. A removal replaces only what its node has seen, so the addition of a wins. Its cell is split,
+      because the tombstone stays beside the value. If the last writer won, a would be gone.
     claims:
-      - says: and no key has two values. ... addition of a wins
+      - says: All {keys_at(n0)}. ... addition of a wins
         when: keys_at(n0) == 5 && key_holders('a') == 5 && count('Store.Sibling.Kept') == 0
+      - says: Its cell is split
+        when: key_values(n0, 'a') == 1 && count('Store.Tombstone.Accepted') >= 1
       - says: If the last writer won
         when: key_holders('a') == 0
         change: { payload: { conflicts: last-writer-wins } }
