@@ -31,7 +31,7 @@ public sealed record BroadcastResult(
             spread.Sum(message => message.Deliveries * message.MeanHop.GetValueOrDefault()) / deliveries,
             spread.Average(message => message.LastHop),
             times[times.Count / 2],
-            all.Average(census.CountInformed) / Math.Max(1, census.Running),
+            all.Average(census.CountReached) / Math.Max(1, census.Running),
             all.Average(message => message.Requests));
     }
 }

@@ -4,6 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Protocols.Plumtree;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks.Pictures;
@@ -42,9 +43,9 @@ internal sealed class BroadcastCaptionJudge
 
     private IEnumerable<NodeId> All => Enumerable.Range(0, Cluster.NodeCount).Select(index => new NodeId(index));
 
-    private List<NodeId> Holders => Up.FindAll(node => Spread.ReceiptOf(node) is not null);
+    private List<NodeId> Holders => Up.FindAll(Has);
 
-    private List<NodeId> Others => Up.FindAll(node => Spread.ReceiptOf(node) is null);
+    private List<NodeId> Others => Up.FindAll(node => !Has(node));
 
     private List<Receipt> Receipts => [.. All.Select(Spread.ReceiptOf).OfType<Receipt>()];
 
@@ -92,6 +93,7 @@ internal sealed class BroadcastCaptionJudge
         Add($"No running node has {Message}", said => IsShown(said[0]) && Holders.Count == 0);
         Add($"{Count} of {Count} (?:nodes )?ha(?:s|ve) {Message}",
             said => IsShown(said[2]) && (Holders.Count, Up.Count) == ((int)said[0], (int)said[1]));
+        Add($@"Message\s{Count} is on its way", said => IsShown(said[0]) && Holders.Count > 0 && Others.Count > 0);
         Add($"All {Count} nodes have {Message}", said => HaveAll(said[0], said[1]) && Up.Count == Cluster.NodeCount);
         Add($"All {Count} running nodes have {Message}", said => HaveAll(said[0], said[1]));
         Add($"Both (?:running )?nodes have {Message}", said => HaveAll(2, said[0]));
@@ -113,14 +115,33 @@ internal sealed class BroadcastCaptionJudge
         Add("The [a-z ]*links form a tree", _ => Others.Count == 0 && CountTrees() == 1);
         Add("Those with a ring have heard of the message, and wait for it",
             _ => Others.Exists(node => Spread.WaitOf(node)?.Until > Cluster.Now));
-        Add($"{Node} asks {Node} for the message", said => Others.Contains(IdOf(said[0]))
-            && Spread.WaitOf(IdOf(said[0])) is { HasAsked: true } wait && wait.Peer == IdOf(said[1]));
+        Add("A link that brings a duplicate becomes a lazy link",
+            _ => Spread.Copies > Spread.Deliveries && Cluster.Scenario.Payload == PlumtreeProtocol.Definition);
+        Add("Their requests have repaired the tree",
+            _ => Others.Count == 0 && CountTrees() == 1 && Holders.Exists(GotOnRequest));
+        Add($"{Node} asks {Node} for the message, and for a link in the tree", said => Others.Contains(IdOf(said[0]))
+            && HasAsked(IdOf(said[0]), IdOf(said[1])) && Sends(IdOf(said[0]), IdOf(said[1])));
+        Add($"{Node} asks {Node} for the message",
+            said => Others.Contains(IdOf(said[0])) && HasAsked(IdOf(said[0]), IdOf(said[1])));
+        Add($"{Node} has asked {Node} for it", said => HasAsked(IdOf(said[0]), IdOf(said[1])));
+        Add($"{Node} has started since, without earlier messages",
+            said => Others is [var only] && only == IdOf(said[0]) && StartedSince(only));
+        Add("The others have started since, without earlier messages", _ => Others.TrueForAll(StartedSince));
         Add("Only paused nodes lack it", _ => Others.TrueForAll(node => Cluster.Condition(node).IsPaused));
         Add($"A partition separates the rest from {Node}", said => Others.TrueForAll(node => Cluster.Network.Partitions
             .Any(partition => partition.Side.Contains(node.Index) != partition.Side.Contains((int)said[0]))));
         Add($"{Count} copies wait in the uplink of {Node}", said => (int)said[0]
             == Cluster.UplinkOf(IdOf(said[1])).Count(one => one.Message.Body == new BroadcastCopy(Spread.Message)));
     }
+
+    private bool Has(NodeId node) => Cluster.Broadcasts?.Has(Spread, node) == true;
+
+    private bool StartedSince(NodeId node) => Cluster.Broadcasts?.StartedAfter(Spread, node) == true;
+
+    private bool HasAsked(NodeId node, NodeId peer) =>
+        Spread.WaitOf(node) is { HasAsked: true } wait && wait.Peer == peer;
+
+    private bool GotOnRequest(NodeId node) => Spread.ReceiptOf(node) is { } receipt && HasAsked(node, receipt.From);
 
     private bool IsShown(double message) => Shown > 0 && (int)message == Shown;
 

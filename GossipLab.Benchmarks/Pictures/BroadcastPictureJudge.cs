@@ -21,8 +21,8 @@ internal sealed class BroadcastPictureJudge(LabRun run)
 
     private bool IsAboutMessage => run.Narrator.Subject.Member is null;
 
-    /// <summary>Returns whether a node has got the shown message.</summary>
-    public bool Has(NodeId node) => _spread?.ReceiptOf(node) is not null;
+    /// <summary>Returns whether a node has got the shown message since it last started.</summary>
+    public bool Has(NodeId node) => _spread is not null && run.Cluster.Broadcasts?.Has(_spread, node) == true;
 
     /// <summary>Returns whether a node may have the ring of one that waits for the message.</summary>
     public bool MayWait(NodeId node) => IsAboutMessage && !Has(node) && _spread?.WaitOf(node) is not null;
@@ -68,15 +68,15 @@ internal sealed class BroadcastPictureJudge(LabRun run)
 
     private string? FindFalse(StageReading picture, NodeId node, NodeReading drawn, BroadcastSpread spread)
     {
-        var receipt = spread.ReceiptOf(node);
+        var receipt = Has(node) ? spread.ReceiptOf(node) : null;
         var hasNumber = receipt?.Copies > 1 && drawn.Radius >= MinRadiusWithCopies
             && !run.Cluster.Condition(node).IsPaused;
         var copies = hasNumber ? receipt?.Copies.ToString(CultureInfo.InvariantCulture) : "";
         return receipt switch
         {
             _ when drawn.Copies != copies => $"{node} shows \"{drawn.Copies}\" copies, but has got {receipt?.Copies}",
-            null when spread.WaitOf(node) is { } wait && wait.Until > run.Cluster.Now && !drawn.IsSuspected
-                && !run.Cluster.Condition(node).IsPaused => $"{node} waits without a ring",
+            null when spread.WaitOf(node) is { } wait && spread.ReceiptOf(node) is null && wait.Until > run.Cluster.Now
+                && !drawn.IsSuspected && !run.Cluster.Condition(node).IsPaused => $"{node} waits without a ring",
             { Hop: > 0, From: var from } when IsUp(from) && drawn.Radius >= MinRadiusWithArrows
                 && !picture.Arrows.Contains(new(from.Index, node.Index, "value")) =>
                 $"no arrow says that {node} got its first copy from {from}",

@@ -58,7 +58,7 @@ internal static class BroadcastFunctions
     private static int Reached(RunObservations run, int number)
     {
         run.CountEntries(run.Cluster.NodeCount);
-        return Find(run, number) is { } spread ? CensusOf(run).CountInformed(spread) : 0;
+        return Find(run, number) is { } spread ? CensusOf(run).CountReached(spread) : 0;
     }
 
     private static double CountWaiting(RunObservations run)

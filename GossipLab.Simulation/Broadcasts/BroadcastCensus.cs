@@ -11,14 +11,14 @@ public sealed class BroadcastCensus
     public const int MaxReceipts = 4_000_000;
 
     private List<BroadcastSpread> _messages = [];
-    private List<bool> _isRunning;
+    private List<NodeProcess> _processes;
     private object _token = new();
     private int _informed;
 
     /// <summary>Creates the census of running nodes.</summary>
     internal BroadcastCensus(int nodes)
     {
-        _isRunning = [.. Enumerable.Repeat(true, nodes)];
+        _processes = [.. Enumerable.Repeat(new NodeProcess(Number: 0, EarlierMessages: 0, IsRunning: true), nodes)];
         Running = nodes;
     }
 
@@ -29,10 +29,13 @@ public sealed class BroadcastCensus
     public BroadcastSpread? Last => _messages.Count > 0 ? _messages[^1] : null;
 
     /// <summary>Number of nodes, running or not.</summary>
-    public int NodeCount => _isRunning.Count;
+    public int NodeCount => _processes.Count;
 
     /// <summary>Number of running nodes.</summary>
     public int Running { get; private set; }
+
+    /// <summary>Counts the starts and stops of nodes since the run began.</summary>
+    public int ProcessChanges { get; private set; }
 
     /// <summary>Counts the changes of the census, so that a reader can tell that nothing has changed.</summary>
     public long Revision { get; private set; }
@@ -40,17 +43,34 @@ public sealed class BroadcastCensus
     /// <summary>Number of copies that have arrived or were lost.</summary>
     internal long EndedCopies { get; private set; }
 
-    /// <summary>How many of the running nodes have got the last message.</summary>
+    /// <summary>How many of the running nodes have the last message.</summary>
     internal SpreadProgress Progress => new(_messages.Count, _informed, Running, _informed > 0 && _informed == Running);
 
     /// <summary>Returns the maximum number of messages of a run.</summary>
     /// <param name="nodes">The number of nodes.</param>
     public static int MaxMessagesWith(int nodes) => MaxReceipts / Math.Max(1, nodes);
 
-    /// <summary>Returns the number of running nodes that have got a message, its author included.</summary>
+    /// <summary>Returns whether a node has got a message since it last started. Nothing is on disk.</summary>
+    /// <param name="message">One of <see cref="Messages"/>.</param>
+    /// <param name="node">The node, running or not.</param>
+    public bool Has(BroadcastSpread message, NodeId node) =>
+        message.ReceiptOf(node) is { } receipt && receipt.Process == _processes[node.Index].Number;
+
+    /// <summary>Returns whether a node has last started after a message was published.</summary>
+    /// <param name="message">One of <see cref="Messages"/>.</param>
+    /// <param name="node">A node of the run.</param>
+    public bool StartedAfter(BroadcastSpread message, NodeId node) =>
+        _processes[node.Index].EarlierMessages >= message.Message.Number;
+
+    /// <summary>Returns the number of running nodes that have a message, its author included.</summary>
     /// <param name="message">One of <see cref="Messages"/>.</param>
     public int CountInformed(BroadcastSpread message) =>
-        Enumerable.Range(0, NodeCount).Count(node => _isRunning[node] && message.ReceiptOf(new(node)) is not null);
+        Enumerable.Range(0, NodeCount).Count(node => _processes[node].IsRunning && Has(message, new(node)));
+
+    /// <summary>Returns the number of running nodes that a message has reached, also before a restart.</summary>
+    /// <param name="message">One of <see cref="Messages"/>.</param>
+    public int CountReached(BroadcastSpread message) => Enumerable.Range(0, NodeCount)
+        .Count(node => _processes[node].IsRunning && message.ReceiptOf(new(node)) is not null);
 
     /// <summary>Returns a copy. Both share each message until one of them changes it.</summary>
     internal BroadcastCensus Copy()
@@ -59,7 +79,7 @@ public sealed class BroadcastCensus
         var copy = (BroadcastCensus)MemberwiseClone();
         copy._token = new();
         copy._messages = [.. _messages];
-        copy._isRunning = [.. _isRunning];
+        copy._processes = [.. _processes];
         return copy;
     }
 
@@ -87,7 +107,7 @@ public sealed class BroadcastCensus
             _messages[index] = _messages[index].CopyFor(_token);
         }
 
-        if (_messages[index].Count(node, step, now) && step.Message == _messages.Count)
+        if (_messages[index].Count(node, _processes[node].Number, step, now) && step.Message == _messages.Count)
         {
             _informed++;
         }
@@ -109,29 +129,38 @@ public sealed class BroadcastCensus
         }
     }
 
-    /// <summary>Counts a node that was restarted or added.</summary>
+    /// <summary>Counts a node that was restarted or added. It has no message.</summary>
     internal void Start(int node)
     {
+        var process = new NodeProcess(Number: 0, _messages.Count, IsRunning: true);
         if (node == NodeCount)
         {
-            _isRunning.Add(false);
+            _processes.Add(process);
+        }
+        else
+        {
+            _processes[node] = process with { Number = _processes[node].Number + 1 };
         }
 
-        SetRunning(node, true);
+        Running++;
+        ProcessChanges++;
+        Revision++;
     }
 
     /// <summary>Stops counting a node.</summary>
-    internal void Stop(int node) => SetRunning(node, false);
-
-    private void SetRunning(int node, bool isRunning)
+    internal void Stop(int node)
     {
-        var step = isRunning ? 1 : -1;
-        _isRunning[node] = isRunning;
-        Running += step;
-        Revision++;
-        if (Last?.ReceiptOf(new NodeId(node)) is not null)
+        if (Last is { } last && Has(last, new NodeId(node)))
         {
-            _informed += step;
+            _informed--;
         }
+
+        _processes[node] = _processes[node] with { IsRunning = false };
+        Running--;
+        ProcessChanges++;
+        Revision++;
     }
+
+    // The present or last process of a node, and the number of messages that were published before it started.
+    private readonly record struct NodeProcess(int Number, int EarlierMessages, bool IsRunning);
 }

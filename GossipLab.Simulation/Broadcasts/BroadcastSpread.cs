@@ -8,7 +8,11 @@ namespace GossipLab.Simulation.Broadcasts;
 /// <param name="From">The sender of the first copy; the node itself for the author.</param>
 /// <param name="Hop">The number of links that the first copy has passed; 0 for the author.</param>
 /// <param name="Copies">The number of copies that have arrived. The author counts only those that came back.</param>
-public readonly record struct Receipt(Instant At, NodeId From, int Hop, int Copies);
+public readonly record struct Receipt(Instant At, NodeId From, int Hop, int Copies)
+{
+    /// <summary>The number of the last process of the node that got the message; 0 is its first one.</summary>
+    internal int Process { get; init; }
+}
 
 /// <summary>The last step of a node that knew of a message before it had it.</summary>
 /// <param name="Peer">The peer that has announced the message, or that was asked for it.</param>
@@ -59,13 +63,22 @@ public sealed class BroadcastSpread
     /// <summary>The token of the census that may change this object. All others share it, and copy it first.</summary>
     internal object Owner { get; private set; }
 
-    /// <summary>Returns how the message has reached a node; null if it has not.</summary>
+    /// <summary>
+    /// Returns how the message has reached a node; null if it has not. <see cref="BroadcastCensus.Has"/> tells whether
+    /// the node still has it.
+    /// </summary>
     /// <param name="node">The node.</param>
     public Receipt? ReceiptOf(NodeId node) => node.Index < _receipts.Length ? _receipts[node.Index] : null;
 
     /// <summary>Returns how a node has last waited or asked for the message, also after it came; or null.</summary>
     /// <param name="node">The node.</param>
     public MessageWait? WaitOf(NodeId node) => _waits.TryGetValue(node.Index, out var wait) ? wait : null;
+
+    /// <summary>Returns whether a node has got its first copy from the peer that it had asked for it last.</summary>
+    /// <param name="node">The node.</param>
+    public bool CameOnRequest(NodeId node) =>
+        WaitOf(node) is { HasAsked: true } wait && ReceiptOf(node) is { } receipt && receipt.From == wait.Peer
+        && receipt.At >= wait.Since;
 
     internal BroadcastSpread CopyFor(object owner)
     {
@@ -76,8 +89,8 @@ public sealed class BroadcastSpread
         return copy;
     }
 
-    /// <summary>Counts a step of a node, and returns whether the node has got the message with it.</summary>
-    internal bool Count(int node, in BroadcastEvent what, Instant now)
+    /// <summary>Counts a step of a node, and returns whether its process has got the message with it.</summary>
+    internal bool Count(int node, int process, in BroadcastEvent what, Instant now)
     {
         if (node >= _receipts.Length)
         {
@@ -87,7 +100,7 @@ public sealed class BroadcastSpread
         switch (what.Step)
         {
             case BroadcastStep.Published:
-                _receipts[node] = new Receipt(now, new NodeId(node), Hop: 0, Copies: 0);
+                _receipts[node] = new Receipt(now, new NodeId(node), Hop: 0, Copies: 0) { Process = process };
                 return true;
             case BroadcastStep.Awaited:
                 _waits[node] = new MessageWait(what.Peer, HasAsked: false, now, now + what.Timeout);
@@ -97,22 +110,22 @@ public sealed class BroadcastSpread
                 Requests++;
                 return false;
             default:
-                return CountCopy(node, what.Peer, now);
+                return CountCopy(node, process, what.Peer, now);
         }
     }
 
     // A node that has forgotten the message takes it as new, but it is a further copy.
-    private bool CountCopy(int node, NodeId from, Instant now)
+    private bool CountCopy(int node, int process, NodeId from, Instant now)
     {
         Copies++;
         if (_receipts[node] is { } earlier)
         {
-            _receipts[node] = earlier with { Copies = earlier.Copies + 1 };
-            return false;
+            _receipts[node] = earlier with { Copies = earlier.Copies + 1, Process = process };
+            return earlier.Process != process;
         }
 
         var hop = 1 + (ReceiptOf(from)?.Hop ?? 0);
-        _receipts[node] = new Receipt(now, from, hop, Copies: 1);
+        _receipts[node] = new Receipt(now, from, hop, Copies: 1) { Process = process };
         _hops += hop;
         Deliveries++;
         LastHop = Math.Max(LastHop, hop);

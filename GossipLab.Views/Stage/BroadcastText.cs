@@ -31,7 +31,7 @@ internal static class BroadcastText
     /// <summary>Returns the entries of the legend. A phone shows only the first ones.</summary>
     public static IEnumerable<LegendEntry> Legend(BroadcastView broadcast) =>
     [
-        new("a", "has it", StageFilter.OfSlot(1)), new("waits", "waits"),
+        new("a", "has it", StageFilter.OfSlot(1)), new("waits", "waits"), new("answer", "got on request"),
         new("closed-link", "closed link"), new("band", "part sent"), new("uplink", "uplink queue"),
         new("copies", "copies got"), new("first-copy", "first copy"),
         .. broadcast.Payload.Links.DistinctBy(style => style.IsFaint).Select(EntryOf),

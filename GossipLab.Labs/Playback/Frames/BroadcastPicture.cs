@@ -68,11 +68,11 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
     };
 
     public NodeReceipt? ReceiptOf(NodeId node) =>
-        Shown.Spread is { } spread ? new(Shown.Number, spread.ReceiptOf(node), Shown.WaitOf(node)) : null;
+        Shown.Number > 0 ? new(Shown.Number, Shown.ReceiptOf(node), Shown.WaitOf(node)) : null;
 
     /// <summary>Returns the mark of a node with the fill for the message.</summary>
     public NodeMark Complete(NodeMark mark, NodeId node) =>
-        Shown.Spread?.ReceiptOf(node) is null ? mark : mark with { Fill = (byte)(mark.Fill | HasMessage) };
+        Shown.Has(node) ? mark with { Fill = (byte)(mark.Fill | HasMessage) } : mark;
 
     /// <summary>Returns the pieces; the same lists while nothing has changed.</summary>
     public BroadcastPieces Describe()
@@ -133,6 +133,7 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
     {
         var view = View();
         var have = $"{Quantity.Of(Shown.Informed)} of {Quantity.Of(Shown.Census.Running)}";
+        var rowNote = NoteOf(rows);
         var fullest = run.Cluster.BusyUplinks.OrderByDescending(QueuedBytesOf).FirstOrDefault(NodeId.None);
         return new JsonObject
         {
@@ -140,9 +141,9 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
                 view.Message == 0
                     ? CounterOf(null, "have it") : CounterOf(have, $"have {BroadcastSentences.NameOf(view.Message)}"),
                 CounterOf(view.CopiesEach is { } copies ? Quantity.Copies(copies) : null, "copies each"),
-                CounterOf(view.LastHop > 0 ? Quantity.Of(view.LastHop) : null, "last hop"),
+                CounterOf(view.LastHop > 0 && rowNote.Length == 0 ? Quantity.Of(view.LastHop) : null, "last hop"),
                 CounterOf(view.TimeUntilAll is { } time ? Quantity.Of(time) : null, "until all")),
-            ["rowNote"] = NoteOf(rows),
+            ["rowNote"] = rowNote,
             ["request"] = Shown.RequestName,
             ["hasAllLinks"] = HasAllLinks,
             ["uplinkNode"] = fullest.Index,
@@ -151,7 +152,7 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
         }.ToJsonString();
     }
 
-    // Until a message is done, the rows are not its hops.
+    // Until a message is done, the rows are not its hops, and its last hop would seem to contradict them.
     private string NoteOf(HopRows rows) => rows.Message switch
     {
         0 => "rows by distance",
@@ -165,11 +166,13 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
     private string Of(NodeId node, HopRows rows)
     {
         var (row, parent) = rows.PlaceOf(node);
-        var receipt = Shown.Spread?.ReceiptOf(node);
+        var receipt = Shown.ReceiptOf(node);
         var from = receipt is { Hop: > 0, From.Index: var sender } ? sender : -1;
         var edge = (int)EdgeOf(parent, node, rows.Author);
         var wait = Shown.WaitOf(node) is { } waiting ? Of(waiting) : "0";
-        return Invariant($"[{row},{parent.Index},{edge},{from},{receipt?.Copies ?? 0},{wait},{UplinkOf(node)}]");
+        var asked = Shown.Spread?.CameOnRequest(node) == true ? 1 : 0;
+        return Invariant(
+            $"[{row},{parent.Index},{edge},{from},{receipt?.Copies ?? 0},{wait},{UplinkOf(node)},{asked}]");
     }
 
     private Edge EdgeOf(NodeId parent, NodeId node, NodeId author)

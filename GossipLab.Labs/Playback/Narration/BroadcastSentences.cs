@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Broadcasts;
 
 namespace GossipLab.Labs.Playback.Narration;
@@ -49,7 +50,7 @@ internal static class BroadcastSentences
 
     // Where all links are strong, a tree would be chance.
     private static int? CountTrees(ShownBroadcast shown, BroadcastSpread spread) =>
-        shown.Links.Styles.Any(style => style.IsFaint) ? StrongLinks.CountTrees(shown.Links, spread) : null;
+        shown.Links.Styles.Any(style => style.IsFaint) ? StrongLinks.CountTrees(shown, spread.Message.Author) : null;
 
     private static BroadcastState OfComplete(ShownBroadcast shown, BroadcastSpread spread)
     {
@@ -68,24 +69,37 @@ internal static class BroadcastSentences
 
         if (!shown.IsDone || spread.CopiesPerDelivery is not { } copies)
         {
-            return new(BroadcastPhase.Other, new(lead, Tone.Value));
+            return new(BroadcastPhase.Other, new(lead, Tone.Value, PruningOf(shown)));
         }
 
         var cost = spread.Copies == spread.Deliveries
             ? "None got it twice." : $"They got {Quantity.Copies(copies)} copies each.";
-        return CountTrees(shown, spread) == 1
-            ? new(BroadcastPhase.Tree, new(lead, Tone.Value, $"{cost} The {shown.Links.Styles[0].Name}s form a tree."))
-            : new(BroadcastPhase.Complete, new(lead, Tone.Value, cost));
+        if (CountTrees(shown, spread) != 1)
+        {
+            return new(BroadcastPhase.Complete, new(lead, Tone.Value, cost));
+        }
+
+        var tree = NodesOf(shown).Any(node => IsRepaired(shown, spread, node))
+            ? "Their requests have repaired the tree."
+            : $"{cost} The {shown.Links.Styles[0].Name}s form a tree.";
+        return new(BroadcastPhase.Tree, new(lead, Tone.Value, tree));
     }
 
     private static BroadcastState OfIncomplete(ShownBroadcast shown, BroadcastSpread spread, IClusterFacts facts)
     {
-        var running = shown.Census.Running;
-        if (StrongLinks.CountReachable(shown.Links, spread) == shown.Informed)
+        var others = NodesOf(shown).Where(node => shown.Cluster.Condition(node).IsUp && !shown.Has(node)).ToList();
+        if (shown.IsDone && others.TrueForAll(node => shown.Census.StartedAfter(spread, node)))
+        {
+            var late = others is [var only] ? $"{only} has" : "The others have";
+            var detail = $"{late} started since, without earlier messages.";
+            return new(BroadcastPhase.Other, new(CountOf(shown), Tone.Value, detail));
+        }
+
+        if (StrongLinks.CountReachable(shown, spread.Message.Author) == shown.Informed)
         {
             var whole = CountTrees(shown, spread) is null ? "" : " from the tree";
-            var cut = $"{Quantity.Of(running - shown.Informed, "node is", "nodes are")} cut off{whole}.";
-            if (RequestOf(shown) is { } request)
+            var cut = $"{Quantity.Of(others.Count, "node is", "nodes are")} cut off{whole}.";
+            if (RequestOf(shown, spread) is { } request)
             {
                 return new(BroadcastPhase.Asking, new(cut, Tone.Suspect, request));
             }
@@ -96,25 +110,50 @@ internal static class BroadcastSentences
             return new(BroadcastPhase.CutOff, new(cut, Tone.Suspect, reason));
         }
 
-        var verb = shown.Informed == 1 ? "has" : "have";
-        var lead = $"{Quantity.Of(shown.Informed)} of {Quantity.Of(running)} nodes {verb} {NameOf(shown.Number)}.";
-        return new(BroadcastPhase.Other, new(lead, Tone.Value, ReasonOf(shown, spread, facts)));
+        // A number in the caption would lag behind the counter on the stage, which changes with each frame.
+        var hasCounter = shown.Census.NodeCount <= FrameBuilder.MaxWithFlights;
+        var lead = shown.IsDone || !hasCounter
+            ? CountOf(shown) : $"Message\u00A0{Quantity.Of(shown.Number)} is on its way.";
+        return new(BroadcastPhase.Other, new(lead, Tone.Value, ReasonOf(shown, spread, facts, others)));
     }
 
-    // The oldest open request.
-    private static string? RequestOf(ShownBroadcast shown) => (
-        from node in shown.Waiting
-        let wait = shown.WaitOf(node).GetValueOrDefault()
-        where wait.HasAsked
-        orderby wait.Since, node.Index
-        select $"{node} asks {wait.Peer} for the message.").FirstOrDefault();
+    private static IEnumerable<NodeId> NodesOf(ShownBroadcast shown) =>
+        Enumerable.Range(0, shown.Census.NodeCount).Select(index => new NodeId(index));
 
-    private static string ReasonOf(ShownBroadcast shown, BroadcastSpread spread, IClusterFacts facts)
+    private static string CountOf(ShownBroadcast shown)
+    {
+        var verb = shown.Informed == 1 ? "has" : "have";
+        var running = Quantity.Of(shown.Census.Running);
+        return $"{Quantity.Of(shown.Informed)} of {running} nodes {verb} {NameOf(shown.Number)}.";
+    }
+
+    // The link over which a node has asked carries whole messages now.
+    private static bool IsRepaired(ShownBroadcast shown, BroadcastSpread spread, NodeId node) =>
+        spread.CameOnRequest(node) && shown.ReceiptOf(node) is { } receipt
+        && StrongLinks.Leads(shown.Links, receipt.From, node, spread.Message.Author);
+
+    // The oldest open request.
+    private static string? RequestOf(ShownBroadcast shown, BroadcastSpread spread)
+    {
+        var asker = shown.Waiting.Where(node => shown.WaitOf(node) is { HasAsked: true })
+            .OrderBy(node => shown.WaitOf(node)?.Since).ThenBy(node => node.Index).FirstOrDefault(NodeId.None);
+        if (shown.WaitOf(asker) is not { Peer: var peer })
+        {
+            return null;
+        }
+
+        var joins = StrongLinks.Leads(shown.Links, asker, peer, spread.Message.Author)
+            && CountTrees(shown, spread) is not null;
+        return joins
+            ? $"{asker} asks {peer} for the message, and for a link in the tree."
+            : $"{asker} asks {peer} for the message.";
+    }
+
+    private static string ReasonOf(
+        ShownBroadcast shown, BroadcastSpread spread, IClusterFacts facts, List<NodeId> others)
     {
         var cluster = shown.Cluster;
         var author = spread.Message.Author;
-        var others = Enumerable.Range(0, cluster.NodeCount).Select(index => new NodeId(index))
-            .Where(node => cluster.Condition(node).IsUp && spread.ReceiptOf(node) is null).ToList();
         if (others.TrueForAll(node => cluster.Condition(node).IsPaused))
         {
             return "Only paused nodes lack it.";
@@ -131,6 +170,22 @@ internal static class BroadcastSentences
             return $"{Quantity.Of(queued)} copies wait in the uplink of {author}.";
         }
 
-        return shown.Number < shown.Census.Messages.Count ? OneAtATime : "";
+        if (shown.Number < shown.Census.Messages.Count)
+        {
+            return OneAtATime;
+        }
+
+        return shown.IsDone ? "" : FirstRequestOf(shown, spread) ?? PruningOf(shown);
     }
+
+    private static string PruningOf(ShownBroadcast shown) =>
+        shown.HasPruned && shown.Links.Styles.FirstOrDefault(style => style.IsFaint) is { } faint
+            ? $"A link that brings a duplicate becomes a {faint.Name}." : "";
+
+    private static string? FirstRequestOf(ShownBroadcast shown, BroadcastSpread spread) => (
+        from node in NodesOf(shown)
+        let wait = spread.WaitOf(node).GetValueOrDefault()
+        where wait.HasAsked
+        orderby wait.Since, node.Index
+        select $"{node} has asked {wait.Peer} for it.").FirstOrDefault();
 }

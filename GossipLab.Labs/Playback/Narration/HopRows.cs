@@ -73,19 +73,24 @@ public sealed class HopRows
         }
     }
 
-    /// <summary>Returns the place of a node, also of one that was added later.</summary>
-    public HopPlace PlaceOf(NodeId node) => node.Index < _places.Length ? _places[node.Index] : HopPlace.None;
-
-    /// <summary>Returns the rows by the hops of a message. A node that it has not reached keeps its place.</summary>
-    /// <param name="spread">A message of <see cref="Author"/>.</param>
+    /// <summary>Returns the rows by the hops of a message. A node that it has not reached has no row.</summary>
+    /// <param name="spread">The message.</param>
     /// <param name="nodes">The number of nodes.</param>
-    public HopRows After(BroadcastSpread spread, int nodes)
+    public static HopRows ByHop(BroadcastSpread spread, int nodes)
     {
         var places = Enumerable.Range(0, nodes).Select(index => spread.ReceiptOf(new NodeId(index)) switch
         {
-            { Hop: > 0 } receipt => new HopPlace(receipt.Hop, receipt.From),
-            _ => PlaceOf(new NodeId(index)),
+            null => HopPlace.None,
+            { Hop: 0 } => new HopPlace(0, NodeId.None),
+            { } receipt => new HopPlace(receipt.Hop, receipt.From),
         });
-        return new HopRows(Author, [.. places]) { Message = spread.Message.Number, Deliveries = spread.Deliveries };
+        return new HopRows(spread.Message.Author, [.. places])
+        {
+            Message = spread.Message.Number,
+            Deliveries = spread.Deliveries,
+        };
     }
+
+    /// <summary>Returns the place of a node, also of one that was added later.</summary>
+    public HopPlace PlaceOf(NodeId node) => node.Index < _places.Length ? _places[node.Index] : HopPlace.None;
 }

@@ -57,8 +57,9 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     private bool _isNew;
     private bool _isNextOfLoad;
     private bool _isLoadNew;
-    private int _running;
-    private int? _stoppedHolders;
+
+    // The nodes that have got the message, and are down or have lost it; as of a number of starts and stops.
+    private (int ProcessChanges, int Count)? _formerHolders;
 
     /// <summary>The number of the message; 0 before the first one.</summary>
     public int Number { get; private set; }
@@ -81,10 +82,13 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     /// <summary>The time for which one copy of a large message occupies its author's uplink; else null.</summary>
     public TimeSpan? TransferTime { get; private set; }
 
+    /// <summary>Whether a node has answered a duplicate of the message by making its link faint.</summary>
+    public bool HasPruned { get; private set; }
+
     /// <summary>The name of the network message with which nodes ask for the message.</summary>
     public string RequestName { get; private set; } = "request";
 
-    /// <summary>Number of running nodes that have got the message, its author included.</summary>
+    /// <summary>Number of running nodes that have the message, its author included.</summary>
     public int Informed
     {
         get
@@ -94,17 +98,17 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
                 return 0;
             }
 
-            if (_stoppedHolders is null || _running != Census.Running)
+            if (_formerHolders is not { } former || former.ProcessChanges != Census.ProcessChanges)
             {
-                _running = Census.Running;
-                _stoppedHolders = spread.Deliveries + 1 - Census.CountInformed(spread);
+                former = (Census.ProcessChanges, spread.Deliveries + 1 - Census.CountInformed(spread));
+                _formerHolders = former;
             }
 
-            return spread.Deliveries + 1 - _stoppedHolders.GetValueOrDefault();
+            return spread.Deliveries + 1 - former.Count;
         }
     }
 
-    /// <summary>Whether all running nodes have got the message, and there is one.</summary>
+    /// <summary>Whether all running nodes have the message, and there is one.</summary>
     public bool IsComplete => Informed > 0 && Informed == Census.Running;
 
     /// <summary>The nodes that wait or ask for the message now, in no order.</summary>
@@ -117,6 +121,12 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     internal LinkCensus Links => Cluster.PayloadLinks!; // Every broadcast has links.
 
     internal long Bytes => 64 + 32L * (_flights.Count + _waiting.Count);
+
+    /// <summary>Returns whether a node has got the message since it last started.</summary>
+    public bool Has(NodeId node) => Spread is { } spread && Census.Has(spread, node);
+
+    /// <summary>Returns how the message has reached a node; null unless it <see cref="Has"/> it.</summary>
+    public Receipt? ReceiptOf(NodeId node) => Has(node) ? Spread?.ReceiptOf(node) : null;
 
     /// <summary>Returns how a node waits or asks for the message now; null if it does neither.</summary>
     public MessageWait? WaitOf(NodeId node)
@@ -138,7 +148,7 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
             return BroadcastRole.None;
         }
 
-        var isKnown = spread.ReceiptOf(flight.To) is not null;
+        var isKnown = Has(flight.To);
         if (IsCopy(message))
         {
             return isKnown ? BroadcastRole.Duplicate : BroadcastRole.Copy;
@@ -148,7 +158,7 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         {
             not BroadcastIds => BroadcastRole.None,
             BroadcastIds ids when !ids.Messages.Contains(spread.Message) => BroadcastRole.None,
-            _ when spread.ReceiptOf(flight.From) is null => BroadcastRole.Request,
+            _ when !Has(flight.From) => BroadcastRole.Request,
             _ when !isKnown => BroadcastRole.Announcement,
             _ => _duplicate == (flight.From, flight.SentAt) ? BroadcastRole.Answer : BroadcastRole.Late,
         };
@@ -199,8 +209,12 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         else if (step.Step == BroadcastStep.Delivered)
         {
             _waiting.Remove(stamp.Node);
+            if (Spread?.ReceiptOf(stamp.Node) is { Hop: 0 } or { Copies: > 1 })
+            {
+                _formerHolders = null; // The node has it again.
+            }
         }
-        else if (step.Step != BroadcastStep.Published && Spread?.ReceiptOf(stamp.Node) is null)
+        else if (step.Step != BroadcastStep.Published && !Has(stamp.Node))
         {
             _waiting.Add(stamp.Node);
         }
@@ -212,6 +226,11 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         if (role == BroadcastRole.Request && message.Type is { } type)
         {
             RequestName = type.Name;
+        }
+
+        if (role == BroadcastRole.Answer && Spread is { Message.Author: var author })
+        {
+            HasPruned |= !StrongLinks.Leads(Links, flight.From, flight.To, author);
         }
 
         // A message waits at a paused node for any time.
@@ -228,11 +247,6 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     /// <summary>Returns whether the last event has made the message done, and then moves the nodes.</summary>
     internal bool Settle()
     {
-        if (_running != Census.Running)
-        {
-            _stoppedHolders = null;
-        }
-
         if (_isNew && Rows is { Message: 0 } distances)
         {
             AddFirstHop(distances);
@@ -247,7 +261,7 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         IsDone = true;
         if (Rows is { } rows && (rows.Message, rows.Deliveries) != (Number, spread.Deliveries))
         {
-            Rows = rows.After(spread, Census.NodeCount);
+            Rows = HopRows.ByHop(spread, Census.NodeCount);
         }
 
         return true;
@@ -277,12 +291,13 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     private void Show(BroadcastMessage message)
     {
         Number = message.Number;
+        HasPruned = false;
         _isNew = true;
         IsRoutine = _isNextOfLoad && !_isLoadNew;
         _isLoadNew &= !_isNextOfLoad;
         _flights.Clear();
         _waiting.Clear();
-        _stoppedHolders = null;
+        _formerHolders = null;
 
         var kbit = Cluster.Network.UplinkKbitOf(message.Author);
         var transfer = kbit == 0 ? TimeSpan.Zero : TimeSpan.FromMilliseconds(8.0 * message.Bytes / kbit);

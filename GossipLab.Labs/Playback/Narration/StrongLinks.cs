@@ -1,5 +1,4 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Links;
 
 namespace GossipLab.Labs.Playback.Narration;
@@ -12,16 +11,17 @@ internal static class StrongLinks
         links.StyleOf(node, peer, author) is { IsFaint: false };
 
     /// <summary>Counts the running nodes that have a message, or to which strong links lead from such a node.</summary>
-    public static int CountReachable(LinkCensus links, BroadcastSpread spread)
+    public static int CountReachable(ShownBroadcast shown, NodeId author)
     {
-        List<NodeId> reached = [.. HoldersOf(links, spread)];
+        var links = shown.Links;
+        List<NodeId> reached = [.. HoldersOf(shown)];
         var known = reached.ToHashSet();
         for (var next = 0; next < reached.Count; next++)
         {
             var node = reached[next];
             foreach (var (peer, _) in links.Of(node))
             {
-                if (!known.Contains(peer) && links.IsRunning(peer) && Leads(links, node, peer, spread.Message.Author))
+                if (!known.Contains(peer) && links.IsRunning(peer) && Leads(links, node, peer, author))
                 {
                     known.Add(peer);
                     reached.Add(peer);
@@ -36,17 +36,17 @@ internal static class StrongLinks
     /// Counts the trees that the strong links between the running nodes that have a message form, whatever their
     /// direction; null if they have a cycle.
     /// </summary>
-    public static int? CountTrees(LinkCensus links, BroadcastSpread spread)
+    public static int? CountTrees(ShownBroadcast shown, NodeId author)
     {
-        var author = spread.Message.Author;
+        var links = shown.Links;
         int[] roots = [.. Enumerable.Range(0, links.NodeCount)];
         var trees = 0;
-        foreach (var node in HoldersOf(links, spread))
+        foreach (var node in HoldersOf(shown))
         {
             trees++;
             foreach (var (peer, _) in links.Of(node))
             {
-                if (!links.IsRunning(peer) || spread.ReceiptOf(peer) is null || !Leads(links, node, peer, author)
+                if (!links.IsRunning(peer) || !shown.Has(peer) || !Leads(links, node, peer, author)
                     || (peer.Index < node.Index && Leads(links, peer, node, author)))
                 {
                     continue;
@@ -67,9 +67,9 @@ internal static class StrongLinks
         return trees;
     }
 
-    private static IEnumerable<NodeId> HoldersOf(LinkCensus links, BroadcastSpread spread) =>
-        Enumerable.Range(0, links.NodeCount).Select(index => new NodeId(index))
-            .Where(node => links.IsRunning(node) && spread.ReceiptOf(node) is not null);
+    private static IEnumerable<NodeId> HoldersOf(ShownBroadcast shown) =>
+        Enumerable.Range(0, shown.Links.NodeCount).Select(index => new NodeId(index))
+            .Where(node => shown.Links.IsRunning(node) && shown.Has(node));
 
     private static int RootOf(int[] roots, int node)
     {

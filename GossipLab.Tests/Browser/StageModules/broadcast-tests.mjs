@@ -1,5 +1,6 @@
 import { BroadcastState } from '/js/stage/broadcast.mjs';
 import { layOutHops } from '/js/stage/hop-layout.mjs';
+import { linkBetween, pointOn } from '/js/stage/links.mjs';
 import { equal, isTrue } from './check.mjs';
 
 const Phone = { width: 390, height: 360 };
@@ -29,6 +30,19 @@ export function Discs_stay_apart_on_the_stage_and_below_their_parents() {
 
 export function The_discs_of_26_nodes_have_room_for_their_names_on_a_phone() {
   isTrue(layOutHops(treeOf(26), 26, Phone, false).r >= 10, 'the discs are too small');
+}
+
+export function No_link_within_a_row_or_to_the_next_passes_behind_a_disc() {
+  const nodes = treeOf(13);
+  const layout = layOutHops(nodes, 13, { ...Phone, width: 260 }, false);
+  const shares = Array.from({ length: 101 }, (_, percent) => percent / 100);
+  nodes.forEach((one, from) => nodes.forEach((other, to) => {
+    if (from === to || Math.abs(one.row - other.row) > 1) return;
+    const points = shares.map(share => pointOn(linkBetween(layout, from, to, 0), share));
+    const hides = (_, node) => node !== from && node !== to
+      && points.some(({ x, y }) => Math.hypot(x - layout.x[node], y - layout.y[node]) < layout.r);
+    equal(nodes.findIndex(hides), -1, `the disc that hides the link from ${from} to ${to}`);
+  }));
 }
 
 export function A_link_fades_when_its_second_end_becomes_faint() {

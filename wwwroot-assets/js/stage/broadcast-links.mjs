@@ -23,6 +23,7 @@ const MinRadiusWithHead = 5;
  * @property {Ends[]} heard   from the node that has announced the message
  * @property {Ends[]} strong
  * @property {Ends[]} faint
+ * @property {Ends[]} answers the arrows whose receiver had asked for the copy
  * @property {{ ends: Ends, share: number }[]} bands
  * @property {boolean} hasMore whether links are left out
  */
@@ -60,6 +61,7 @@ export function planLinks({ cluster, layout, selected }) {
   const shownFaint = hasManyFaint ? ofSelected(faint) : faint;
   return {
     asks, closed, arrows, heard, strong: [...treeLinks, ...shownStrong], faint: shownFaint,
+    answers: arrows.filter(([, to]) => nodes[to].hadAsked),
     bands: holders
       .flatMap(({ bands }, from) => bands.map(({ to, share }) => ({ ends: /** @type {Ends} */ ([from, to]), share })))
       .filter(({ ends }) => Math.max(...ends) < count),
@@ -93,6 +95,7 @@ export function drawBroadcastLinks(ctx, picture) {
     { color: blend('none', head > 0 ? 0.9 : 0.5), width: hasCycles ? width * 0.8 : width });
   drawLines(ctx, picture, plan.heard, { color: blend('suspect', 0.75), width: Math.min(1.2, width), dash: [5, 4] });
   drawLines(ctx, picture, plan.closed, { color: palette.css('dead'), width: Math.max(1, width * 0.7), dash });
+  drawLines(ctx, picture, plan.answers, { color: blend('suspect', 0.4), width: width * 4 });
   drawLines(ctx, picture, plan.arrows, { color: blend('a', head > 0 ? 0.85 : 0.45), width, head });
   drawBands(ctx, picture, plan.bands);
   const asking = { color: palette.css('suspect'), width: Math.max(1, width * (plan.asks.length > 8 ? 0.6 : 1.3)) };

@@ -64,8 +64,9 @@ function drawRowNames(ctx, { layout, palette, cluster, board }) {
     const hasTwoLines = !isWide && row > 0 && (place === 1 || y - lastY > 3 * size);
     if (y - lastY < MinNameDistance) continue;
     lastY = y;
-    if (row <= 0) writeAt(row === 0 ? 'sender' : 'rest', isWide ? 12 : 2, y);
-    else if (isWide) writeAt(`hop ${row}`, 12, y);
+    if (row === 0) writeAt('sender', isWide ? 12 : 2, y);
+    else if (isWide) writeAt(row < 0 ? 'no hop' : `hop ${row}`, 12, y);
+    else if (row < 0) ['no', 'hop'].forEach((word, line) => writeAt(word, 2, y - 6 + 11 * line));
     else writeAt(`${row}`, row < 10 ? 8 : 5, hasTwoLines ? y + 5 : y);
     if (hasTwoLines) writeAt('hop', 2, y - 6);
   }
@@ -232,6 +233,7 @@ export function marksOfBroadcast(picture) {
     'first-copy': plan.arrows.length, 'closed-link': plan.closed.length, 'carrying-link': plan.strong.length,
     'spare-link': plan.faint.length, announced: plan.heard.length, asks: plan.asks.length, band: plan.bands.length,
     'more-links': plan.hasMore, copies: nodesWithCopies(picture).length, waits: hasWaits(cluster),
+    answer: plan.answers.length,
     uplink: showsMessage(cluster) && cluster.broadcast.nodes.some(({ level }) => level > 0),
   };
   return Object.keys(isDrawn).filter(mark => isDrawn[mark]);

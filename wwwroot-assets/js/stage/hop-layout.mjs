@@ -4,6 +4,7 @@
  * @typedef {{ row: number, top: number, bottom: number }} Band  the room of a row; the row -1 has all other nodes
  */
 import { empty } from './layouts.mjs';
+import { RowRoutes } from './row-routes.mjs';
 
 const MaxRadius = 23;
 const MaxRadiusInCloud = 9;
@@ -69,6 +70,7 @@ export function layOutHops(nodes, count, size, isCloud) {
     return band;
   });
   layout.lx.fill(1);
+  if (!isCloud) layout.routes = new RowRoutes(layout);
   return layout;
 }
 
@@ -128,22 +130,4 @@ function keepApart(wanted, pitch, least, most) {
     groups.push(group);
   }
   return groups.flatMap(group => Array.from({ length: group.count }, (_, place) => startOf(group) + place * pitch));
-}
-
-/**
- * Returns how far the control point of a link is to the left. Both directions have one path, so that a message
- * follows the link that is drawn. Within a row it hangs below the discs between its ends.
- * @param {import('./layouts.mjs').Layout} layout
- * @param {number} from
- * @param {number} to
- */
-export function bendAmongRows({ x, y, r, bands }, from, to) {
-  const dx = x[to] - x[from];
-  const [one, other] = [from, to].map(node => bands.findLastIndex(band => band.top <= y[node]));
-  const apart = Math.abs(one - other);
-  if (apart === 1) return 0;
-  const distance = Math.hypot(dx, y[to] - y[from]);
-  const down = dx > 0 || (dx === 0 && from < to) ? -1 : 1;
-  if (apart > 1) return down * Math.min(3 * r, distance * 0.2);
-  return down * Math.min(r * 4.4, r * 1.8 + distance * 0.14);
 }

@@ -15,6 +15,7 @@
  * @property {import('./partition-field.mjs').Field[]} [partitionAreas] the groups that are drawn as hatched areas
  * @property {boolean} [isRow] whether the nodes stand in one row, without messages, as in a race
  * @property {import('./hop-layout.mjs').Band[]} [bands] the rows of a broadcast
+ * @property {import('./row-routes.mjs').RowRoutes} [routes] the ways of the links among those rows
  * @property {{ x: number, y: number }[]} [centers] the center of the ring of each node, if there are several
  * @property {boolean} [isSquare] whether the nodes are tiles; the radius is then half their side
  *

@@ -4,7 +4,6 @@
  * two nodes of one side it goes around the line of a partition, because a link that crosses the line looks cut.
  */
 import { Fate } from './frame-format.mjs';
-import { bendAmongRows } from './hop-layout.mjs';
 import { sideAt } from './partition-field.mjs';
 
 const MaxBend = 120;
@@ -39,8 +38,11 @@ const StopGap = 8;
  * @param {number} [wantedBend] how far the control point is to the left; default: toward the center of the stage
  * @returns {Link}
  */
-export function linkBetween(layout, from, to, margin, wantedBend = usualBend(layout, from, to)) {
-  return curve(layout, from, to, margin, bendAroundLines(layout, from, to, wantedBend) ?? wantedBend);
+export function linkBetween(layout, from, to, margin, wantedBend) {
+  const wanted = wantedBend ?? usualBend(layout, from, to);
+  const bend = bendAroundLines(layout, from, to, wanted) ?? wanted;
+  const isRouted = layout.routes && wantedBend === undefined && bend === wanted;
+  return isRouted ? layout.routes.linkOn(layout, from, to, margin) : curve(layout, from, to, margin, bend);
 }
 
 /** Returns the straight link between two points. @returns {Link} */
@@ -164,7 +166,7 @@ function isClear({ x, y, r, width, height }, point, from, to) {
 /** Returns how far the control point is to the left if nothing is in the way. */
 function usualBend(layout, from, to) {
   if (layout.name === 'cloud') return 0;
-  if (layout.bands) return bendAmongRows(layout, from, to);
+  if (layout.routes) return layout.routes.bendOf(from, to);
   const dx = layout.x[to] - layout.x[from];
   const dy = layout.y[to] - layout.y[from];
   const distance = Math.hypot(dx, dy) || 1;

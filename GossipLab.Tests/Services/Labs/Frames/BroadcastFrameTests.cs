@@ -13,7 +13,7 @@ namespace GossipLab.Tests.Services.Labs.Frames;
 /// <summary>What the stage is told about a broadcast. broadcast.mjs names the fields of a node.</summary>
 public sealed class BroadcastFrameTests
 {
-    private const int Row = 0, Edge = 2, Wait = 5, Uplink = 6;
+    private const int Row = 0, Edge = 2, Copies = 4, Wait = 5, Uplink = 6, HadAsked = 7;
     private const int Closed = 3;
 
     private static readonly Scenario Tree = KeyVisits.With("plumtree-heals");
@@ -29,7 +29,31 @@ public sealed class BroadcastFrameTests
         Assert.Equal(Closed, (int?)broken[12][Edge]);
         Assert.Equal(7, broken.Count(node => node[Wait] is JsonArray));
         Assert.NotEqual(RowsOf(before), RowsOf(repaired));
-        Assert.Equal(RowsOf(before)[12], RowsOf(repaired)[12]);
+    }
+
+    [Fact]
+    public void A_node_that_a_finished_message_has_not_reached_is_in_no_row_of_a_hop() =>
+        Assert.Equal(-1, RowsOf(NodesOf(RunOf(Tree, 5_900)))[12]);
+
+    [Fact]
+    public void The_arrows_of_a_repair_are_marked()
+    {
+        Assert.DoesNotContain(NodesOf(RunOf(Tree, 3_900)), node => (int?)node[HadAsked] == 1);
+        Assert.Equal(1, (int?)NodesOf(RunOf(Tree, 5_900))[20][HadAsked]);
+    }
+
+    [Fact]
+    public void A_node_that_restarts_has_lost_the_message()
+    {
+        var restart = new RestartNode(new NodeId(12), KeepDisk: true);
+        var scenario = Tree with { Commands = [.. Tree.Commands.Take(3), new(Ms(4_500), restart)] };
+
+        var run = RunOf(scenario, 8_000);
+
+        Assert.Equal(0, (int?)NodesOf(run)[12][Copies]);
+        Assert.Equal(25, run.Cluster.Spread.Informed);
+        Assert.Equal("25 of 26 nodes have message\u00A02. n12 has started since, without earlier messages.",
+            run.Narrator.Describe().Sentence.Text);
     }
 
     [Fact]

@@ -47,6 +47,9 @@ public sealed class BroadcastCaptionTests
     [InlineData("The eager links form a tree.")]
     [InlineData("They got 4.0 copies each.")]
     [InlineData("n1 asks n0 for the message.")]
+    [InlineData("Their requests have repaired the tree.")]
+    [InlineData("n20 has asked n7 for it.")]
+    [InlineData("The others have started since, without earlier messages.")]
     [InlineData("n1 sends message 3.")]
     public void The_judge_refuses_a_false_sentence_about_a_broadcast(string caption)
     {
