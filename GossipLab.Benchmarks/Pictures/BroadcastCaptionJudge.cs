@@ -117,6 +117,7 @@ internal sealed class BroadcastCaptionJudge
             _ => Others.Exists(node => Spread.WaitOf(node)?.Until > Cluster.Now));
         Add("A link that brings a duplicate becomes a lazy link",
             _ => Spread.Copies > Spread.Deliveries && Cluster.Scenario.Payload == PlumtreeProtocol.Definition);
+        Add($"{Count} got it on request", said => All.Count(GotOnRequest) == (int)said[0]);
         Add("Their requests have repaired the tree",
             _ => Others.Count == 0 && CountTrees() == 1 && Holders.Exists(GotOnRequest));
         Add($"{Node} asks {Node} for the message, and for a link in the tree", said => Others.Contains(IdOf(said[0]))
@@ -130,7 +131,7 @@ internal sealed class BroadcastCaptionJudge
         Add("Only paused nodes lack it", _ => Others.TrueForAll(node => Cluster.Condition(node).IsPaused));
         Add($"A partition separates the rest from {Node}", said => Others.TrueForAll(node => Cluster.Network.Partitions
             .Any(partition => partition.Side.Contains(node.Index) != partition.Side.Contains((int)said[0]))));
-        Add($"{Count} copies wait in the uplink of {Node}", said => (int)said[0]
+        Add($"{Count} copies share the uplink of {Node}", said => (int)said[0]
             == Cluster.UplinkOf(IdOf(said[1])).Count(one => one.Message.Body == new BroadcastCopy(Spread.Message)));
     }
 
@@ -141,7 +142,7 @@ internal sealed class BroadcastCaptionJudge
     private bool HasAsked(NodeId node, NodeId peer) =>
         Spread.WaitOf(node) is { HasAsked: true } wait && wait.Peer == peer;
 
-    private bool GotOnRequest(NodeId node) => Spread.ReceiptOf(node) is { } receipt && HasAsked(node, receipt.From);
+    private bool GotOnRequest(NodeId node) => Spread.CameOnRequest(node) && Spread.WaitOf(node) is not null;
 
     private bool IsShown(double message) => Shown > 0 && (int)message == Shown;
 

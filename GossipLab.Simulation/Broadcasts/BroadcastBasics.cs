@@ -29,14 +29,14 @@ public sealed class BroadcastBasics(LinkStyle newLink, Pseudocode onNew, Pseudoc
     public static MessageType Connect { get; } = new(MessageType.FirstOfPayload + 1, "connect")
     {
         IsOrdered = true,
-        Mark = MessageMark.Square with { Letter = "C" },
+        Mark = MessageMark.Triangle,
     };
 
     /// <summary>The answer to <see cref="Connect"/>.</summary>
     public static MessageType Connected { get; } = new(MessageType.FirstOfPayload + 2, "connect reply")
     {
         IsOrdered = true,
-        Mark = MessageMark.Square with { Letter = "C", IsHollow = true },
+        Mark = MessageMark.Triangle with { IsHollow = true },
     };
 
     /// <summary>Tries a peer again whose connection has closed, and that the membership still lists.</summary>

@@ -10,6 +10,9 @@ namespace GossipLab.Simulation.Broadcasts;
 /// <param name="Copies">The number of copies that have arrived. The author counts only those that came back.</param>
 public readonly record struct Receipt(Instant At, NodeId From, int Hop, int Copies)
 {
+    /// <summary>Whether the node had asked the sender of the first copy for it.</summary>
+    public bool WasRequested { get; init; }
+
     /// <summary>The number of the last process of the node that got the message; 0 is its first one.</summary>
     internal int Process { get; init; }
 }
@@ -26,6 +29,7 @@ public sealed class BroadcastSpread
 {
     private Receipt?[] _receipts;
     private Dictionary<int, MessageWait> _waits = [];
+    private HashSet<(int Node, NodeId Peer)> _asked = [];
     private long _hops;
 
     internal BroadcastSpread(BroadcastMessage message, int nodes, object owner)
@@ -74,11 +78,9 @@ public sealed class BroadcastSpread
     /// <param name="node">The node.</param>
     public MessageWait? WaitOf(NodeId node) => _waits.TryGetValue(node.Index, out var wait) ? wait : null;
 
-    /// <summary>Returns whether a node has got its first copy from the peer that it had asked for it last.</summary>
+    /// <summary>Returns whether a node has got its first copy from a peer that it had asked for it.</summary>
     /// <param name="node">The node.</param>
-    public bool CameOnRequest(NodeId node) =>
-        WaitOf(node) is { HasAsked: true } wait && ReceiptOf(node) is { } receipt && receipt.From == wait.Peer
-        && receipt.At >= wait.Since;
+    public bool CameOnRequest(NodeId node) => ReceiptOf(node) is { WasRequested: true };
 
     internal BroadcastSpread CopyFor(object owner)
     {
@@ -86,6 +88,7 @@ public sealed class BroadcastSpread
         copy.Owner = owner;
         copy._receipts = [.. _receipts];
         copy._waits = new(_waits);
+        copy._asked = [.. _asked];
         return copy;
     }
 
@@ -107,6 +110,7 @@ public sealed class BroadcastSpread
                 return false;
             case BroadcastStep.Requested:
                 _waits[node] = new MessageWait(what.Peer, HasAsked: true, now, now + what.Timeout);
+                _asked.Add((node, what.Peer));
                 Requests++;
                 return false;
             default:
@@ -125,7 +129,11 @@ public sealed class BroadcastSpread
         }
 
         var hop = 1 + (ReceiptOf(from)?.Hop ?? 0);
-        _receipts[node] = new Receipt(now, from, hop, Copies: 1) { Process = process };
+        _receipts[node] = new Receipt(now, from, hop, Copies: 1)
+        {
+            WasRequested = _asked.Contains((node, from)),
+            Process = process,
+        };
         _hops += hop;
         Deliveries++;
         LastHop = Math.Max(LastHop, hop);

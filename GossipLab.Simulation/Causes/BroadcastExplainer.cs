@@ -325,8 +325,8 @@ internal sealed class BroadcastExplainer(
             _summary.Add(others switch
             {
                 0 => $"{node} was cut off",
-                1 => $"{node} was cut off together with one other node",
-                _ => Invariant($"{node} was cut off together with {others} other nodes"),
+                1 => $"{node} was cut off, on a branch with one other node",
+                _ => Invariant($"{node} was cut off, on a branch with {others} other nodes"),
             });
         }
         else if (absence.Causes.Count == 0)

@@ -167,12 +167,14 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
     {
         var (row, parent) = rows.PlaceOf(node);
         var receipt = Shown.ReceiptOf(node);
-        var from = receipt is { Hop: > 0, From.Index: var sender } ? sender : -1;
+        var from = receipt is { Hop: > 0, From: var sender } ? sender : NodeId.None;
         var edge = (int)EdgeOf(parent, node, rows.Author);
         var wait = Shown.WaitOf(node) is { } waiting ? Of(waiting) : "0";
         var asked = Shown.Spread?.CameOnRequest(node) == true ? 1 : 0;
+        var fromEdge = (int)EdgeOf(from, node, rows.Author);
+        var copies = receipt?.Copies ?? 0;
         return Invariant(
-            $"[{row},{parent.Index},{edge},{from},{receipt?.Copies ?? 0},{wait},{UplinkOf(node)},{asked}]");
+            $"[{row},{parent.Index},{edge},{from.Index},{copies},{wait},{UplinkOf(node)},{asked},{fromEdge}]");
     }
 
     private Edge EdgeOf(NodeId parent, NodeId node, NodeId author)

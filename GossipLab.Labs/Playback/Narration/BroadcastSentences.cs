@@ -67,16 +67,18 @@ internal static class BroadcastSentences
             return new(BroadcastPhase.Other, new(lead, Tone.Value, OneAtATime));
         }
 
+        var asked = NodesOf(shown).Count(spread.CameOnRequest);
+        var requests = asked == 0 ? null : $"{Quantity.Of(asked)} got it on request.";
         if (!shown.IsDone || spread.CopiesPerDelivery is not { } copies)
         {
-            return new(BroadcastPhase.Other, new(lead, Tone.Value, PruningOf(shown)));
+            return new(BroadcastPhase.Other, new(lead, Tone.Value, requests ?? PruningOf(shown)));
         }
 
         var cost = spread.Copies == spread.Deliveries
             ? "None got it twice." : $"They got {Quantity.Copies(copies)} copies each.";
         if (CountTrees(shown, spread) != 1)
         {
-            return new(BroadcastPhase.Complete, new(lead, Tone.Value, cost));
+            return new(BroadcastPhase.Complete, new(lead, Tone.Value, requests ?? cost));
         }
 
         var tree = NodesOf(shown).Any(node => IsRepaired(shown, spread, node))
@@ -167,7 +169,7 @@ internal static class BroadcastSentences
         var queued = cluster.UplinkOf(author).Count(transfer => shown.IsCopy(transfer.Message));
         if (shown.TransferTime is not null && queued > 1)
         {
-            return $"{Quantity.Of(queued)} copies wait in the uplink of {author}.";
+            return $"{Quantity.Of(queued)} copies share the uplink of {author}.";
         }
 
         if (shown.Number < shown.Census.Messages.Count)

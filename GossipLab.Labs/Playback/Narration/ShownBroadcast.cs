@@ -253,18 +253,21 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         }
 
         _isNew = false;
-        if (IsDone || HasFlights || Spread is not { } spread || Waiting.Any() || IsInUplink())
+        if (IsDone || Spread is not { } spread)
         {
             return false;
         }
 
-        IsDone = true;
-        if (Rows is { } rows && (rows.Message, rows.Deliveries) != (Number, spread.Deliveries))
+        IsDone = !HasFlights && !Waiting.Any() && !IsInUplink();
+
+        // The duplicates of a large message go on long after its hops are known.
+        var hasAllHops = IsDone || (TransferTime is not null && IsComplete);
+        if (hasAllHops && Rows is { } rows && (rows.Message, rows.Deliveries) != (Number, spread.Deliveries))
         {
             Rows = HopRows.ByHop(spread, Census.NodeCount);
         }
 
-        return true;
+        return IsDone;
     }
 
     // An author may send its own message over faint links, too.

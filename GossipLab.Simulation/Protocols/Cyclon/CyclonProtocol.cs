@@ -30,11 +30,11 @@ public static class CyclonProtocol
 
     /// <summary>Offers entries, the sender's own among them.</summary>
     public static MessageType Shuffle { get; } =
-        new(0, "shuffle") { IsPeriodic = true, Mark = MessageMark.Square with { Letter = "S" } };
+        new(0, "shuffle") { IsPeriodic = true, Mark = MessageMark.Bowtie };
 
     /// <summary>Returns entries for those of a shuffle.</summary>
     public static MessageType ShuffleReply { get; } =
-        new(1, "shuffle reply") { IsPeriodic = true, Mark = MessageMark.Square with { Letter = "S", IsHollow = true } };
+        new(1, "shuffle reply") { IsPeriodic = true, Mark = MessageMark.Bowtie with { IsHollow = true } };
 
     /// <summary>Starts the next shuffle.</summary>
     public static TimerType Round { get; } = new(0, "round");

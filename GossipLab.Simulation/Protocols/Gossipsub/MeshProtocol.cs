@@ -56,14 +56,14 @@ public static class MeshProtocol
     public static MessageType IHave { get; } = MessageOf(2, "IHAVE", MessageMark.Diamond with { IsHollow = true });
 
     /// <summary>Asks for messages that a peer has named.</summary>
-    public static MessageType IWant { get; } = MessageOf(3, "IWANT", MessageMark.Square with { Letter = "W" });
+    public static MessageType IWant { get; } = MessageOf(3, "IWANT", MessageMark.Diamond);
 
     /// <summary>Tells the mesh that the sender needs no copy of a message.</summary>
     public static MessageType IDontWant { get; } =
-        MessageOf(4, "IDONTWANT", MessageMark.Square with { Letter = "D", IsHollow = true });
+        MessageOf(4, "IDONTWANT", MessageMark.Minus with { IsHollow = true });
 
     /// <summary>Tells the peers that a first node has subscribed, so that they may graft it.</summary>
-    public static MessageType Subscribe { get; } = MessageOf(5, "subscribe", MessageMark.Square with { Letter = "S" });
+    public static MessageType Subscribe { get; } = MessageOf(5, "subscribe", MessageMark.Plus);
 
     /// <summary>Makes a first node subscribe, at a random time of the first heartbeat interval.</summary>
     public static TimerType Subscription { get; } = new(BroadcastBasics.FirstFreeTimer + 1, "subscription");

@@ -42,33 +42,34 @@ public static class HyParViewProtocol
     public static LinkStyle Active { get; } = new(1, "active link", "open connection");
 
     /// <summary>Asks a contact to add the sender.</summary>
-    public static MessageType Join { get; } = MessageOf(0, "join", "J");
+    public static MessageType Join { get; } = MessageOf(0, "join", MessageMark.Triangle);
 
     /// <summary>Takes a newcomer on a random walk.</summary>
-    public static MessageType ForwardJoin { get; } = MessageOf(1, "forward join", "F");
+    public static MessageType ForwardJoin { get; } =
+        MessageOf(1, "forward join", MessageMark.Triangle, isHollow: true);
 
     /// <summary>Asks a spare node for a link. The sequence number is 1 if the sender has none.</summary>
-    public static MessageType Neighbor { get; } = MessageOf(2, "neighbor request", "N");
+    public static MessageType Neighbor { get; } = MessageOf(2, "neighbor request", MessageMark.Plus);
 
     /// <summary>Says that the sender has added the receiver.</summary>
-    public static MessageType Accept { get; } = MessageOf(3, "accept", "A", isAnswer: true);
+    public static MessageType Accept { get; } = MessageOf(3, "accept", MessageMark.Plus, isHollow: true);
 
     /// <summary>Says that the sender has no room.</summary>
-    public static MessageType Refusal { get; } = MessageOf(4, "refusal", "R", isAnswer: true);
+    public static MessageType Refusal { get; } = MessageOf(4, "refusal", MessageMark.Minus, isHollow: true);
 
     /// <summary>Says that the sender has removed the receiver.</summary>
-    public static MessageType Disconnect { get; } = MessageOf(5, "disconnect", "X");
+    public static MessageType Disconnect { get; } = MessageOf(5, "disconnect", MessageMark.Minus);
 
     /// <summary>Takes some nodes on a random walk.</summary>
     public static MessageType Shuffle { get; } =
-        new(6, "shuffle") { IsOrdered = true, IsPeriodic = true, Mark = MessageMark.Square with { Letter = "S" } };
+        new(6, "shuffle") { IsOrdered = true, IsPeriodic = true, Mark = MessageMark.Bowtie };
 
     /// <summary>Returns as many spare nodes from the end of the walk.</summary>
     public static MessageType ShuffleReply { get; } = new(7, "shuffle reply")
     {
         IsOrdered = true,
         IsPeriodic = true,
-        Mark = MessageMark.Square with { Letter = "S", IsHollow = true },
+        Mark = MessageMark.Bowtie with { IsHollow = true },
     };
 
     /// <summary>Starts a shuffle, and fills free places.</summary>
@@ -156,8 +157,8 @@ public static class HyParViewProtocol
             Scenarios = HyParViewScenarios.Create,
         };
 
-    private static MessageType MessageOf(int number, string name, string letter, bool isAnswer = false) =>
-        new(number, name) { IsOrdered = true, Mark = MessageMark.Square with { Letter = letter, IsHollow = isAnswer } };
+    private static MessageType MessageOf(int number, string name, MessageMark mark, bool isHollow = false) =>
+        new(number, name) { IsOrdered = true, Mark = mark with { IsHollow = isHollow } };
 
     private static ProtocolRule RuleOf(int number, string name, string present, string past, Pseudocode code) =>
         new(number, $"HyParView.{name}", present)

@@ -3,9 +3,10 @@ number: 0
 title: Gossip without knowing everybody
 goal: Flood a message over a few links, prune them to a tree, break the tree, and watch it heal.
 chapter: Views, broadcasts and averages
-minutes: 9
+minutes: 12
 source: >-
-  The views are those of HyParView, and the tree is Plumtree (both Leitão et al., 2007). The mesh is that of gossipsub.
+  The views are those of HyParView (Leitão et al., 2007) and Cyclon (Voulgaris et al., 2005). The tree is Plumtree
+  (Leitão et al., 2007), and the mesh is that of gossipsub.
 takeaway: A tree sends each message once, and waits when it breaks. A mesh pays with copies for not waiting.
 scenario:
   name: overlays
@@ -34,6 +35,18 @@ chapters:
         hold: 0.4
         show: { node: 0 }
         result: n0 has {in_degree(n0)} peers again, and all {running} running nodes are connected.
+      - title: Swap addresses
+        text: >-
+          Where do addresses come from? In this new cluster, a node knows only its two neighbors. Once a second it
+          swaps a few addresses with a peer: a shuffle.
+        change:
+          membership: { kind: cyclon, cyclonView: 5, cyclonShuffle: 3 }
+          overlay: { kind: ring }
+        button: Let them shuffle
+        until: degree('entry') > 4.5
+        hold: 4
+        show: { node: 0 }
+        result: Now the views reach across the ring, and they keep changing. This is peer sampling.
   - title: Flood
     steps:
       - title: Tell all your peers
@@ -85,7 +98,8 @@ chapters:
         do: [ { do: kill-node, node: 12 } ]
         until: stale_links == 0
         hold: 0.3
-        result: Its links are closed. No eager link leads to the seven any more.
+        result: >-
+          No eager link leads from n0 to the seven any more. The peers of n12 find new links, which start eager.
       - title: Seven nodes wait
         text: >-
           The lazy links still carry ids. A node that hears of a message which it lacks starts a timer of 500 ms.
@@ -96,7 +110,7 @@ chapters:
         hold: 0.25
         result: "{reached(3)} nodes have the message. The other {waiting} know only its id."
       - title: Spare links repair the tree
-        text: Then it asks the peer that sent the id. This graft makes the link eager again.
+        text: When its timer ends, a node asks the peer that sent the id. This graft makes the link eager again.
         button: Let the timers end
         until: reached(3) == 25
         hold: 0.1
@@ -114,15 +128,15 @@ chapters:
     steps:
       - title: Two at once
         text: >-
-          A new cluster, with no link pruned yet. n24 and n0 send at the same time. Each message prunes the links that
-          it does not need.
+          A new cluster, with no link pruned yet. n24 and n0 send at the same time, and each message prunes the links
+          that it does not need. The stage follows that of n0.
         change: { payload: { kind: plumtree } }
         button: Send from both
         atMs: 2000
         do: [ { do: set-value, node: 24, value: 1 }, { do: set-value, node: 0, value: 2 } ]
         until: delivered(1, 2) == 1
         hold: 0.1
-        result: The arrows show the way of n0's message. But the other one has pruned many of these links.
+        result: The arrows show the way of n0's message. Where they are dotted, that of n24 has pruned the link.
       - title: A tree in pieces
         text: A tree of 26 nodes needs 25 eager links. No node has failed.
         button: Send from n0
@@ -131,23 +145,43 @@ chapters:
         until: broadcasts == 3
         hold: 0.3
         result: Only {13 * degree('eager link')} eager links are left. The message stops at each gap.
-      - title: A tree for each sender
-        text: Grafts close the gaps, each after a wait.
+      - title: One gap after the other
+        text: Grafts close the gaps, but each node first waits for its timer.
         button: Let the timers end
+        until: reached(3) == 26
+        hold: 0.1
+        result: The message took {rounded(1000 * delivery_time(3, 3))} ms, without any failure.
+      - title: A tree for each sender
+        text: >-
+          A new cluster, and both send again. But now a node remembers for each sender which links are eager. A message
+          prunes only the tree of its own sender.
+        change: { payload: { kind: plumtree, treePerSender: true } }
+        button: Send from both
+        atMs: 2000
+        do: [ { do: set-value, node: 24, value: 1 }, { do: set-value, node: 0, value: 2 } ]
+        until: delivered(1, 2) == 1
+        hold: 0.1
+        result: "This is the tree of n0. No arrow is dotted: it is whole."
+      - title: No gaps
+        text: The next message of n0 travels on its own tree.
+        button: Send from n0
+        atMs: 4000
+        do: [ { do: set-value, node: 0, value: 3 } ]
         until: reached(3) == 26
         hold: 0.1
         compare:
           title: Time until all have it (ms)
           measure: rounded(1000 * delivery_time(3, 3))
           runs:
-            - { label: one tree }
-            - { label: a tree per sender, change: { payload: { treePerSender: true } } }
+            - { label: one tree, change: { payload: { treePerSender: false } } }
+            - { label: a tree per sender }
         result: Separate trees do not cut each other.
   - title: A mesh
     steps:
       - title: Keep some cycles
         text: >-
-          Now each node has 12 peers. It floods only some of these links, its mesh. A second copy prunes nothing.
+          Now each node has 12 peers. It picks six, and accepts those that pick it: its mesh. It floods only the mesh,
+          and a second copy prunes nothing.
         change:
           membership: { kind: static }
           overlay: { kind: random-regular, degree: 12 }
@@ -193,4 +227,20 @@ chapters:
             - { label: flood, change: { payload: { kind: flood } } }
             - { label: tree, change: { payload: { kind: plumtree } } }
             - { label: mesh }
-        result: The tree waited for a timer. The mesh had paid in advance, with copies.
+        result: The tree waited for a timer. Flood and mesh had paid in advance, with copies.
+      - title: Gossip is the last resort
+        text: >-
+          Once a second, a node tells some peers outside its mesh the ids of new messages (IHAVE). A peer that lacks
+          one asks for it (IWANT). The mesh of n7 has four peers left.
+        button: Kill these, and send
+        atMs: 5500
+        do:
+          - { do: kill-node, node: 6 }
+          - { do: kill-node, node: 15 }
+          - { do: kill-node, node: 16 }
+          - { do: kill-node, node: 25 }
+          - { do: set-value, node: 0, value: 4 }
+        until: reached(4) == 17 && requests(4, 4) > 0
+        hold: 0.1
+        why: { node: 7, button: "Why was n7 late?" }
+        result: n7 heard of the message and asked for it. It got it after {rounded(1000 * delay_of(n7, 4))} ms.

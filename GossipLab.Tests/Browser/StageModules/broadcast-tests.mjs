@@ -1,4 +1,5 @@
-import { BroadcastState } from '/js/stage/broadcast.mjs';
+import { BroadcastState, Edge } from '/js/stage/broadcast.mjs';
+import { planLinks } from '/js/stage/broadcast-links.mjs';
 import { layOutHops } from '/js/stage/hop-layout.mjs';
 import { linkBetween, pointOn } from '/js/stage/links.mjs';
 import { equal, isTrue } from './check.mjs';
@@ -43,6 +44,29 @@ export function No_link_within_a_row_or_to_the_next_passes_behind_a_disc() {
       && points.some(({ x, y }) => Math.hypot(x - layout.x[node], y - layout.y[node]) < layout.r);
     equal(nodes.findIndex(hides), -1, `the disc that hides the link from ${from} to ${to}`);
   }));
+}
+
+/** Returns the lines of a cluster in which each node has a strong link to all others. */
+function planOf(count, nodes = []) {
+  const broadcast = new BroadcastState();
+  const all = Array.from({ length: count }, (_, index) => index);
+  broadcast.apply({ nodes, links: all.map(node => [node, [all.filter(peer => peer !== node), []]]) }, count, 0);
+  const cluster = { broadcast, count, badges: [], scene: { isBroadcast: true, member: null } };
+  return planLinks({ cluster, layout: { x: all }, selected: [] });
+}
+
+export function A_flood_with_more_links_is_never_drawn_like_a_tree() {
+  equal(planOf(13).strong.length, 78);
+  const { strong, hasMore } = planOf(64);
+  isTrue(hasMore && strong.length > 200 && strong.length < 450, `${strong.length} links are drawn`);
+}
+
+export function The_arrow_of_a_link_that_was_pruned_since_differs_from_the_others() {
+  const nodeWith = edge => [1, 0, edge, 0, 1, 0, 0, 0, edge];
+
+  const { arrows, loose } = planOf(3, [[1, nodeWith(Edge.Strong)], [2, nodeWith(Edge.Faint)]]);
+
+  equal([arrows, loose], [[[0, 1]], [[0, 2]]]);
 }
 
 export function A_link_fades_when_its_second_end_becomes_faint() {

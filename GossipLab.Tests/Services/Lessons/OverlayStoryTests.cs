@@ -1,4 +1,5 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Engine;
 using GossipLab.Teaching.Courses;
@@ -31,8 +32,8 @@ public sealed class OverlayStoryTests
         }
 
         Assert.StartsWith("n0 has 5 peers again", results[1], StringComparison.Ordinal);
-        Assert.Equal("Copies of a message per node: flood 3.8; tree 1. No node got it twice.", results[4]);
-        Assert.Equal("18 nodes have the message. The other 7 know only its id.", results[6]);
+        Assert.Equal("Copies of a message per node: flood 3.8; tree 1. No node got it twice.", results[5]);
+        Assert.Equal("18 nodes have the message. The other 7 know only its id.", results[7]);
         Assert.DoesNotContain(results, result => result.Length == 0 || result.Contains('{'));
     }
 
@@ -41,25 +42,41 @@ public sealed class OverlayStoryTests
     {
         await using var lab = LabRig.Open();
 
-        await new CoursePlayer(Course.Of(Lesson), lab, new CoursePosition(2)).Opened;
+        await new CoursePlayer(Course.Of(Lesson), lab, new CoursePosition(3)).Opened;
 
         Assert.Equal(new Instant(1_999_999), lab.View.Now);
     }
 
-    [Fact]
-    public void The_node_of_the_question_was_late()
+    [Theory]
+    [InlineData("Spare links repair the tree", 5, 5.2)]
+    [InlineData("Gossip is the last resort", 5.6, 6.6)]
+    public void The_node_of_the_question_was_late_and_had_to_ask(string title, double earliest, double latest)
     {
-        var run = new StoryRun();
-        var scene = Steps.Take(8).Select(step => run.Play(step, null)).ToList()[^1];
-        var cluster = new SimulatedCluster(scene.Scenario);
+        var node = Steps.Single(step => step.Title == title).Why!.Node;
 
-        cluster.RunUntil(scene.End);
+        var message = ClusterAfter(title).Broadcasts!.Last!;
 
-        Assert.InRange(cluster.Broadcasts!.Last!.ReceiptOf(Steps[7].Why!.Node)!.Value.At.Seconds, 5, 5.2);
+        Assert.InRange(message.ReceiptOf(node)!.Value.At.Seconds, earliest, latest);
+        Assert.True(message.CameOnRequest(node));
     }
 
     [Theory]
-    [InlineData("A tree for each sender", "a tree per sender", "one tree")]
+    [InlineData("Two at once", false)]
+    [InlineData("A tree for each sender", true)]
+    public void The_way_of_a_message_stays_eager_only_with_a_tree_for_each_sender(string title, bool isWhole)
+    {
+        var cluster = ClusterAfter(title);
+        var message = cluster.Broadcasts!.Last!;
+
+        var styles = from index in Enumerable.Range(1, 25)
+                     let node = new NodeId(index)
+                     select cluster.PayloadLinks!.StyleOf(message.ReceiptOf(node)!.Value.From, node, new NodeId(0));
+
+        Assert.Equal(isWhole, styles.All(style => style is { IsFaint: false }));
+    }
+
+    [Theory]
+    [InlineData("No gaps", "a tree per sender", "one tree")]
     [InlineData("The price", "tree", "mesh")]
     [InlineData("The price", "mesh", "flood")]
     [InlineData("No need to wait", "mesh", "tree")]
@@ -81,5 +98,15 @@ public sealed class OverlayStoryTests
         var errors = LessonCatalog.Check(Lesson.File.Replace(right, wrong, StringComparison.Ordinal), out _);
 
         Assert.Contains(errors, error => error.Line > 1 && error.Reason.StartsWith(reason, StringComparison.Ordinal));
+    }
+
+    private static SimulatedCluster ClusterAfter(string title)
+    {
+        var run = new StoryRun();
+        var count = Steps.TakeWhile(step => step.Title != title).Count() + 1;
+        var scene = Steps.Take(count).Select(step => run.Play(step, null)).ToList()[^1];
+        var cluster = new SimulatedCluster(scene.Scenario);
+        cluster.RunUntil(scene.End);
+        return cluster;
     }
 }

@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Papers;
 using GossipLab.Simulation.Checks;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Protocols.HyParView;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
@@ -11,6 +12,15 @@ namespace GossipLab.Tests.Simulation.Overlays;
 /// <summary>HyParView (Leitão et al. 2007) and Cyclon (Voulgaris et al. 2005) as memberships.</summary>
 public sealed class PartialViewTests
 {
+    [Fact]
+    public void The_symbols_of_one_protocol_differ_also_where_they_are_too_small_for_a_letter()
+    {
+        var protocols = ProtocolCatalog.All.Where(one => one.HasPartialViews).Select(one => one.Messages)
+            .Concat(ProtocolCatalog.Payloads.Where(one => one.Links.Count > 0).Select(one => one.Messages));
+
+        Assert.All(protocols, types => Assert.Distinct(types.Select(type => type.Mark with { Letter = "" })));
+    }
+
     [Theory]
     [InlineData("hyparview")]
     [InlineData("cyclon")]

@@ -37,13 +37,25 @@ public sealed record BroadcastRace(IReadOnlyList<BroadcastEntry> Entries) : IMea
     public static IReadOnlyList<RaceCase> Cases { get; } =
     [
         new("crash", "6 crashes", Setting + "Six crash, and n0 sends.",
-            Sending(new SetValue(Author, 2), Enumerable.Range(1, 6).Select(node => new KillNode(new NodeId(node))))),
-        new("calm", "No fault", Setting + "n0 sends again.", Sending(new SetValue(Author, 2), [])),
+            Sending(new SetValue(Author, 2), Enumerable.Range(1, 6).Select(node => new KillNode(new NodeId(node)))))
+        {
+            Explanation = "A node that is cut off from the tree waits 500 ms before it asks. Flood and mesh have "
+                + "other paths in use.",
+        },
+        new("calm", "No fault", Setting + "n0 sends again.", Sending(new SetValue(Author, 2), []))
+        {
+            Explanation = "The flood tries every path, which is fast and costs copies. The tree has one path to each "
+                + "node.",
+        },
         new("large", "Slow uplinks", Setting + "Each can send 20 Mbit/s, and n0 sends 128 KiB.",
             Sending(new SetValue(Author, 2) { Bytes = 128 * 1024 }, []) with
             {
                 Network = new() { UplinkKbit = 20_000 },
-            }),
+            })
+        {
+            Explanation = "A copy takes 52 ms of an uplink, so duplicates delay first copies. A node of the tree that "
+                + "waits too long asks, and can get two.",
+        },
     ];
 
     /// <inheritdoc/>

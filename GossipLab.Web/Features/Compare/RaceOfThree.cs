@@ -9,7 +9,11 @@ namespace GossipLab.Web.Features.Compare;
 /// <param name="Label">The text of its button.</param>
 /// <param name="Description">What happens, in whole sentences.</param>
 /// <param name="Scenario">The run, with any of the protocols.</param>
-public sealed record RaceCase(string Key, string Label, string Description, Scenario Scenario);
+public sealed record RaceCase(string Key, string Label, string Description, Scenario Scenario)
+{
+    /// <summary>Why the results differ, with any seed; empty for no explanation.</summary>
+    public string Explanation { get; init; } = "";
+}
 
 /// <summary>One number of each protocol of a race.</summary>
 /// <param name="Title">The name of the number.</param>

@@ -6,8 +6,10 @@ import { Edge, showsMessage } from './broadcast.mjs';
 import { Badge } from './frame-format.mjs';
 import { drawLink, isPartitioned, linkBetween } from './links.mjs';
 
-/** With more links than this for each node they would hide the tree, so only those of a selected node are drawn. */
+/** More faint links than this for each node would hide the tree, so only those of a selected node are drawn. */
 const MaxFaintPerNode = 3;
+/** Of more strong links than both of these, a sample is drawn. Without them a flood would look like a tree. */
+const MaxStrong = 400;
 const MaxStrongPerNode = 5;
 /** Above this number of nodes, faint links are never all drawn. */
 const MaxNodesWithFaint = 64;
@@ -16,10 +18,11 @@ const MinRadiusWithHead = 5;
 
 /**
  * @typedef {[from: number, to: number]} Ends
- * @typedef {object} LinkPlan  The lines of one picture. Two nodes are in at most one of the first six lists.
+ * @typedef {object} LinkPlan  The lines of one picture. Two nodes are in at most one of the first seven lists.
  * @property {Ends[]} asks    from the node that asks
  * @property {Ends[]} closed
  * @property {Ends[]} arrows  from the sender of a first copy
+ * @property {Ends[]} loose   the same, where the link does not carry whole messages now
  * @property {Ends[]} heard   from the node that has announced the message
  * @property {Ends[]} strong
  * @property {Ends[]} faint
@@ -54,13 +57,15 @@ export function planLinks({ cluster, layout, selected }) {
   const treeLinks = take(edges(Edge.Strong));
   const strong = take(peers('strong'));
   const faint = take([...edges(Edge.Faint), ...peers('faint')]);
-  const isDense = living.length + treeLinks.length + strong.length > MaxStrongPerNode * count;
+  const oneIn = Math.ceil(strong.length / Math.max(MaxStrong, MaxStrongPerNode * count));
   const hasManyFaint = count > MaxNodesWithFaint || faint.length > MaxFaintPerNode * count;
-  const ofSelected = pairs => pairs.filter(ends => ends.some(end => selected.includes(end)));
-  const shownStrong = isDense ? ofSelected(strong) : strong;
-  const shownFaint = hasManyFaint ? ofSelected(faint) : faint;
+  const isOfSelected = ends => ends.some(end => selected.includes(end));
+  const shownStrong = strong.filter(ends => (ends[0] + ends[1]) % oneIn === 0 || isOfSelected(ends));
+  const shownFaint = hasManyFaint ? faint.filter(isOfSelected) : faint;
+  const isLoose = ([, to]) => nodes[to].fromEdge !== Edge.Strong;
   return {
-    asks, closed, arrows, heard, strong: [...treeLinks, ...shownStrong], faint: shownFaint,
+    asks, closed, heard, strong: [...treeLinks, ...shownStrong], faint: shownFaint,
+    arrows: arrows.filter(ends => !isLoose(ends)), loose: arrows.filter(isLoose),
     answers: arrows.filter(([, to]) => nodes[to].hadAsked),
     bands: holders
       .flatMap(({ bands }, from) => bands.map(({ to, share }) => ({ ends: /** @type {Ends} */ ([from, to]), share })))
@@ -96,7 +101,9 @@ export function drawBroadcastLinks(ctx, picture) {
   drawLines(ctx, picture, plan.heard, { color: blend('suspect', 0.75), width: Math.min(1.2, width), dash: [5, 4] });
   drawLines(ctx, picture, plan.closed, { color: palette.css('dead'), width: Math.max(1, width * 0.7), dash });
   drawLines(ctx, picture, plan.answers, { color: blend('suspect', 0.4), width: width * 4 });
-  drawLines(ctx, picture, plan.arrows, { color: blend('a', head > 0 ? 0.85 : 0.45), width, head });
+  const arrow = { color: blend('a', head > 0 ? 0.85 : 0.45), width, head };
+  drawLines(ctx, picture, plan.loose, { ...arrow, width: width * 0.65, dash: [width, 2 * width] });
+  drawLines(ctx, picture, plan.arrows, arrow);
   drawBands(ctx, picture, plan.bands);
   const asking = { color: palette.css('suspect'), width: Math.max(1, width * (plan.asks.length > 8 ? 0.6 : 1.3)) };
   drawLines(ctx, picture, plan.asks, { ...asking, head: head * 1.1 });

@@ -15,6 +15,7 @@ const MinRadiusWithCopies = 9;
 const MaxNamedRequests = 2;
 /** A row that begins nearer than this below the name of another has none, CSS px. */
 const MinNameDistance = 13;
+const PlaceOfLastHop = 2;
 
 /** @typedef {import('./picture.mjs').Picture} Picture */
 
@@ -75,29 +76,53 @@ function drawRowNames(ctx, { layout, palette, cluster, board }) {
   if (rowNote !== '' && bands[0]?.row === 0) writeAt(rowNote, isWide ? 62 : 42, (bands[0].top + bands[0].bottom) / 2);
 }
 
-/** On a low stage a counter has its name beside its figure, and only the first two have room. */
 function drawCounters(ctx, picture) {
   const { layout, palette, cluster } = picture;
+  const { counters } = cluster.broadcast.summary;
   const height = countersOf(picture);
-  const isLow = height < 30;
-  const counters = cluster.broadcast.summary.counters.slice(0, isLow && layout.width < MinWideWidth ? 2 : 4);
-  const step = Math.min(130 + 3 * palette.surround, (layout.width - 8) / counters.length) * (isLow ? 1.3 : 1);
-  const scale = isLow ? 1 : height / 38;
-  ctx.textAlign = 'center';
-  counters.forEach(({ figure, name }, place) => {
-    const x = layout.width / 2 + (place - (counters.length - 1) / 2) * step;
-    const y = layout.height - height / 2 - 1;
+  const y = layout.height - height / 2 - 1;
+  const drawBox = (x, width) => {
     ctx.beginPath();
-    ctx.roundRect(x - step / 2 + 2, y - height / 2 + 1, step - 4, height - 2, 7);
+    ctx.roundRect(x - width / 2 + 2, y - height / 2 + 1, width - 4, height - 2, 7);
     ctx.fillStyle = palette.css('sunken');
     ctx.fill();
     ctx.fillStyle = palette.css('text');
-    ctx.font = `${isLow ? 600 : 700} ${(isLow ? 11 : 15) * scale}px ${palette.font}`;
-    ctx.fillText(isLow ? `${figure} ${name}` : figure, x, isLow ? y : y - 6.5 * scale, step - 10);
-    if (isLow) return;
+  };
+  ctx.textAlign = 'center';
+  if (height < 30) {
+    ctx.font = `600 11px ${palette.font}`;
+    for (const { text, x, width } of placeInLine(ctx, counters, layout.width)) {
+      drawBox(x, width);
+      ctx.fillText(text, x, y, width - 10);
+    }
+    return;
+  }
+
+  const step = Math.min(130 + 3 * palette.surround, (layout.width - 8) / counters.length);
+  const scale = height / 38;
+  counters.forEach(({ figure, name }, place) => {
+    const x = layout.width / 2 + (place - (counters.length - 1) / 2) * step;
+    drawBox(x, step);
+    ctx.font = `700 ${15 * scale}px ${palette.font}`;
+    ctx.fillText(figure, x, y - 6.5 * scale, step - 10);
     ctx.fillStyle = palette.css('text2');
     ctx.font = `400 ${10.5 * scale}px ${palette.font}`;
     ctx.fillText(name, x, y + 9 * scale, step - 10);
+  });
+}
+
+/** On a low stage a counter has its name beside its figure. A narrow one leaves the last hop to the rows. */
+function placeInLine(ctx, counters, room) {
+  const texts = counters.filter((_, place) => room >= MinWideWidth || place !== PlaceOfLastHop)
+    .map(({ figure, name }) => `${figure} ${name}`);
+  const wanted = texts.map(text => ctx.measureText(text).width + 20);
+  const total = wanted.reduce((sum, width) => sum + width, 0);
+  const scale = Math.min(1, (room - 8) / total);
+  let right = (room - total * scale) / 2;
+  return texts.map((text, place) => {
+    const width = wanted[place] * scale;
+    right += width;
+    return { text, x: right - width / 2, width };
   });
 }
 
@@ -153,7 +178,7 @@ export function drawCopies(ctx, picture) {
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   for (const index of nodesWithCopies(picture)) {
-    const box = { x: x[index] + r * 0.78, y: y[index] - r * 0.86, width: 2 * size, height: 2 * size };
+    const box = { x: x[index] + r * 0.72, y: y[index] - r * 0.5 - size, width: 2 * size, height: 2 * size };
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
     ctx.beginPath();
     ctx.arc(box.x, box.y, size, 0, 2 * Math.PI);
@@ -233,7 +258,7 @@ export function marksOfBroadcast(picture) {
     'first-copy': plan.arrows.length, 'closed-link': plan.closed.length, 'carrying-link': plan.strong.length,
     'spare-link': plan.faint.length, announced: plan.heard.length, asks: plan.asks.length, band: plan.bands.length,
     'more-links': plan.hasMore, copies: nodesWithCopies(picture).length, waits: hasWaits(cluster),
-    answer: plan.answers.length,
+    answer: plan.answers.length, 'loose-copy': plan.loose.length,
     uplink: showsMessage(cluster) && cluster.broadcast.nodes.some(({ level }) => level > 0),
   };
   return Object.keys(isDrawn).filter(mark => isDrawn[mark]);

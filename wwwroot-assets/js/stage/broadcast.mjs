@@ -5,6 +5,7 @@
  * @property {number} parent  the node below which it stands, or -1
  * @property {number} edge    the link to that node; see Edge
  * @property {number} from    the sender of its first copy, or -1
+ * @property {number} fromEdge the link to that sender as it is now
  * @property {boolean} hadAsked whether it had asked that sender for it
  * @property {number} copies
  * @property {{ peer: number, hasAsked: boolean, sinceMs: number, untilMs: number } | null} wait
@@ -88,13 +89,13 @@ function toSummary(raw) {
 }
 
 /** @param {any[]} piece @param {(index: any) => boolean} isNode @returns {BroadcastNode} */
-function toNode([row, parent, edge, from, copies, wait, uplink, hadAsked], isNode) {
+function toNode([row, parent, edge, from, copies, wait, uplink, hadAsked, fromEdge], isNode) {
   const [peer, hasAsked, sinceMs, untilMs] = list(wait);
   const [level, bands] = list(uplink);
   return {
     row: numberOf(row, -1), parent: isNode(parent) ? parent : -1, edge: numberOf(edge),
-    from: isNode(from) ? from : -1, hadAsked: hadAsked === 1, copies: numberOf(copies),
-    level: numberOf(level) / 100,
+    from: isNode(from) ? from : -1, fromEdge: numberOf(fromEdge), hadAsked: hadAsked === 1,
+    copies: numberOf(copies), level: numberOf(level) / 100,
     wait: isNode(peer)
       ? { peer, hasAsked: hasAsked === 1, sinceMs: numberOf(sinceMs), untilMs: numberOf(untilMs) } : null,
     bands: list(bands).map(list).filter(([to]) => isNode(to))

@@ -34,7 +34,7 @@ export const countersHeightOf = size => (size.height < 300 ? 22 : 38) + (size.su
 export function layOutHops(nodes, count, size, isCloud) {
   const layout = empty(isCloud ? 'cloud' : 'hops', count, size);
   const isWide = size.width >= MinWideWidth;
-  const left = isWide ? 62 : 24;
+  const left = isWide ? 62 : 26;
   const width = Math.max(20, size.width - left - (isWide ? 24 : 7));
   const height = Math.max(20, size.height - countersHeightOf(size) - 12);
   const wanted = spreadLeaves(nodes, count);

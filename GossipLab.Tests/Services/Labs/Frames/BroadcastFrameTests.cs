@@ -74,6 +74,19 @@ public sealed class BroadcastFrameTests
     }
 
     [Fact]
+    public void The_rows_of_a_large_message_are_its_hops_as_soon_as_all_have_it()
+    {
+        var run = RunOf(KeyVisits.With("mesh-large-message"), 3_000);
+
+        run.RunWhile(Ms(9_000), () => !run.Cluster.Spread.IsConverged);
+
+        var shown = run.Narration.Broadcast!.Shown;
+        Assert.False(shown.IsDone);
+        Assert.Equal(
+            Enumerable.Range(0, 50).Select(node => shown.ReceiptOf(new(node))!.Value.Hop), RowsOf(NodesOf(run)));
+    }
+
+    [Fact]
     public void An_uplink_is_drawn_as_it_is_now_whenever_the_last_frame_was()
     {
         var scenario = KeyVisits.With("mesh-large-message");
