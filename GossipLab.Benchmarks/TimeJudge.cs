@@ -13,7 +13,8 @@ public static class TimeJudge
     /// <summary>Returns whether an exact time is near one of the actions, or another time not before all.</summary>
     /// <param name="stated">The start in the diagnosis.</param>
     /// <param name="actions">The times of the actions that it can be about.</param>
-    public static bool Fits(StatedTime stated, IEnumerable<TimeSpan> actions) => stated.Basis == TimeBasis.Exact
-        ? actions.Any(at => (stated.At - at).Duration() <= MaxError)
-        : actions.Any(at => at <= stated.At + Precision);
+    public static bool Fits(StatedTime stated, IEnumerable<TimeSpan> actions) =>
+        stated.Basis is TimeBasis.Exact or TimeBasis.Latest
+            ? actions.Any(at => (stated.At - at).Duration() <= MaxError)
+            : actions.Any(at => at <= stated.At + Precision);
 }

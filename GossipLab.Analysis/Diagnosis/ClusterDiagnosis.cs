@@ -86,8 +86,7 @@ public sealed record ClusterDiagnosis
         }
 
         var search = new IncidentSearch(facts);
-        var causes = isQuiet ? [] : search.FindCauses().ConvertAll(cause => LastingFailures.Release(facts, cause));
-        AddFurtherCauses(facts, causes);
+        var causes = FindCauses(facts, search, isQuiet);
         if (causes.Count == 0 && !log.Program.HasCluster)
         {
             return WithoutCluster(facts);
@@ -98,10 +97,7 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
-        causes = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
-        causes = causes.ConvertAll(PartitionEnds.WithBound);
-        causes = causes.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
-        causes = Consistency.WithoutContradictions(causes);
+        causes = CrossCheck(facts, causes);
         var state = EndState.Of(facts, causes);
         if (isExplained && RaftPort.FindStopped(facts, state).ToList() is [_, ..] stopped)
         {
@@ -118,6 +114,7 @@ public sealed record ClusterDiagnosis
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
         var rest = FindRest(facts, [.. causes, .. unexplained], summary, isQuiet && isExplained);
+        var others = unexplained.Concat(isExplained ? [] : harmless);
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
@@ -130,15 +127,18 @@ public sealed record ClusterDiagnosis
             },
             Summary = summary,
             Notes =
-                [.. DataLosses.Describe(facts), .. open, .. rest, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
+            [
+                .. DataLosses.Describe(facts), .. open, .. rest, .. search.Notes(causes), .. DiagnosisNotes.Of(log),
+                .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
+            ],
             Causes =
             [
                 .. causes.Select(one => Onsets.Amend(facts, Reservations.Add(facts, one)))
                     .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
-            Others = [.. unexplained.Concat(isExplained ? [] : harmless).Select(one => Onsets.Amend(facts, one))],
+            Others = [.. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))],
             State = WithRemarks(facts, causes, state),
-            Interruptions = InterruptionSearch.Find(facts, state),
+            Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
             Outages = facts.AllOutages,
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),
@@ -174,6 +174,23 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
+
+    private static List<LikelyCause> FindCauses(LogFacts facts, IncidentSearch search, bool isQuiet)
+    {
+        var causes = isQuiet ? [] : search.FindCauses().ConvertAll(cause => LastingFailures.Release(facts, cause));
+        AddFurtherCauses(facts, causes);
+        causes.RemoveAll(cause => FilteredLogs.RulesOut(facts, cause));
+        return causes;
+    }
+
+    // Compares each cause with the lines that it does not rest on, and with the other causes.
+    private static List<LikelyCause> CrossCheck(LogFacts facts, List<LikelyCause> causes)
+    {
+        var amended = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
+        amended = amended.ConvertAll(PartitionEnds.WithBound);
+        amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
+        return Consistency.WithoutContradictions(amended);
+    }
 
     // These rest on lines that are no problems of the gossip, so quiet logs can have them too.
     private static void AddFurtherCauses(LogFacts facts, List<LikelyCause> causes)
@@ -229,6 +246,15 @@ public sealed record ClusterDiagnosis
     {
         var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
             .Concat(LostService.DescribeUnservedSlots(facts, state));
+        if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
+        {
+            remarks = remarks.Prepend(suspected);
+        }
+
+        if (facts.Log.IsFiltered)
+        {
+            remarks = remarks.Append(FilteredLogs.Reservation);
+        }
 
         // An incident that is over must not hide a replication that is broken now.
         if (state.Absent.Count == 0 && causes.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null))

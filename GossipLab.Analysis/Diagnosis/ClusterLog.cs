@@ -52,6 +52,9 @@ public sealed record ClusterLog
     /// <summary>The lines of the second pool that repeat a fault of the first. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Echoes { get; init; } = [];
 
+    /// <summary>Whether all lines are about trouble, so that the others seem to have been left out.</summary>
+    internal bool IsFiltered { get; init; }
+
     /// <summary>Texts of lines. Events refer to them by index.</summary>
     public IReadOnlyList<string> Texts { get; init; } = [];
 
@@ -149,6 +152,9 @@ public sealed record LogMember(string Name)
 
     /// <summary>Its errors and warnings that no rule reads.</summary>
     internal IReadOnlyList<UnexplainedLine> Unexplained { get; init; } = [];
+
+    /// <summary>The times at which its lines begin to have the id of another process.</summary>
+    internal IReadOnlyList<TimeSpan> NewProcesses { get; init; } = [];
 
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];

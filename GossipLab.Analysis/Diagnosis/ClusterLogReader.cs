@@ -52,12 +52,14 @@ public sealed class ClusterLogReader
     private readonly ClusterLogBuilder _found = new();
     private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
+    private readonly FilteredLogs _filter = new();
     private StringBuilder? _untimed = new(); // The file so far; null if it is no configuration.
     private GossipConfiguration? _configuration;
     private int _configurations;
     private string? _otherProgram;
     private int _secondLength;
     private long _unread;
+    private long _accusations; // The lines about probes that have failed, and about their results.
     private int _length;
     private int? _file;
     private bool _hasText = true; // Whether the file so far has more than blank lines.
@@ -133,6 +135,7 @@ public sealed class ClusterLogReader
             Program = _configuration is { IsValid: true } ? program with { Options = _configuration.Options } : program,
             Configuration = _configuration,
             OtherProgram = _otherProgram,
+            IsFiltered = _filter.AreFiltered(_sources.Count, _accusations),
             UnusedFiles = [.. _unused],
         };
     }
@@ -210,7 +213,12 @@ public sealed class ClusterLogReader
         var prefix = LogName.FindPrefix(line);
         var path = prefix.Length > 0 ? PathOf(prefix) : PathOfFile();
         TimeSpan? time = LogTime.TryFind(line, out var found, out var end) && !IsMetric(line) ? found : null;
-        _hasTime |= time is not null;
+        if (time is not null)
+        {
+            _hasTime = true;
+            _filter.Add(line);
+        }
+
         _secondLength = prefix.IsEmpty || line[..end].Overlaps(prefix) ? end : 0; // The author's name can follow.
         line[.._secondLength].CopyTo(_second);
         _untimed = time is null && _untimed?.Length + line.Length < GossipConfiguration.MaxLength
@@ -300,6 +308,12 @@ public sealed class ClusterLogReader
         {
             _untimed = null;
             KnownLines++;
+            if (message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion or LogEventKind.DeclaredFailed
+                or LogEventKind.Failed or LogEventKind.ConnectionSilent)
+            {
+                _accusations++;
+            }
+
             source.OnEvent();
             _found.Add(source, message, line);
         }

@@ -27,6 +27,11 @@ internal static class Consistency
                 + "their logs are complete.";
         }
 
+        if (SilentMembers.DescribeSuspected(facts, state) is not null)
+        {
+            return "The logs do not tell what became of the suspected members. Look at their processes.";
+        }
+
         var doubt = SwappedAddresses.FindDoubt(facts, causes) ?? OwnReports.FindDoubt(facts, causes)
             ?? NewIdentities.FindDoubt(facts, causes);
         if (doubt is not null)
@@ -35,7 +40,7 @@ internal static class Consistency
         }
 
         var lasting = causes.Where(cause => cause.Period.Until is null);
-        if (lasting.Any(cause => !IsEnd(cause) && cause.Kind != FaultKind.FrozenProcess))
+        if (facts.Log.IsFiltered || lasting.Any(cause => !IsEnd(cause) && cause.Kind != FaultKind.FrozenProcess))
         {
             return null;
         }

@@ -60,7 +60,6 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 {
     private const string Forgetting = "A member that restarts does not learn of those that failed while it was down";
     private const int MaxRemarks = 3;
-    private const int ProbesOfSuspicion = 15;
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan MaxJoin = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
@@ -116,6 +115,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
 
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
+        text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
         text = string.Join(' ', LoneVerdicts.DescribeView(facts, absent).Prepend(text));
         if (awake.Length > 0)
         {
@@ -123,7 +123,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
 
         var refusal = $"refuse{(refusing.Length == 1 ? "s" : "")} commands";
-        if (refusing.Length == 0)
+        if (refusing.Length == 0 || facts.Log.IsFiltered)
         {
             return new EndState(facts.End, absent, text);
         }
@@ -211,8 +211,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
                 or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
             _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
-            _ when isUnanswered => facts.End - outage.To <= ProbesOfSuspicion * facts.ProbeInterval
-                && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
+            _ when isUnanswered => SilentMembers.MayBeSuspected(facts, outage) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
                 Absence.ListedAsFailed,
             { Kind: FaultKind.Partition } when doubted.Contains(outage)
@@ -409,7 +408,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             ? noLine : $"no member is {word}";
     }
 
-    private static bool HaveAllReturned(LogFacts facts) =>
+    /// <summary>Returns whether all authors have restarted, so that they know only the members they reach.</summary>
+    internal static bool HaveAllReturned(LogFacts facts) =>
         facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member));
 
     // A process that has to refute at its start was a member before.
@@ -447,7 +447,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var (one, several) = same[0].Kind switch
         {
             Absence.ListedAsFailed when accusers.ToList() is [{ } accuser] =>
-                ($"is {word} only by {facts.NameOf(accuser)}", $"are {word} only by {facts.NameOf(accuser)}"),
+                ($"is {word} by {facts.NameOf(accuser)}", $"are {word} by {facts.NameOf(accuser)}"),
             Absence.Down when mayRun => ("seems to be down", "seem to be down"),
             Absence.Down => ("is down", "are down"),
             Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>

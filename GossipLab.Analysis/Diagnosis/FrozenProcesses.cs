@@ -71,6 +71,7 @@ internal static class FrozenProcesses
         var member = facts.Log.Members[outage.Member];
         if (outage.IsRefusing || facts.About(outage.Member, outage.From, outage.End).Any(found =>
             found.Kind == LogEventKind.Started
+            || (found.Kind == LogEventKind.Joined && found.Author == found.Subject) // Only a new process lists itself.
             || (found.Kind == LogEventKind.Refutation && found.At < outage.To - Moment && !found.IsSecondPool)))
         {
             return false;

@@ -50,6 +50,13 @@ internal static class LogCoverage
             return false;
         }
 
+        // A member that accuses nobody, and is missed long before those that do, may have ended before the cut.
+        var accusers = across.Select(found => found.Author).ToHashSet();
+        if (across.FirstOf(found => accusers.Contains(found.Subject))?.At - across[0].At > 3 * Detection)
+        {
+            return false;
+        }
+
         // A log that begins late can lack the suspicions that put its member on another side.
         var placed = across.SelectMany(BothOf).ToHashSet();
         placed.ExceptWith(facts.Within(across[0].At - Detection, across[^1].At)

@@ -272,6 +272,12 @@ internal sealed class LogFacts
             outages.RemoveAll(outage => LoneVerdicts.IsDoubtful(this, outage));
         }
 
+        // A member that wakes up later reports the same freeze again, and no cause explains both outages.
+        if (cause is { Kind: FaultKind.FrozenProcess, Members: [var frozen] } && outages.Count == 0)
+        {
+            outages.AddRange(OutagesOf(frozen).Where(outage => outage.IsOpen && outage.Contains(cause.From)));
+        }
+
         if (recurrence is not null)
         {
             return recurrence.Apply(this, cause, outages);

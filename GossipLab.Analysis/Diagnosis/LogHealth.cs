@@ -6,6 +6,9 @@ internal static class LogHealth
     private const string OfDskit = "These programs write nothing when others join them: look at the page /memberlist "
         + "of that member, or at the metric memberlist_client_cluster_members_count.";
 
+    private const string Election = "The members saw each other, and the gossip shows no fault. But the cluster had "
+        + "to elect a new leader, and writes wait or fail during an election.";
+
     // A healthy cluster loses one ping of a hundred, and has a false suspicion now and then.
     private const double MaxLostPings = 0.01;
     private const int PingsByChance = 2;
@@ -96,6 +99,13 @@ internal static class LogHealth
             return "No fault was found, but these lines cover only some seconds. Use a longer part of the log.";
         }
 
+        if (facts.Authors.Count < facts.MemberCount && (EndState.HaveAllReturned(facts) || HasJustReturned(facts)))
+        {
+            return $"{(HadElection(facts) ? Election : "No fault was found.")} After a restart, a member lists only "
+                + "those that it reaches. Add the log of a member that has run all the time, or compare the list of "
+                + "members with what you expect.";
+        }
+
         return CountGroups(facts) > 1
             ? "No fault was found, but the members form groups that never saw each other. "
                 + "If they should be one cluster, check the lists of contacts."
@@ -138,9 +148,7 @@ internal static class LogHealth
 
     /// <summary>Returns the summary for a healthy cluster.</summary>
     public static string Describe(LogFacts facts) =>
-        (LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is not null)
-            ? "The members saw each other, and the gossip shows no fault. But the cluster had to elect a new leader, "
-                + "and writes wait or fail during an election."
+        (HadElection(facts) ? Election
             : "The members saw each other, and the logs report no more problems than a healthy cluster has.")
         + LimitOf(facts)
         + (facts.Log.Members.Any(member => member.IsVerbose) || !facts.Log.Program.ReportsProbes ? ""
@@ -211,6 +219,14 @@ internal static class LogHealth
         return facts.Log.Listed.Any(row => row.Trouble is not null)
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
     }
+
+    private static bool HadElection(LogFacts facts) =>
+        LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is not null);
+
+    // A process that has to refute at its start was a member before.
+    private static bool HasJustReturned(LogFacts facts) => facts.OnlyAuthor >= 0
+        && facts.By(facts.OnlyAuthor, facts.End - Minute, facts.End)
+            .Any(found => found.Kind == LogEventKind.Refutation && IsOfRestart(facts, found));
 
     private static string LimitOf(LogFacts facts)
     {

@@ -126,6 +126,7 @@ public sealed class LogOutage
         }
 
         WaitForListers(log, outages);
+        EndWithoutListers(log, outages);
         return outages;
     }
 
@@ -167,6 +168,33 @@ public sealed class LogOutage
             && last.TrueForAll(found => found.Author != outage.Member
                 && starts.Of(found.Author, found.At - MaxPause, found.At + Moment).Any());
     }
+
+    // Those that lost a member in a partition can end before the repair. It is back when it meets others of their side.
+    private static void EndWithoutListers(ClusterLog log, List<LogOutage> outages)
+    {
+        var open = outages.FindAll(one => one is { IsListed: true, IsOpen: true, First.IsSecondPool: false }
+            && one._listers.Count <= MaxFew && log.Members[one.Member].Last > one.ListedUntil(log) + NewFault);
+        if (open.Count == 0)
+        {
+            return;
+        }
+
+        var joins = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Joined);
+        var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
+        var byMember = outages.ToLookup(outage => outage.Member);
+        foreach (var outage in open)
+        {
+            var meeting = joins.Of(outage.Member, outage.ListedUntil(log), TimeSpan.MaxValue)
+                .FirstOf(join => !join.IsSecondPool && byMember[join.Subject].Any(other => IsAcross(outage, other)));
+            outage.ReturnedAt = meeting?.At ?? outage.ReturnedAt;
+        }
+
+        bool IsAcross(LogOutage own, LogOutage other) => other._listers.Contains(own.Member)
+            && !other._listers.Overlaps(own._listers) && (other.From - own.From).Duration() <= MaxPause
+            && !starts.Of(other.Member, other.From, TimeSpan.MaxValue).Any();
+    }
+
+    private TimeSpan ListedUntil(ClusterLog log) => _listers.Max(lister => log.Members[lister].Last) ?? To;
 
     private bool IsOver(TimeSpan now) => ReturnedAt is { } back && back > To
         ? now - back > Moment : !IsFailed && now - To > MaxPause;

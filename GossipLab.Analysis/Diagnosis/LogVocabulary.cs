@@ -24,6 +24,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of warnings and errors with a usual level that healthy clusters are known to write.</summary>
     public IReadOnlyList<string> RoutineWarnings { get; init; } = [];
 
+    /// <summary>Parts of warnings and errors that are not about the cluster, however often they appear.</summary>
+    public IReadOnlyList<string> UnrelatedWarnings { get; init; } = [];
+
     /// <summary>Parts of the errors of a start that fails because another process has its port or its files.</summary>
     public IReadOnlyList<string> InUseMarks { get; init; } = [];
 

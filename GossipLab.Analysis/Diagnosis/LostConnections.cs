@@ -60,7 +60,7 @@ internal sealed class LostConnections(LogFacts facts)
             { Restart: not null, Outage: { } outage } when FindRefusalOfSuccessor(outage) is { } refusal =>
                 FindLossBeforeRefusal(facts, refusal.At) ?? refusal,
             { Restart: { } restart } => FindLossBeforeRestart(facts, restart),
-            { EndedAt: { } at } => FindLossBeforeRefusal(facts, at),
+            { EndedAt: { } at } => FindLossBeforeRefusal(facts, at) ?? FindEarlierRefusal(end.Member, at),
             _ => null,
         };
 
@@ -73,6 +73,10 @@ internal sealed class LostConnections(LogFacts facts)
         return loss is { At: var lostAt } && lostAt < end.Start && !(end.From - lostAt > MaxDetection)
             && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any() ? loss : null;
     }
+
+    // After a cut, the old connection is closed only when a packet is sent again. A new one is refused at once.
+    private LogEvent? FindEarlierRefusal(int member, TimeSpan closed) =>
+        RefusingPrimaries.FindRefusals(facts, member).FirstOf(refusal => closed - refusal.At <= MaxDetection / 4);
 
     // A primary that answers runs, also if its answer is an error.
     private bool HasReply(LogEvent loss, TimeSpan until) =>
@@ -99,7 +103,8 @@ internal sealed class LostConnections(LogFacts facts)
 
     // A replica is elected only if its primary is flagged. So if it knows of just one flag, that one refused it.
     private LogEvent? FindRefusalOfSuccessor(LogOutage outage) => Refusals.LastOf(refusal =>
-        IsBefore(refusal, outage) && IsSilentSince(refusal, outage) && IsSuccessor(refusal, outage.Member));
+        IsBefore(refusal, outage) && IsSilentSince(refusal, outage) && IsSuccessor(refusal, outage.Member)
+        && !facts.About(outage.Member, refusal.At, outage.From).Any(found => found.Kind == LogEventKind.Joined));
 
     // Its next line, if it has one, is that of a new process.
     private bool IsSilentSince(LogEvent refusal, LogOutage outage) =>

@@ -288,6 +288,7 @@ internal sealed partial class MemberLinks(
         Paths = [.. logs.Select(log => log.Path)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
+        NewProcesses = [.. logs.SelectMany(log => log.Trail.NewProcesses)],
         IsInferred = _inferred.Contains(name),
         First = logs.Min(log => log.HasTimes ? log.First : (TimeSpan?)null),
         Last = logs.Max(log => log.HasTimes ? log.Last : (TimeSpan?)null),

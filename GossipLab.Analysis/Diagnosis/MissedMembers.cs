@@ -176,8 +176,14 @@ internal static class MissedMembers
             && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)
                 .LastOrDefault(found => IsStartOrStop(found) || found.Kind == LogEventKind.Available))
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
+            && !HasNewProcess(member, outage)
             && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage) && !IsStale(facts, outage);
     }
+
+    // The lines of a start can have been left out. The new process writes its first other line at any later time.
+    private static bool HasNewProcess(LogMember member, LogOutage outage) => member.NewProcesses.Any(at =>
+        at >= outage.From && (at <= outage.End + Moment
+            || member.Silences.Any(silence => silence.From <= outage.From && silence.To == at)));
 
     // A node that wakes up reads old messages, and can report a failure that is long over.
     private static bool IsStale(LogFacts facts, LogOutage outage) =>

@@ -9,6 +9,9 @@ internal static class Onsets
     // Of more members that report a failure, not all are known.
     private const int MaxCounted = 12;
 
+    // Somebody probes a member about once per probe interval.
+    private const int ProbesOfPause = 7;
+
     // A member that is cut off can accuse another before it is accused itself.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(5);
 
@@ -57,6 +60,7 @@ internal static class Onsets
         var basis = cause switch
         {
             _ when IsStatedAt(facts, cause, from) => TimeBasis.Exact,
+            _ when IsClosedAt(facts, cause, from) => TimeBasis.Latest,
             _ when MayFollowOtherFault(facts, cause, from) => TimeBasis.Missed,
             _ => BoundOf(facts, cause.Members, from),
         };
@@ -105,8 +109,24 @@ internal static class Onsets
             return from;
         }
 
-        return facts.About(outage.Member, from, outage.To).FirstOf(found =>
+        var lasting = FindLastingSuspicion(facts, outage);
+        return facts.About(outage.Member, lasting > from ? lasting : from, outage.To).FirstOf(found =>
             (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found))?.At;
+    }
+
+    // A member that runs can refute without a line. The others then stop to suspect it, and reach no verdict.
+    private static TimeSpan FindLastingSuspicion(LogFacts facts, LogOutage outage)
+    {
+        if (outage.FirstFailure is not { IsSecondPool: false } verdict
+            || !(facts.Log.Members[outage.Member].Last > verdict.At))
+        {
+            return outage.From;
+        }
+
+        var suspicions = facts.About(outage.Member, outage.From, verdict.At)
+            .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false });
+        return LogFacts.Split(suspicions, ProbesOfPause * facts.ProbeInterval) is [_, .., var last]
+            && facts.By(outage.Member, outage.From, verdict.At).Any() ? last[0].At : outage.From;
     }
 
     private static TimeSpan StartOf(LogFacts facts, LikelyCause cause)
@@ -162,17 +182,19 @@ internal static class Onsets
         return cause.Kind switch
         {
             FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart =>
-                lines.Any(found => IsOwnEnd(facts, found) ? cause.Members.Contains(found.Author) : IsClosed(found)),
+                lines.Any(found => IsOwnEnd(facts, found) && cause.Members.Contains(found.Author)),
             FaultKind.FrozenProcess => cause.Problems.Any(found => found.Kind == LogEventKind.Paused),
             FaultKind.PlannedFailover or FaultKind.StrayTraffic => true,
             _ => false,
         };
+    }
 
-        // A connection also ends after a timeout. Then the next attempt is not refused.
-        bool IsClosed(LogEvent found) => cause.Kind != FaultKind.Shutdown && (found.Kind == LogEventKind.ReplicaLost
+    // A connection also ends after a timeout. Then the next attempt is not refused.
+    private static bool IsClosedAt(LogFacts facts, LikelyCause cause, TimeSpan at) =>
+        cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
+        && facts.Within(at, at).Any(found => found.Kind == LogEventKind.ReplicaLost
             || (found.Kind == LogEventKind.PrimaryLost
                 && facts.Next(found.Author, LogEventKind.PrimaryRefused, at)?.At - at <= Moment));
-    }
 
     // A leave is reported only when it has spread. A log that begins late can lack one.
     private static bool IsOwnEnd(LogFacts facts, LogEvent found)

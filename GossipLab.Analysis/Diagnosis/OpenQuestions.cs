@@ -208,8 +208,8 @@ internal static class OpenQuestions
         }
 
         var about = facts.About(member).Where(found => found.Author != member).ToList();
-        var returns = about.SkipWhile(found => !found.IsFailure).Where(found => found.Kind == LogEventKind.Joined)
-            .ToList();
+        var returns = about.SkipWhile(found => !found.IsFailure)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false });
         var isFlapping = returns.CountBy(found => found.Author).Any(one => one.Value >= MinRepeats);
         var isSuspected = about.Exists(found => found.Kind == LogEventKind.Suspicion || found.IsFailure);
         var isOnlyOutbound = Count(facts.By(member), LogEventKind.OnlyTcpAnswered) >= MinRepeats
@@ -222,8 +222,7 @@ internal static class OpenQuestions
 
         if (isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats)
         {
-            return $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
-                + "reached. Check its announced address, its firewall and its CPU. ";
+            return OfRefuting(facts, member, about);
         }
 
         if (isFlapping)
@@ -252,13 +251,29 @@ internal static class OpenQuestions
 
         if (Count(about, LogEventKind.OnlyTcpAnswered) > 0)
         {
-            return $"At times {name} answers over TCP only: UDP is lost. ";
+            return $"At times {name} answers over TCP only: UDP is lost, or a pause or a cut ended during a probe. ";
         }
 
         return facts.OnlyAuthor >= 0
             ? $"Pings to {name} are lost. One log cannot tell whether {name}, "
                 + $"{facts.NameOf(facts.OnlyAuthor)} or the way between them is at fault. "
             : "";
+    }
+
+    // A single accuser can have the fault just as well.
+    private static string OfRefuting(LogFacts facts, int member, List<LogEvent> about)
+    {
+        var name = facts.NameOf(member);
+        var accusers = about.Where(found => found.Kind == LogEventKind.Suspicion).Select(found => found.Author)
+            .Union(facts.By(member).Where(found => found.Kind == LogEventKind.Refutation).Select(one => one.Subject));
+        if (accusers.Where(accuser => accuser != member).ToList() is [var only])
+        {
+            return $"{name} runs and hears the accusations of {facts.NameOf(only)}; no line shows another accuser. "
+                + "Check the way between the two in both directions, their announced addresses, and their CPU. ";
+        }
+
+        return $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
+            + "reached. Check its announced address, its firewall and its CPU. ";
     }
 
     private static int Count(IEnumerable<LogEvent> events, LogEventKind kind) =>
@@ -305,8 +320,9 @@ internal static class OpenQuestions
 
         if (accused is [var target, ..] && LoneVerdicts.FindLoneAccuser(facts, target) is { } accuser)
         {
-            return $"{facts.NameOf(accuser)} alone accuses several members within a minute, so it may itself be the "
-                + "one that was cut off or slow. Check it first.";
+            return $"{facts.NameOf(accuser)} alone accuses several members within a minute, as far as these logs "
+                + "show. They may have failed, or the accuser may have been cut off or slow. Look at their processes, "
+                + "and add longer logs or those of further members.";
         }
 
         if (missing is [var wanted])
@@ -351,9 +367,10 @@ internal static class OpenQuestions
                 .. Enumerable.Range(0, facts.MemberCount).Except(accusers)
                     .Where(other => facts.Log.Members[other] is { HasFile: true, IsAnonymous: true }),
             ];
+            var oneOf = unnamed.Length > 1 ? "one of " : "";
             return unnamed.Length == 0 ? request
-                : $"No line tells which file is the log of {name}, or who wrote {facts.NamesOf(unnamed)}. Put the "
-                    + "first 8 letters of the id into the name of its file, or add that file if it is missing.";
+                : $"No line tells which file is the log of {name}. It can be {oneOf}{facts.NamesOf(unnamed)}: if so, "
+                    + "put the first 8 letters of the id into the name of that file. If not, add its log.";
         }
 
         var stems = facts.Log.Members.Where(one => !one.IsAnonymous && !one.IsAddress).Select(StemOf).ToHashSet();

@@ -6,6 +6,7 @@ internal static class OverloadedMembers
     private const int MinSuspicions = 3;
     private const int MinSilent = 2;
     private const double Most = 0.6;
+    private static readonly TimeSpan UntilVerdict = TimeSpan.FromSeconds(8);
 
     /// <summary>Returns the fewest members that explain most of the problems; at most a quarter of all.</summary>
     public static Explanation? Find(LogFacts facts)
@@ -51,10 +52,11 @@ internal static class OverloadedMembers
         _ => false,
     };
 
-    // A slow member writes while it is suspected. If its log is missing, several members suspect it.
+    // A slow member writes while it is suspected. If its log is missing, several members suspect it, and no
+    // verdict follows.
     private static bool ShowsNoLife(LogFacts facts, LogOutage outage) => facts.Log.Members[outage.Member].HasFile
         ? !facts.By(outage.Member, outage.From, outage.To).Any()
-        : facts.OnlyAuthor < 0 && outage.Accusers.Count == 1;
+        : (facts.OnlyAuthor < 0 && outage.Accusers.Count == 1) || facts.End - outage.From < UntilVerdict;
 
     // In a single log, accusations in both directions could also come from a bad connection. A late write cannot.
     private static bool IsOnlyAuthorLate(LogFacts facts) => facts.OnlyAuthor >= 0

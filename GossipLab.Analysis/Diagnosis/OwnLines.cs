@@ -128,7 +128,10 @@ internal static class OwnLines
         };
         var ends = turns.Where(own => !IsStillMissing(facts, own[0].Author))
             .Select(own => own.LastOf(IsStartOrStop)).OfType<LogEvent>().ToList();
-        if (cause.Period.Until is not null || ends.Count < cause.Members.Count)
+
+        // An incident without a cause is the failure itself, which a shutdown does not end.
+        var staysFailed = cause.Kind == FaultKind.Unknown && ends.Exists(end => end.Kind == LogEventKind.Stopped);
+        if (cause.Period.Until is not null || ends.Count < cause.Members.Count || staysFailed)
         {
             return amended;
         }
@@ -142,6 +145,20 @@ internal static class OwnLines
                 new LogEvidence("It counts as over because that process has ended. A network fault can last.", []),
             ],
         };
+    }
+
+    /// <summary>Returns a note about the restarts after a shutdown that are part of no incident.</summary>
+    public static IEnumerable<string> DescribeRestarts(LogFacts facts, List<LikelyCause> incidents)
+    {
+        var untold = facts.Restarts.Where(start => !facts.Starts.IsAfterCrash(start) && !IsTold(start))
+            .Select(start => $"{facts.NameOf(start.Author)} at {LogTime.Write(start.At)}").ToList();
+        if (untold.Count > 0)
+        {
+            yield return $"Started again after a shutdown or a leave: {LogFacts.List(untold)}.";
+        }
+
+        bool IsTold(LogEvent start) => incidents.Exists(incident => incident.Members.Contains(start.Author)
+            && incident.Period.From <= start.At && !(incident.Period.Until < start.At - Ending));
     }
 
     /// <summary>Returns whether a line reports that its author starts, or ends on purpose.</summary>

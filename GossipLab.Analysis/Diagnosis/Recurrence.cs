@@ -111,8 +111,13 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             return isRecent && !hasEnded ? lasting : unknown;
         }
 
-        // The accusations that follow refused packets go on after the repair.
-        var mayEndEarlier = cause.Kind == FaultKind.SendRefused && cause.Problems[^1].Kind != LogEventKind.SendRefused;
+        // The accusations that follow refused or lost packets go on after the repair.
+        var mayEndEarlier = cause.Kind switch
+        {
+            FaultKind.SendRefused => cause.Problems[^1].Kind != LogEventKind.SendRefused,
+            FaultKind.BlockedUdp => cause.Problems[^1].Kind != LogEventKind.OnlyTcpAnswered,
+            _ => false,
+        };
         return isRecent ? unknown : new IncidentPeriod(cause.From, cause.To) { MayEndEarlier = mayEndEarlier };
     }
 

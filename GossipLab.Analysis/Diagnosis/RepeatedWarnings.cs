@@ -24,6 +24,7 @@ internal sealed class RepeatedWarnings
     private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(15);
     private static readonly PhraseSearch Search = new(Marks);
+    private static readonly PhraseSearch Unrelated = new(ProgramCatalog.Logs.SelectMany(log => log.UnrelatedWarnings));
 
     private readonly Dictionary<ulong, RepeatedWarning> _byMessage = [];
 
@@ -54,7 +55,7 @@ internal sealed class RepeatedWarnings
     public void Add(ReadOnlySpan<char> line, TimeSpan at)
     {
         var marks = Search.In(line);
-        if (!marks.MoveNext())
+        if (!marks.MoveNext() || Unrelated.IsIn(line))
         {
             return;
         }

@@ -84,6 +84,10 @@ internal static class SecondPool
             .Any(found => found is { IsFailure: true, IsSecondPool: false })
         && !HasStartBefore(facts, problem);
 
+    // The log of a server that begins after others have lost it in the first pool lacks its own view of that.
+    private static bool IsListedInFirst(LogFacts facts, LogEvent problem) => facts.OutagesOf(problem.Author)
+        .Any(outage => outage is { IsOpen: true, First.IsSecondPool: false } && LogCoverage.BeginsLate(facts, outage));
+
     // A server that is cut off for a short time does not probe every member of the first pool meanwhile.
     private static bool MissesSeveral(LogFacts facts, LogEvent problem) => facts
         .By(problem.Author, problem.At - After, problem.At + Before)
@@ -123,7 +127,11 @@ internal static class SecondPool
         problems.RemoveAll(found => MayHaveOlderFault(facts, found));
         problems.RemoveAll(found => CannotSendInFirst(facts, found));
         problems.RemoveAll(found => accusers.Count == 1 && MissesSeveral(facts, found));
-        if (problems.Count < MinProblems)
+        problems.RemoveAll(found => IsListedInFirst(facts, found));
+
+        // Logs that begin with these lines have had no time to show the same fault in the first pool.
+        if (problems.Count < MinProblems
+            || (problems[^1].At - problems[0].At < Moment && !HasStartBefore(facts, problems[0])))
         {
             return null;
         }
@@ -133,18 +141,20 @@ internal static class SecondPool
         int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
         var between = central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members);
         var hasStart = HasStartBefore(facts, problems[0]);
-        var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin.";
+        var pool = hasStart ? "Only the WAN pool" : "The WAN pool";
+        var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin: then both pools "
+            + "have the fault.";
         var explained = problems.ToHashSet();
         return new Explanation(new LikelyCause(FaultKind.SecondPool, members)
         {
-            Title = $"Only the WAN pool fails, between {between}. The LAN pool reports no such problem.{doubt}",
+            Title = $"{pool} fails, between {between}. The LAN pool reports no such problem.{doubt}",
             Advice = "Open the port of the WAN pool between the servers, for TCP and UDP.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(problems.Count, "problem")} in the WAN pool.", explained.Contains)],
         }, explained.Contains)
         {
             Recurrence = new(Recovery.ReturnOrSilence,
-                $"Only the WAN pool failed, between {between}. The LAN pool reported no such problem.{doubt}"),
+                $"{pool} failed, between {between}. The LAN pool reported no such problem.{doubt}"),
         };
     }
 }

@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class SilentMembers
 {
     private const int MaxCompared = 500;
+    private const int ProbesOfSuspicion = 15;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CatchingUp = TimeSpan.FromSeconds(60);
@@ -15,6 +16,11 @@ internal static class SilentMembers
     /// <param name="absent">The members that are known to take no part.</param>
     public static List<AbsentMember> Find(LogFacts facts, HashSet<int> absent)
     {
+        if (facts.Log.IsFiltered)
+        {
+            return [];
+        }
+
         var quiet = facts.Authors
             .Where(member => !absent.Contains(member) && facts.End - LastOf(facts, member) > Moment).ToList();
         var silent = quiet.FindAll(member => IsSilent(facts, member, LastOf(facts, member)));
@@ -30,6 +36,55 @@ internal static class SilentMembers
             : new StatedTime(facts.Log.Members.Min(one => one.First).GetValueOrDefault(), TimeBasis.Open);
         return new AbsentMember(member, Absence.Silent, since);
     }
+
+    /// <summary>Returns whether a suspicion without a verdict or an answer can last at the end of the logs.</summary>
+    public static bool MayBeSuspected(LogFacts facts, LogOutage outage)
+    {
+        // A suspicion that nobody confirms lasts longer.
+        var probes = IsLeftAlone(facts, outage.Member, outage.From) ? 2 * ProbesOfSuspicion : ProbesOfSuspicion;
+        return facts.End - outage.To <= probes * facts.ProbeInterval
+            && !(facts.Log.Members[outage.Member].Last >= outage.From - facts.ProbeInterval * 2);
+    }
+
+    /// <summary>Says which suspected members are silent while just one log goes on; null if none is.</summary>
+    public static string? DescribeSuspected(LogFacts facts, EndState state)
+    {
+        int[] silent =
+        [
+            .. state.Absent.Where(one => one.Kind == Absence.Suspected && IsLeftAlone(facts, one.Member, one.Since.At))
+                .Select(one => one.Member),
+        ];
+        if (silent.Length == 0)
+        {
+            return null;
+        }
+
+        var last = LogTime.Write(silent.Max(member => LastOf(facts, member)));
+        return $"{facts.NamesOf(silent)} missed pings and wrote nothing after {last}, and may be down. Only one log "
+            + "goes on, and it ends before a verdict.";
+    }
+
+    /// <summary>Returns the reservation for members that count as down only because their logs end.</summary>
+    public static IEnumerable<string> DescribeEndedLogs(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
+    {
+        var inferred = causes.Where(Consistency.IsEnd).Where(cause => cause is { IsStated: false, Period.Until: null })
+            .SelectMany(cause => cause.Members).ToHashSet();
+        var down = absent.FindAll(one => one.Kind == Absence.Down && inferred.Contains(one.Member));
+        if (down.Count > 0)
+        {
+            var names = facts.NamesOf([.. down.Select(one => one.Member)]);
+            yield return down.Count == 1
+                ? $"If the log of {names} was copied before the others, it may only be cut off."
+                : $"If the logs of {names} were copied before the others, they may only be cut off.";
+        }
+    }
+
+    // Of all logs, only one has lines after that time. If its author were cut off, the others would accuse it.
+    private static bool IsLeftAlone(LogFacts facts, int member, TimeSpan since) =>
+        facts.Log.Members[member].Last < since && facts.End - since > Settling
+        && facts.Authors.Where(other => LastOf(facts, other) >= since).ToList() is [var only]
+        && !facts.OutagesOf(only).Any(outage => outage.IsOpen);
 
     private static TimeSpan LastOf(LogFacts facts, int member) => facts.Log.Members[member].Last.GetValueOrDefault();
 

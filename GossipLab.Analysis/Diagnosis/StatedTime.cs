@@ -6,7 +6,7 @@ public enum TimeBasis
     /// <summary>The fault was noticed then. It began earlier, by a time that the logs do not tell.</summary>
     Noticed,
 
-    /// <summary>The fault began then: its member says so itself, or a connection to it was closed.</summary>
+    /// <summary>The fault began then: its member says so itself.</summary>
     Exact,
 
     /// <summary>No line shows that all was well before, so the fault can be much older than the logs.</summary>
@@ -14,6 +14,9 @@ public enum TimeBasis
 
     /// <summary>Its member was missed then, perhaps because of another fault. This one can have begun later.</summary>
     Missed,
+
+    /// <summary>A connection to its member was closed then. A frozen or cut-off witness sees that late.</summary>
+    Latest,
 }
 
 /// <summary>The start of a fault or of a state. Its text claims no more than its basis allows.</summary>
@@ -25,6 +28,7 @@ public readonly record struct StatedTime(TimeSpan At, TimeBasis Basis)
     public override string ToString() => Basis switch
     {
         TimeBasis.Exact => $"since {LogTime.Write(At)}",
+        TimeBasis.Latest => $"since {LogTime.Write(At)} at the latest",
         TimeBasis.Open => $"since {LogTime.Write(At)} or earlier",
         TimeBasis.Missed => $"missed at {LogTime.Write(At)}",
         _ => $"noticed at {LogTime.Write(At)}",
@@ -39,6 +43,7 @@ public readonly record struct StatedTime(TimeSpan At, TimeBasis Basis)
         return Basis switch
         {
             TimeBasis.Exact => $"{from} to {to}",
+            TimeBasis.Latest => $"since {from} at the latest, until {to}",
             TimeBasis.Open => $"{from} or earlier to {to}",
             TimeBasis.Missed => $"missed at {from}, until {to}",
             _ => $"noticed at {from}, until {to}",

@@ -361,8 +361,9 @@ internal static class StoppedProcesses
 
         // Without probes, a verdict takes a whole timeout. So a member that writes after it has run on.
         var ending = facts.Log.Program.ReportsProbes ? Ending : TimeSpan.Zero;
+        var isHearsay = facts.Log.Program.ReportsProbes && outage.Accusers.Count == 0;
         return outage is { IsOpen: true, IsListening: false } && member.HasFile && last <= outage.From + ending
-            && !(last > outage.From && facts.End - last < Ending)
+            && !((last > outage.From || isHearsay) && facts.End - last < Ending)
             && !outage.First.IsSecondPool
             && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))

@@ -24,7 +24,8 @@ internal sealed class UnexplainedLines
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(15);
     private static readonly PhraseSearch Levels = new(MessageCounter.LevelMarks);
     private static readonly PhraseSearch Errors = new(MessageCounter.ErrorMarks);
-    private static readonly PhraseSearch Routine = new(ProgramCatalog.Logs.SelectMany(log => log.RoutineWarnings));
+    private static readonly PhraseSearch Routine =
+        new(ProgramCatalog.Logs.SelectMany(log => log.RoutineWarnings.Concat(log.UnrelatedWarnings)));
 
     private readonly List<UnexplainedLine> _errors = [];
     private readonly List<UnexplainedLine> _warnings = [];

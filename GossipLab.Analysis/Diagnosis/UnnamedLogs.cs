@@ -19,9 +19,11 @@ internal static class UnnamedLogs
         IReadOnlyList<string> names, List<LogEvent> events, List<LogSource> logs, Func<string, bool> hasLog)
     {
         var isOpen = names.Select(name => LogName.IsNodeId(name) && !hasLog(name)).ToList();
-        var ids = events.Where(found => found.Subject >= 0 && isOpen[found.Subject]).GroupBy(found => found.Subject)
-            .Where(lines => lines.Where(found => found.IsFailure).DistinctBy(one => one.Author).Count() >= MinWitnesses)
-            .Take(MaxIds).Select(lines => new FailedNode(names[lines.Key], [.. lines], logs)).ToList();
+        var failed = events.Where(found => found.Subject >= 0 && isOpen[found.Subject]).GroupBy(found => found.Subject)
+            .Where(lines => lines.Any(found => found.IsFailure))
+            .ToLookup(lines => lines.Where(one => one.IsFailure).DistinctBy(one => one.Author).Count() >= MinWitnesses);
+        var ids = NodesOf(failed[true]);
+        var rivals = NodesOf(failed[false]);
         var matches = new List<(string Id, LogSource Log)>();
         while (ids.Select(id => ids.FindAll(other => other.Candidates.SetEquals(id.Candidates)))
             .FirstOrDefault(alike => alike.Count == alike[0].Candidates.Count) is { } group)
@@ -37,11 +39,21 @@ internal static class UnnamedLogs
                 continue;
             }
 
+            // A log that ends before an earlier failure can be of that node, although only one other log reports it.
+            if (taken.Exists(log => rivals.Exists(rival => rival.Candidates.Contains(log)
+                && log.Last < rival.FailedAt && rival.FailedAt < from && rival.ReturnedAt > from)))
+            {
+                continue;
+            }
+
             matches.AddRange(group.OrderBy(id => id.ReturnedAt).Select(id => id.Name).Zip(taken));
             ids.ForEach(id => id.Candidates.ExceptWith(taken));
         }
 
         return matches;
+
+        List<FailedNode> NodesOf(IEnumerable<IGrouping<int, LogEvent>> nodes) =>
+            [.. nodes.Take(MaxIds).Select(lines => new FailedNode(names[lines.Key], [.. lines], logs))];
     }
 
     private static TimeSpan FirstLineAfter(List<LogEvent> events, LogSource log, TimeSpan from) => events

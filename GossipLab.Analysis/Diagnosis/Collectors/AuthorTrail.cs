@@ -27,6 +27,9 @@ internal sealed class AuthorTrail
     /// <summary>The first sign of a second author, as part of a sentence; null if there is none.</summary>
     public string? Sign { get; set; }
 
+    /// <summary>The latest times at which the id of the process changed without a line about a start.</summary>
+    public List<TimeSpan> NewProcesses { get; } = [];
+
     /// <summary>Returns what a line tells about the process that wrote it; empty if it tells nothing.</summary>
     public static ReadOnlySpan<char> FindProcess(ReadOnlySpan<char> line)
     {
@@ -63,6 +66,11 @@ internal sealed class AuthorTrail
         }
 
         var process = written.ToString();
+        if (_processes is [.., var before] && IdOf(before) != IdOf(process))
+        {
+            Keep(NewProcesses, at);
+        }
+
         if (_processes.Remove(process))
         {
             if (_lastReturn is var (other, since) && other != process && at - since <= MaxTurn)

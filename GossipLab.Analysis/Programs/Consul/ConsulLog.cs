@@ -29,6 +29,7 @@ internal static class ConsulLog
             "No servers available", "failed to get previous log", "rejected, sending older logs",
             "Join cluster failed, will retry", "couldn't join: ",
         ],
+        UnrelatedWarnings = ["Failed to check for updates"],
         Programs =
         [
             new("Consul, LAN", ConsulFormat.Instance.DefaultsOf(),

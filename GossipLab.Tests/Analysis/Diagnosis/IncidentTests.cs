@@ -50,7 +50,10 @@ public sealed class IncidentTests
     {
         var diagnosis = Of("old-udp-then-crash");
 
-        Assert.Equal("At the end of the logs, 16:26:46, fir is down (noticed at 16:25:57).", diagnosis.State?.Text);
+        Assert.Equal(
+            "At the end of the logs, 16:26:46, fir is down (noticed at 16:25:57). If the log of fir was copied before "
+                + "the others, it may only be cut off.",
+            diagnosis.State?.Text);
         Assert.Equal(
             ["noticed at 16:23:45, until 16:24:24, now over", "noticed at 16:25:57, still going on"],
             diagnosis.Incidents.Select(incident => $"{incident.Period}"));
@@ -64,7 +67,7 @@ public sealed class IncidentTests
     [InlineData("redis-orderly-restart", "6 planned restarts and 3 requested failovers. That is no fault.")]
     [InlineData("same-node-id", "lime is rejected: it has the node id of fir.")]
     [InlineData("tcp-blocked", "TCP connections to lime time out.")]
-    [InlineData("wan-port-closed", "Only the WAN pool fails")]
+    [InlineData("wan-port-closed", "The WAN pool fails, between oak, pine and yew. The LAN pool reports no such")]
     [InlineData("loki-ring", "10.61.0.15 is unhealthy in the ring")]
     [InlineData("single-alertmanager", "This is a single instance without peers")]
     [InlineData("dskit-frozen", "lime stopped or hung; these logs cannot tell which.")]

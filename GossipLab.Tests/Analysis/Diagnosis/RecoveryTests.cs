@@ -162,7 +162,7 @@ public sealed class RecoveryTests
     }
 
     [Theory]
-    [InlineData("valkey-unflagged-restart-at-new-address", "18:24:49 to 18:25:11, now over")]
+    [InlineData("valkey-unflagged-restart-at-new-address", "since 18:24:49 at the latest, until 18:25:11, now over")]
     [InlineData("redis-restarted-replica-stays-replica", "noticed at 18:21:41, still going on")]
     public void A_crash_is_dated_by_the_connection_that_its_replica_lost(string log, string period) =>
         Assert.Equal(period, $"{Between(log).Incidents[0].Period}");

@@ -32,7 +32,7 @@ public sealed class SideClaimTests
         var diagnosis = Of("lone-accuser-without-start");
 
         Assert.Contains(
-            "client6 (since 19:41:20 or earlier) and server2 (since 19:41:11 or earlier) are listed as failed only by "
+            "client6 (since 19:41:20 or earlier) and server2 (since 19:41:11 or earlier) are listed as failed by "
                 + "client4",
             diagnosis.State?.Text);
         Assert.Contains("client4 alone accuses several members", diagnosis.Summary);

@@ -1,0 +1,57 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Notices logs that have only their lines about trouble, as after "grep" or at level WARN. They can lack starts,
+/// suspicions and returns, so nothing follows from a line that is missing.
+/// </summary>
+internal sealed class FilteredLogs
+{
+    /// <summary>The reservation for such logs.</summary>
+    public const string Reservation = "Every line is a warning or has a word such as \"fail\", so these logs may "
+        + "be filtered. They can then lack starts, failures and returns, and the real state can be another. Use all "
+        + "lines, at level INFO.";
+
+    // A single log can have a few such lines in a row by chance.
+    private const int MinLinesOfOne = 20;
+
+    private static readonly string[] Words = ["fail", "err", "warn", " # "];
+
+    private long _lines;
+    private bool _hasOtherLine;
+
+    /// <summary>Returns whether a cause rests on a missing line of a kind that such logs can lack.</summary>
+    public static bool RulesOut(LogFacts facts, LikelyCause cause) => facts.Log.IsFiltered && cause.Kind
+        is FaultKind.FrozenProcess or FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart
+        or FaultKind.Partition or FaultKind.BlockedTcp or FaultKind.LargePackets or FaultKind.BlockedRaft
+        or FaultKind.SecondPool;
+
+    /// <summary>Returns an incident that is not said to last, because the line with its end can be missing.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause incident) =>
+        facts.Log.IsFiltered && incident.Period is { Until: null, LastSeen: null }
+            ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;
+
+    /// <summary>Looks at a line that has a time.</summary>
+    public void Add(ReadOnlySpan<char> line)
+    {
+        if (_hasOtherLine)
+        {
+            return;
+        }
+
+        _lines++;
+        foreach (var word in Words)
+        {
+            if (line.Contains(word, StringComparison.OrdinalIgnoreCase))
+            {
+                return;
+            }
+        }
+
+        _hasOtherLine = true;
+    }
+
+    /// <summary>Returns whether the lines of some logs seem to be filtered.</summary>
+    /// <remarks>A member that misses others can write only accusations, which have the word "failed".</remarks>
+    public bool AreFiltered(int logCount, long accusations) =>
+        !_hasOtherLine && _lines > accusations && (logCount > 1 || _lines >= MinLinesOfOne);
+}
