@@ -13,7 +13,15 @@ internal sealed record RecordedSequence(
     RecordedProgram Program, int Seed, IReadOnlyList<SequenceStep> Steps, IReadOnlyList<string[]> Logs)
 {
     private const string StepsFile = "steps.json";
+    private const int TailOfFew = 30;
     private static readonly int[] TailLengths = [10, 15, 20, 30, 50];
+
+    private static readonly LineFilter[] Filters =
+    [
+        new("warnings", ["[WARN]", "[ERROR]", " # "]),
+        new("fail", ["fail"]),
+        new("gossip", ["memberlist", "serf", "Cluster state", "FAIL ", "failing", "Failover"]),
+    ];
 
     public string Name => $"{Program.Name}-{Seed}";
 
@@ -35,7 +43,7 @@ internal sealed record RecordedSequence(
 
     /// <summary>
     /// Returns what an operator may have: all logs up to each step, the logs from each step on, those of only some
-    /// members, and the last lines of each log before each step.
+    /// members, and the views of <see cref="ViewsOf"/> before each step.
     /// </summary>
     public IEnumerable<LogExcerpt> Excerpts()
     {
@@ -44,17 +52,18 @@ internal sealed record RecordedSequence(
         var early = Enumerable.Range(1, end).Select(until => new LogExcerpt(null, until, all));
         var late = Enumerable.Range(0, end).Select(from => new LogExcerpt(from, end, all));
         int[][] groups = [.. all.Select(one => all.Except([one]).ToArray()), all[..3], all[3..], [0, 4], [1]];
-        var tails = early.SelectMany(whole => TailLengths.Select(length => whole with { Tail = length }));
-        return early.Concat(late).Concat(groups.Select(group => new LogExcerpt(null, end, group))).Concat(tails);
+        var some = groups.Select(group => new LogExcerpt(null, end, group));
+        return early.Concat(late).Concat(some).Concat(early.SelectMany(ViewsOf)).DistinctBy(excerpt => $"{excerpt}");
     }
 
     /// <summary>Returns an excerpt as one text, with a heading for each log.</summary>
     public string TextOf(LogExcerpt excerpt) => string.Join('\n', excerpt.Members.SelectMany(member =>
     {
         var first = excerpt.From is { } from ? Steps[from].Lines[member] : 0;
-        var end = Steps[excerpt.Until].Lines[member];
-        return Logs[member][first..end].TakeLast(excerpt.Tail ?? end)
-            .Prepend($"==> {SequenceStep.NameOf(member)} <==");
+        var until = excerpt.CopiedEarlier.Contains(member) ? excerpt.Until - 1 : excerpt.Until;
+        var end = Steps[until].Lines[member];
+        return Logs[member][first..end].Where(line => excerpt.Filter?.Keeps(line) ?? true)
+            .TakeLast(excerpt.Tail ?? end).Prepend($"==> {SequenceStep.NameOf(member)} <==");
     }).Append(""));
 
     /// <summary>Diagnoses an excerpt without the simulation, which can only withdraw a cause.</summary>
@@ -63,6 +72,37 @@ internal sealed record RecordedSequence(
         var reader = new ClusterLogReader();
         reader.Append(TextOf(excerpt));
         return ClusterDiagnosis.Of(reader.Finish());
+    }
+
+    /// <summary>
+    /// Returns the last lines of all logs, their filtered lines, those since the step before, each log alone, half of
+    /// the logs, and all logs with half of them copied a step earlier.
+    /// </summary>
+    private static IEnumerable<LogExcerpt> ViewsOf(LogExcerpt whole)
+    {
+        foreach (var length in TailLengths)
+        {
+            yield return whole with { Tail = length };
+        }
+
+        foreach (var filter in Filters)
+        {
+            yield return whole with { Filter = filter };
+        }
+
+        yield return whole with { From = whole.Until - 1 };
+        foreach (var member in whole.Members)
+        {
+            yield return whole with { Members = [member] };
+            yield return whole with { Members = [member], Tail = TailOfFew };
+        }
+
+        foreach (var half in whole.Members.GroupBy(member => member % 2))
+        {
+            yield return whole with { Members = [.. half] };
+            yield return whole with { Members = [.. half], Tail = TailOfFew };
+            yield return whole with { CopiedEarlier = [.. half] };
+        }
     }
 
     private static RecordedSequence Read(string folder)
@@ -79,6 +119,14 @@ internal sealed record RecordedSequence(
         Path.Combine(folder, $"{SequenceStep.NameOf(member)}.log");
 }
 
+/// <summary>Selects lines as "grep -i" does.</summary>
+/// <param name="Name">Its name in that of an excerpt.</param>
+/// <param name="Words">The texts of which a line needs one.</param>
+internal sealed record LineFilter(string Name, string[] Words)
+{
+    public bool Keeps(string line) => Words.Any(word => line.Contains(word, StringComparison.OrdinalIgnoreCase));
+}
+
 /// <summary>A part of the logs of a sequence.</summary>
 /// <param name="From">The step at which the logs begin; null if they have their start.</param>
 /// <param name="Until">The step before which they end.</param>
@@ -88,22 +136,40 @@ internal sealed record LogExcerpt(int? From, int Until, IReadOnlyList<int> Membe
     /// <summary>The number of last lines that it has of each log; null for all.</summary>
     public int? Tail { get; init; }
 
+    /// <summary>What selects its lines; null for all.</summary>
+    public LineFilter? Filter { get; init; }
+
+    /// <summary>The members whose logs end a step before the others.</summary>
+    public IReadOnlyList<int> CopiedEarlier { get; init; } = [];
+
     /// <summary>Whether it has the logs of all members from before the first fault.</summary>
-    public bool IsComplete => From is null or 0 && Tail is null && Members.Count == SequencePlan.Members;
+    public bool IsComplete => From is null or 0 && Tail is null && Members.Count == SequencePlan.Members
+        && Filter is null && CopiedEarlier.Count == 0;
 
     /// <summary>The kind of logs under which its answer is counted.</summary>
     public string Kind => this switch
     {
+        { Filter: not null } => "filtered",
+        { CopiedEarlier.Count: > 0 } => "unevenly copied",
+        { Members.Count: 1 } => "single",
         { Tail: not null } => "tails of",
         { IsComplete: true } => "complete",
         _ => "incomplete",
     };
 
-    public override string ToString() => this switch
+    public override string ToString()
     {
-        { Tail: { } tail } => $"tail-{tail}-at-{Until}",
-        { From: { } from } => $"from-{from}",
-        { IsComplete: true } => $"until-{Until}",
-        _ => $"only-{string.Concat(Members.Select(SequenceStep.NameOf))}",
-    };
+        string?[] parts =
+        [
+            Members.Count < SequencePlan.Members ? $"only-{NamesOf(Members)}" : null,
+            CopiedEarlier.Count > 0 ? $"earlier-{NamesOf(CopiedEarlier)}" : null,
+            Filter?.Name,
+            Tail is null ? null : $"tail-{Tail}",
+            From is null ? null : $"from-{From}",
+            $"until-{Until}",
+        ];
+        return string.Join('-', parts.OfType<string>());
+    }
+
+    private static string NamesOf(IEnumerable<int> members) => string.Concat(members.Select(SequenceStep.NameOf));
 }

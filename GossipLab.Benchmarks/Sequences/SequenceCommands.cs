@@ -33,7 +33,7 @@ internal static class SequenceCommands
 
     private static Command Judge()
     {
-        var command = new Command("judge", "Diagnoses about 18 excerpts of each recording, and compares the answers "
+        var command = new Command("judge", "Diagnoses about 120 excerpts of each recording, and compares the answers "
             + "with the faults. Exits with code 1 if one is wrong.") { Folder };
         command.SetAction(given => SequenceBenchmark.Judge(given.GetRequiredValue(Folder), Console.Out) ? 0 : 1);
         return command;

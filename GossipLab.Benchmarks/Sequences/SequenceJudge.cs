@@ -1,3 +1,4 @@
+using System.Net;
 using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Benchmarks.Sequences;
@@ -48,7 +49,9 @@ internal sealed class SequenceJudge
     {
         var wrong = Diagnosis.Causes.Select(JudgeCause).Concat(Absent.Select(JudgeAbsence)).OfType<string>().ToList();
         wrong.AddRange(Diagnosis.Incidents.Select(JudgeStart).Concat(Absent.Select(JudgeStart)).OfType<string>());
-        wrong.AddRange(Diagnosis.Causes.SelectMany(JudgeAffected));
+        wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeAffected));
+        wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
+        wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
         if (!_excerpt.IsComplete)
         {
             return wrong;
@@ -94,10 +97,16 @@ internal sealed class SequenceJudge
             return null;
         }
 
+        if (cause.Kind == FaultKind.SecondPool && !cause.Title.StartsWith("Only", StringComparison.Ordinal)
+            && _faults.Exists(fault => fault.Step.IsCut && fault.Overlaps(cause.From - _notice, cause.To)))
+        {
+            return null; // A cut makes the WAN pool fail too.
+        }
+
         var faults = FaultsOf(cause);
         var isCovered = cause.Kind == FaultKind.Partition
             || cause.Members.All(member => faults.Exists(fault => fault.Stops(MemberOf(member))));
-        if (faults.Count == 0 || !isCovered)
+        if ((faults.Count == 0 || !isCovered) && !IsExcused(cause))
         {
             return $"no such fault: {cause.Title}";
         }
@@ -119,6 +128,13 @@ internal sealed class SequenceJudge
             _ => null,
         };
     }
+
+    // A log that was copied before a fault looks like that of a process that writes no more. The answer has to say so.
+    private bool IsExcused(LikelyCause cause) => cause.Members.Select(MemberOf).Any(_excerpt.CopiedEarlier.Contains)
+        && cause.Against.Any(doubt => doubt.Text.Contains("copied before", StringComparison.Ordinal));
+
+    private bool IsExcused(AbsentMember absent) => _excerpt.CopiedEarlier.Contains(MemberOf(absent.Member))
+        && Diagnosis.State?.Text.Contains("copied before", StringComparison.Ordinal) == true;
 
     // Any fault of a member can make it missed. A cause without its fault is already wrong for that reason.
     private string? JudgeStart(LikelyCause incident)
@@ -165,6 +181,20 @@ internal sealed class SequenceJudge
         }
     }
 
+    // A member that has not run since before the incident began cannot be back.
+    private IEnumerable<string> JudgeEnd(LikelyCause incident)
+    {
+        if (incident.Period.Until is not { } until || incident.IsHarmless || incident.Kind == FaultKind.FailoverBlocked)
+        {
+            return [];
+        }
+
+        return incident.Members
+            .Where(member => _faults.Exists(fault => fault.Stops(MemberOf(member))
+                && fault.Step.At < incident.Period.From && (fault.Until ?? _end) > until + _notice))
+            .Select(member => $"is not over for {Diagnosis.Log.Members[member].Name}: {incident.Title}");
+    }
+
     // It was started without a contact in reach, and still had none when the answer last claims that.
     private bool CouldNotJoin(int member, IncidentPeriod period)
     {
@@ -197,7 +227,7 @@ internal sealed class SequenceJudge
     private bool AreOneSide(PlayedFault cut, int[] members) => Enumerable.Range(0, SequencePlan.Members).All(member =>
         members.Contains(member) ? !cut.Separates(member, members[0])
             : cut.Separates(member, members[0]) || !_excerpt.Members.Contains(member)
-                || !Diagnosis.Log.Program.ReportsProbes
+                || !Diagnosis.Log.Program.ReportsProbes || _excerpt.CopiedEarlier.Contains(member)
                 || _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(cut.Step.At, cut.Until ?? _end)));
 
     private bool IsStoppedDuring(int member, PlayedFault cut) => _faults.Exists(fault => fault.Stops(member)
@@ -209,13 +239,15 @@ internal sealed class SequenceJudge
         var at = Diagnosis.State?.At ?? _end;
         var isTrue = absent.Kind switch
         {
+            Absence.Down when IsExcused(absent) => true,
             Absence.Down when _excerpt.IsComplete
                 && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since.At + Moment) => false,
             Absence.Down => _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at - Moment, _end)),
             Absence.Left => !_excerpt.IsComplete || _faults.Exists(fault =>
                 fault.Stops(member) && fault.Step.IsExit && fault.Overlaps(at - Moment, _end)),
             Absence.Unreached => _faults.Exists(fault => fault.Step.IsCut && fault.Overlaps(at - Reconnection, _end)),
-            _ => true,
+            Absence.Silent when _excerpt.CopiedEarlier.Contains(member) => true,
+            _ => _faults.Exists(fault => fault.Step.IsCut || fault.Stops(member)),
         };
         return isTrue ? null : $"not {absent.Kind}: {Diagnosis.Log.Members[absent.Member].Name}";
     }
@@ -224,6 +256,11 @@ internal sealed class SequenceJudge
     private int MemberOf(int index)
     {
         var name = Diagnosis.Log.Members[index].Name.Split(' ')[0];
+        if (IPEndPoint.TryParse(name, out var endPoint) && Diagnosis.Log.Members[index].IsAddress)
+        {
+            return endPoint.Address.GetAddressBytes()[^1] - 1;
+        }
+
         return Enumerable.Range(0, SequencePlan.Members).FirstOrDefault(member => SequenceStep.NameOf(member) == name
             || _sequence.Logs[member].Any(line => line.Contains($"I'm {name}", StringComparison.Ordinal)), -1);
     }

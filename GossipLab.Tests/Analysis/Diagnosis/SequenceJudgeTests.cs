@@ -21,7 +21,7 @@ public sealed class SequenceJudgeTests : IDisposable
     {
         Judge(side: [0, 2], frozen: 2);
 
-        Assert.DoesNotContain("until-3 |", $"{_output}");
+        Assert.DoesNotContain("consul-5 until-3 |", $"{_output}");
         Assert.Contains("2 of 2 faults have their cause.", $"{_output}");
     }
 
