@@ -117,7 +117,7 @@ internal sealed class BroadcastCaptionJudge
             _ => Others.Exists(node => Spread.WaitOf(node)?.Until > Cluster.Now));
         Add("A link that brings a duplicate becomes a lazy link",
             _ => Spread.Copies > Spread.Deliveries && Cluster.Scenario.Payload == PlumtreeProtocol.Definition);
-        Add($"{Count} got it on request", said => All.Count(GotOnRequest) == (int)said[0]);
+        Add($"Of them, {Count} got it on request", said => All.Count(GotOnRequest) == (int)said[0]);
         Add("Their requests have repaired the tree",
             _ => Others.Count == 0 && CountTrees() == 1 && Holders.Exists(GotOnRequest));
         Add($"{Node} asks {Node} for the message, and for a link in the tree", said => Others.Contains(IdOf(said[0]))

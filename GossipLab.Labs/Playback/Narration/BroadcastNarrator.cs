@@ -74,7 +74,7 @@ public sealed class BroadcastNarrator
             if (_described is not (var census, var events, var at, { } state)
                 || (census, events, at) != (Shown.Census, cluster.EventCount, cluster.Now))
             {
-                state = BroadcastSentences.Of(Shown, _run);
+                state = BroadcastSentences.Of(Shown, _run, _wasCutOff);
                 _described = (Shown.Census, cluster.EventCount, cluster.Now, state);
             }
 

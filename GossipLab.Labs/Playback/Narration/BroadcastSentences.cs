@@ -23,7 +23,11 @@ internal static class BroadcastSentences
 {
     public const string OneAtATime = "The stage follows one message at a time.";
 
-    public static BroadcastState Of(ShownBroadcast shown, IClusterFacts facts)
+    /// <summary>Returns the state of the shown message.</summary>
+    /// <param name="shown">The message.</param>
+    /// <param name="facts">The cluster.</param>
+    /// <param name="wasCutOff">Whether nodes have been cut off from this message.</param>
+    public static BroadcastState Of(ShownBroadcast shown, IClusterFacts facts, bool wasCutOff)
     {
         if (shown.Census.Running == 0)
         {
@@ -40,7 +44,7 @@ internal static class BroadcastSentences
             return Plain($"No running node has {NameOf(shown.Number)}.");
         }
 
-        return shown.IsComplete ? OfComplete(shown, spread) : OfIncomplete(shown, spread, facts);
+        return shown.IsComplete ? OfComplete(shown, spread, wasCutOff) : OfIncomplete(shown, spread, facts);
     }
 
     // After a line break, the number would seem to begin a list.
@@ -52,7 +56,7 @@ internal static class BroadcastSentences
     private static int? CountTrees(ShownBroadcast shown, BroadcastSpread spread) =>
         shown.Links.Styles.Any(style => style.IsFaint) ? StrongLinks.CountTrees(shown, spread.Message.Author) : null;
 
-    private static BroadcastState OfComplete(ShownBroadcast shown, BroadcastSpread spread)
+    private static BroadcastState OfComplete(ShownBroadcast shown, BroadcastSpread spread, bool wasCutOff)
     {
         var census = shown.Census;
         var nodes = census.Running < census.NodeCount ? "running node" : "node";
@@ -68,7 +72,7 @@ internal static class BroadcastSentences
         }
 
         var asked = NodesOf(shown).Count(spread.CameOnRequest);
-        var requests = asked == 0 ? null : $"{Quantity.Of(asked)} got it on request.";
+        var requests = asked == 0 ? null : $"Of them, {Quantity.Of(asked)} got it on request.";
         if (!shown.IsDone || spread.CopiesPerDelivery is not { } copies)
         {
             return new(BroadcastPhase.Other, new(lead, Tone.Value, requests ?? PruningOf(shown)));
@@ -81,9 +85,9 @@ internal static class BroadcastSentences
             return new(BroadcastPhase.Complete, new(lead, Tone.Value, requests ?? cost));
         }
 
-        var tree = NodesOf(shown).Any(node => IsRepaired(shown, spread, node))
+        var tree = wasCutOff && NodesOf(shown).Any(node => IsRepaired(shown, spread, node))
             ? "Their requests have repaired the tree."
-            : $"{cost} The {shown.Links.Styles[0].Name}s form a tree.";
+            : $"{requests ?? cost} The {shown.Links.Styles[0].Name}s form a tree.";
         return new(BroadcastPhase.Tree, new(lead, Tone.Value, tree));
     }
 

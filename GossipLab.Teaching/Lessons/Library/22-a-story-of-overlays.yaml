@@ -128,15 +128,14 @@ chapters:
     steps:
       - title: Two at once
         text: >-
-          A new cluster, with no link pruned yet. n24 and n0 send at the same time, and each message prunes the links
-          that it does not need. The stage follows that of n0.
+          In a new cluster, n24 and n0 send at the same time. Each message prunes the links that it does not need.
         change: { payload: { kind: plumtree } }
         button: Send from both
         atMs: 2000
         do: [ { do: set-value, node: 24, value: 1 }, { do: set-value, node: 0, value: 2 } ]
         until: delivered(1, 2) == 1
         hold: 0.1
-        result: The arrows show the way of n0's message. Where they are dotted, that of n24 has pruned the link.
+        result: The arrows show n0's message. That of n24 has pruned the dotted ones.
       - title: A tree in pieces
         text: A tree of 26 nodes needs 25 eager links. No node has failed.
         button: Send from n0
@@ -153,8 +152,8 @@ chapters:
         result: The message took {rounded(1000 * delivery_time(3, 3))} ms, without any failure.
       - title: A tree for each sender
         text: >-
-          A new cluster, and both send again. But now a node remembers for each sender which links are eager. A message
-          prunes only the tree of its own sender.
+          The same in a new cluster, whose nodes remember for each sender which links are eager. A message prunes only
+          the tree of its sender.
         change: { payload: { kind: plumtree, treePerSender: true } }
         button: Send from both
         atMs: 2000
@@ -230,9 +229,9 @@ chapters:
         result: The tree waited for a timer. Flood and mesh had paid in advance, with copies.
       - title: Gossip is the last resort
         text: >-
-          Once a second, a node tells some peers outside its mesh the ids of new messages (IHAVE). A peer that lacks
-          one asks for it (IWANT). The mesh of n7 has four peers left.
-        button: Kill these, and send
+          Once a second, a node tells peers outside its mesh the ids of new messages (IHAVE). They ask for those that
+          they lack (IWANT).
+        button: Kill the mesh of n7, and send
         atMs: 5500
         do:
           - { do: kill-node, node: 6 }
@@ -242,5 +241,4 @@ chapters:
           - { do: set-value, node: 0, value: 4 }
         until: reached(4) == 17 && requests(4, 4) > 0
         hold: 0.1
-        why: { node: 7, button: "Why was n7 late?" }
-        result: n7 heard of the message and asked for it. It got it after {rounded(1000 * delay_of(n7, 4))} ms.
+        result: n7 had to ask, and got it after {rounded(1000 * delay_of(n7, 4))} ms.

@@ -48,11 +48,11 @@ public sealed class OverlayStoryTests
     }
 
     [Theory]
-    [InlineData("Spare links repair the tree", 5, 5.2)]
-    [InlineData("Gossip is the last resort", 5.6, 6.6)]
-    public void The_node_of_the_question_was_late_and_had_to_ask(string title, double earliest, double latest)
+    [InlineData("Spare links repair the tree", 20, 5, 5.2)]
+    [InlineData("Gossip is the last resort", 7, 5.6, 6.6)]
+    public void The_node_that_a_step_names_had_to_ask(string title, int index, double earliest, double latest)
     {
-        var node = Steps.Single(step => step.Title == title).Why!.Node;
+        var node = new NodeId(index);
 
         var message = ClusterAfter(title).Broadcasts!.Last!;
 

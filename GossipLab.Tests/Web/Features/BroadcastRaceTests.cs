@@ -1,3 +1,4 @@
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Features.Compare;
 
 namespace GossipLab.Tests.Web.Features;
@@ -18,6 +19,19 @@ public sealed class BroadcastRaceTests
 
         Assert.Equal(["tree", "mesh", "flood"], entries.Select(entry => entry.Name));
         Assert.Equal(1, entries[0].Result.Copies);
+    }
+
+    [Theory]
+    [InlineData("crash", true)]
+    [InlineData("large", false)]
+    public void Only_a_tree_that_was_broken_is_said_to_be_repaired(string key, bool isRepaired)
+    {
+        var race = Run(key);
+        var run = new LabRun(race.Entries.Single(entry => entry.Name == "tree").Scenario);
+
+        run.RunWhile(race.End, static () => true);
+
+        Assert.Equal(isRepaired, run.Narrator.Describe().Sentence.Text.Contains("repaired", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -16,6 +16,8 @@ const RadiusShare = 0.4;
 const MinGap = 1.5;
 const MinGapInCloud = 4;
 const LineStep = 2.1;
+/** The room above the nodes without a hop, as a share of that between other rows. */
+const GapWithoutArrows = 0.5;
 /** Rows are no further apart than this, CSS px. */
 const MaxGapPx = 170;
 /** From this width on, the names of the rows have one line, CSS px. */
@@ -43,7 +45,9 @@ export function layOutHops(nodes, count, size, isCloud) {
   const thicknessOf = (members, r) => r * (2 + LineStep * (linesOf(members, r) - 1));
   // The links within the last row hang below it.
   const roomOf = r => height - r - rows.reduce((sum, { members }) => sum + thicknessOf(members, r), 0);
-  const gaps = Math.max(1, rows.length - 1);
+  const gapAbove = place => (rows[place]?.row < 0 ? GapWithoutArrows : 1);
+  const allGaps = rows.slice(1).reduce((sum, _, place) => sum + gapAbove(place + 1), 0);
+  const gaps = Math.max(1, allGaps);
   const minGap = isCloud ? MinGapInCloud : MinGap;
   const fits = r => roomOf(r) >= gaps * Math.max(minGap * r, Math.min(14, height / gaps / 3));
 
@@ -56,17 +60,17 @@ export function layOutHops(nodes, count, size, isCloud) {
 
   const { r } = layout;
   const gap = Math.min(MaxGapPx, roomOf(r) / gaps);
-  let top = 8 + (roomOf(r) - gap * (rows.length - 1)) / 2;
-  layout.bands = rows.map(({ row, members }) => {
+  let top = 8 + (roomOf(r) - gap * allGaps) / 2;
+  layout.bands = rows.map(({ row, members }, order) => {
     const lines = linesOf(members, r);
-    const shares = members.map(index => (row === 0 ? 0.5 : wanted[index]));
+    const shares = members.map((index, place) => (row > 0 ? wanted[index] : (place + 0.5) / members.length));
     const pitch = Math.min(r / RadiusShare / lines, (width - 2 * r) / Math.max(1, members.length - 1));
     keepApart(shares.map(share => share * width), pitch, r, width - r).forEach((x, place) => {
       layout.x[members[place]] = left + x;
       layout.y[members[place]] = top + r + (place % lines) * LineStep * r;
     });
     const band = { row, top, bottom: top + thicknessOf(members, r) };
-    top = band.bottom + gap;
+    top = band.bottom + gap * gapAbove(order + 1);
     return band;
   });
   layout.lx.fill(1);
