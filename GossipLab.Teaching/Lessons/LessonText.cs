@@ -82,9 +82,10 @@ internal static class LessonText
         $"Not this time: \"{first}\" comes before \"{second}\".";
 
     // A verdict says of other runs only what was counted.
-    public static string InBand(string others) => $"Good estimate: this run differed, but {others}.";
+    public static string GoodEstimate(string others) => $"Good estimate: this run differed, but {others}.";
 
-    public static string Close(bool isLow, string others) => $"Close, but too {(isLow ? "low" : "high")}: {others}.";
+    public static string Possible(bool isLow, string others) =>
+        $"Too {(isLow ? "low" : "high")} for this run; {others}.";
 
     public static string OtherNode(string others) => $"It was another node in this run; {others}.";
 

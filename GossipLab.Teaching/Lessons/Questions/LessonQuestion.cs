@@ -154,7 +154,7 @@ public sealed record LessonAnswer(params IReadOnlyList<double> Values)
 }
 
 /// <summary>
-/// The assessment of a prediction. A number that differs from this run but lies within the band of other runs counts as
+/// The assessment of a prediction. A number that differs from this run but meets a third of the other runs counts as
 /// right.
 /// </summary>
 /// <param name="Mark">The style of the assessment: right, close, surprised or open.</param>

@@ -3,12 +3,13 @@ using GossipLab.Labs.Expressions;
 namespace GossipLab.Teaching.Lessons.Questions;
 
 /// <summary>
-/// A question for a number, such as a count of rounds. An answer within the range of most runs is right, if some of
-/// them gave it.
+/// A question for a number, such as a count of rounds. An answer that misses this run is judged only by the share of
+/// other runs that it meets, so that more support never earns a worse verdict.
 /// </summary>
 public sealed class NumberQuestion : LessonQuestion
 {
     private const int MaxSeconds = 3_600;
+    private const double MinRightShare = 1.0 / 3;
     private const double MinCloseShare = 0.05;
 
     private readonly Expression _answer;
@@ -76,24 +77,19 @@ public sealed class NumberQuestion : LessonQuestion
             return JudgeWithoutBand(attempt);
         }
 
-        // A close number is near to that of some runs. It is off by at most the width of the band, and by at most half
-        // of the band's nearer end.
-        var (low, _, high) = attempt.Band.Range;
-        var distance = Math.Max(low - given, given - high);
         var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
         var others = tolerance > 0
             ? LessonText.OtherRunsNear(count, attempt.Band.Answers.Count, Phrase.FormatNumber(tolerance))
             : LessonText.OtherRuns(count, attempt.Band.Answers.Count, Phrase.FormatNumber(given));
-        if (distance <= 0 && count > 0)
+        var share = (double)count / attempt.Band.Answers.Count;
+        if (share >= MinRightShare)
         {
-            return new LessonVerdict("right", LessonText.InBand(others));
+            return new LessonVerdict("right", LessonText.GoodEstimate(others));
         }
 
-        var nearest = given < low ? low : high;
-        var isLow = given < (attempt.Answer?.Value ?? nearest);
-        var isNearSome = count >= MinCloseShare * attempt.Band.Answers.Count;
-        return isNearSome && distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
-            ? new LessonVerdict("close", LessonText.Close(isLow, others))
+        var isLow = given < (attempt.Answer?.Value ?? attempt.Band.Range.Median);
+        return share >= MinCloseShare
+            ? new LessonVerdict("close", LessonText.Possible(isLow, others))
             : base.JudgeDifference(prediction, attempt);
     }
 }

@@ -43,10 +43,10 @@ public sealed class LessonQuestionTests
     }
 
     [Theory]
-    [InlineData(1, 9, "right",
-        "Good estimate: this run differed, but 5 of 40 other runs came within 1 of your answer.")]
-    [InlineData(1, 10, "close", "Close, but too high: 5 of 40 other runs came within 1 of your answer.")]
-    [InlineData(1, 5, "close", "Close, but too low: 35 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 5, "right",
+        "Good estimate: this run differed, but 35 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 9, "close", "Too high for this run; 5 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 10, "close", "Too high for this run; 5 of 40 other runs came within 1 of your answer.")]
     [InlineData(1, 11, "surprised", "Not this time. Look at what happened.")]
     [InlineData(1, 4, "surprised", "Not this time. Look at what happened.")]
     [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]
@@ -58,6 +58,22 @@ public sealed class LessonQuestionTests
         attempt.Band = new([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(run < 5 ? 9 : 6))], 40);
 
         Assert.Equal(new LessonVerdict(mark, text), attempt.Verdict);
+    }
+
+    [Fact]
+    public void An_answer_that_more_runs_support_never_gets_a_worse_verdict()
+    {
+        string[] marks = ["surprised", "close", "right"];
+        var attempt = Answered("rumour", 4, null);
+        attempt.Band = new([.. Enumerable.Range(0, 100).Select(run => new LessonAnswer(run * run / 100))], 100);
+
+        var ranks = (from given in Enumerable.Range(0, 120)
+                     where Math.Abs(given - attempt.Answer!.Value) > attempt.Tolerance
+                     orderby attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= attempt.Tolerance)
+                     select Array.IndexOf(marks, attempt.With(new LessonAnswer(given)).Verdict.Mark)).ToList();
+
+        Assert.Equal(ranks.Order(), ranks);
+        Assert.Equal([0, 1, 2], ranks.Distinct());
     }
 
     [Fact]
