@@ -12,10 +12,10 @@ see: mesh-large-message
 takeaway: All peers share the sender's uplink. A large message is faster if a few get it first, and pass it on.
 scenario:
   name: sending-to-everybody-is-slower
-  seed: 1
-  nodes: 46
+  seed: 9
+  nodes: 25
   membership: { kind: static }
-  payload: { kind: mesh, floodPublish: true, idontwant: true, messageBytes: 131072 }
+  payload: { kind: mesh, meshDegree: 4, floodPublish: true, idontwant: true, messageBytes: 262144 }
   network: { uplinkKbit: 20000, latency: { kind: uniform, baseMs: 10, spreadMs: 20 } }
   commands:
     - { atMs: 2000, do: set-value, node: 0, value: 1 }
@@ -23,13 +23,13 @@ from: now >= 1.95
 steps:
   - title: A small message
     text: >-
-      Each of 46 nodes has 45 peers, and passes messages on to a few of them, its mesh. With flood publishing, the
+      Each of 25 nodes has 24 peers, and passes messages on to a few of them, its mesh. With flood publishing, the
       author sends to all its peers. n0 publishes 256 bytes.
     change: { payload: { messageBytes: 256 } }
     show:
       count:
         Nodes that have it: reached(1)
-    until: reached(1) == 46 && in_flight == 0
+    until: reached(1) == 25 && in_flight == 0
     at_most: 10
     ask:
       kind: number
@@ -50,7 +50,7 @@ steps:
         change: { payload: { floodPublish: false } }
   - title: A large message
     text: >-
-      Now n0 publishes 128 KiB to its 45 peers. Its uplink carries 20 Mbit/s, so one copy takes 52 ms. All its
+      Now n0 publishes 256 KiB to its 24 peers. Its uplink carries 20 Mbit/s, so one copy takes 105 ms. All its
       connections share that uplink.
     show:
       count:
@@ -64,9 +64,9 @@ steps:
       tolerance: "0"
       unit: nodes
       models:
-        - { text: That assumes that n0 sends one copy after the other., when: "28" }
+        - { text: That assumes that n0 sends one copy after the other., when: "14" }
     explain: >-
-      None. The 45 copies creep along side by side, and no node can pass on half a message. The first one is complete
+      None. The 24 copies creep along side by side, and no node can pass on half a message. The first one is complete
       after more than 2 seconds.
     claims:
       - says: None. ... half a message
@@ -75,17 +75,18 @@ steps:
         when: now - 2 > 2
         until: reached(1) > 1
       - says: That assumes that n0
-        when: reached(1) > 28
+        when: reached(1) > 14
         change: { network: { uplinkIsOneQueue: true } }
       - says: All peers share the sender's uplink
-        when: reached(1) == 46
+        when: reached(1) == 25
         change: { network: { uplinkKbit: 200000 } }
   - title: What helps
     text: The uplinks stay as they are, and so does the message. You may change one setting.
+    change: { payload: { floodPublish: false } }
     show:
       count:
         Nodes that have it: reached(1)
-    until: reached(1) == 46 && in_flight == 0
+    until: reached(1) == 25 && in_flight == 0
     at_most: 15
     ask:
       kind: choice
@@ -94,20 +95,21 @@ steps:
         - text: a mesh twice as large
           label: larger mesh
           when: delivery_time(1, 1) < 2
-          change: { payload: { meshDegree: 12 } }
+          change: { payload: { floodPublish: true, meshDegree: 8 } }
         - text: n0 sends only to its mesh
           label: mesh only
           when: delivery_time(1, 1) < 2
           change: { payload: { floodPublish: false } }
     explain: >-
-      n0 sends only to its mesh. These few have the message early, and add their uplinks to that of n0. With flood
-      publishing, it takes {delivery_time(1, 1)} s.
+      Sent only to the mesh, it takes {rounded(10 * delivery_time(1, 1)) / 10} s: these few have it early, and add their
+      uplinks. With a larger mesh, n0 still sends 24 copies at once, and the first takes more than 2 seconds.
     claims:
-      - says: n0 sends only to its mesh. ... that of n0
+      - says: Sent only to the mesh
         when: delivery_time(1, 1) < 2 && mean_hop(1, 1) > 1.5
-        change: { payload: { floodPublish: false } }
-      - says: With flood publishing, it takes
-        when: delivery_time(1, 1) > 2.3
+      - says: With a larger mesh
+        when: now - 2 > 2
+        until: reached(1) > 1
+        change: { payload: { floodPublish: true, meshDegree: 8 } }
       - says: A large message is faster
-        when: delivery_time(1, 1) < {delivery_time(1, 1)}
-        change: { payload: { floodPublish: false } }
+        when: delivery_time(1, 1) > {delivery_time(1, 1)}
+        change: { payload: { floodPublish: true } }

@@ -27,8 +27,8 @@ from: now >= 3.99
 steps:
   - title: A finished tree
     text: >-
-      A first message from n12 has pruned the links of 20 nodes to a tree. Now four other nodes share that tree, and
-      publish 30 messages a second.
+      Five messages, the last one from n3, have left a tree among 20 nodes. Now n0, n1, n2 and n3 share that tree, and
+      together publish 30 messages a second.
     change:
       commands:
         - { atMs: 2000, do: set-value, node: 12, value: 1 }
@@ -49,12 +49,12 @@ steps:
         - { text: "nothing: a node gets each message once", when: "copies(6, 20) == 1" }
         - { text: "second copies arrive, and prune it", when: "copies(6, 20) > 1" }
     explain: >-
-      Nothing. A tree has one path between any two nodes, whoever sends. A message reaches all in
-      {rounded(1000 * delivery_time(6, 20))} ms.
+      Nothing. A tree has one path between any two nodes, whoever sends. The 15 new messages differ a little; their
+      median time to reach all is {rounded(1000 * delivery_time(6, 20))} ms.
     claims:
       - says: Nothing. ... whoever sends
         when: copies(6, 20) == 1 && requests(6, 20) == 0
-      - says: A message reaches all
+      - says: The 15 new messages
         when: delivered(6, 20) == 1 && delivery_time(6, 20) < 0.25
   - title: One crash
     text: >-
@@ -67,16 +67,16 @@ steps:
     at_most: 20
     ask:
       kind: number
-      text: Two seconds after the crash, how long does a message take to reach all?
+      text: Two seconds after the crash, how long does a typical message take to reach all?
       answer: rounded(1000 * delivery_time(72, 95))
       tolerance: "150"
       unit: ms
     explain: >-
-      Still {rounded(1000 * delivery_time(72, 95))} ms, with {copies(72, 95)} copies per node. Grafts make cycles.
+      The median of the last 24 messages has risen to {rounded(1000 * delivery_time(72, 95))} ms. Grafts make cycles.
       Messages that overlap prune different links of a cycle, which cuts the tree again. With one message a second, it
       heals.
     claims:
-      - says: Still {rounded(1000 * delivery_time(72, 95))} ms ... cuts the tree again
+      - says: The median of the last 24 ... cuts the tree again
         when: delivery_time(72, 95) > 0.5 && copies(72, 95) > 1.1 && requests(72, 95) > 1
         percent: 90
       - says: Messages that overlap keep
@@ -119,13 +119,13 @@ steps:
     at_most: 20
     ask:
       kind: number
-      text: Two seconds after the crash, how long does a message take to reach all?
+      text: Two seconds after the crash, how long does a typical message take to reach all?
       answer: rounded(1000 * delivery_time(72, 95))
       tolerance: "50"
       unit: ms
     explain: >-
-      Only {rounded(1000 * delivery_time(72, 95))} ms. The senders no longer cut each other's paths, so most messages
-      wait for no timer.
+      The median of the last 24 messages is only {rounded(1000 * delivery_time(72, 95))} ms. The senders no longer cut
+      each other's paths, so most messages wait for no timer.
     claims:
-      - says: Only {rounded(1000 * delivery_time(72, 95))} ms ... for no timer
+      - says: The median of the last 24 ... for no timer
         when: delivery_time(72, 95) < 0.25 && copies(72, 95) < 1.2

@@ -11,8 +11,8 @@ see: wrong-count
 takeaway: Averaging is right only while the sum stays the same. That all nodes agree does not show it.
 scenario:
   name: all-agree-and-all-are-wrong
-  seed: 2
-  nodes: 24
+  seed: 16
+  nodes: 12
   membership: { kind: static }
   payload: { kind: average, aggregate: count, averaging: both-take-mean, epochRounds: 0 }
   network: { latency: { kind: uniform, baseMs: 100, spreadMs: 200 } }
@@ -24,22 +24,24 @@ steps:
     show:
       count:
         Nodes with a count: estimators
-    until: estimators == 24 && estimate_spread < 0.002
+    until: estimators == 12 && estimate_spread < 0.0001
     at_most: 60
     ask:
-      kind: number
-      text: There are 24 nodes, and nothing fails. On which count do they agree?
-      answer: mean_estimate
-      tolerance: "1"
-      unit: counted nodes
+      kind: choice
+      text: Nothing fails. Do the 12 nodes agree on a count?
+      options:
+        - { text: "yes, always on exactly 12", when: estimate_spread < 0.001 && sum_created == 0 }
+        - { text: "yes, on a count that differs by run", when: estimate_spread < 0.001 && sum_created != 0 }
+        - { text: "no, never", when: estimate_spread >= 0.001 }
     explain: >-
-      On {mean_estimate}. While a node waits for an answer, another exchange can change its number. Then one partner
-      does not gain what the other loses, and the sum is no longer 1. Without latency, the count is right.
+      While a node waits for an answer, another exchange can change its number, and so the sum. Here the sum became
+      {1 + sum_created}, so all count 12 / {1 + sum_created} = {rounded(10 * mean_estimate) / 10}. Without latency, the
+      count is right.
     claims:
-      - says: On {mean_estimate}.
-        when: estimate_spread < 0.002 && lost == 0
-      - says: While a node waits ... no longer 1
-        when: sum_created != 0 && sum_lost == 0
+      - says: While a node waits
+        when: sum_created != 0 && sum_lost == 0 && lost == 0
+      - says: Here the sum became
+        when: abs(mean_estimate - 12 / (1 + sum_created)) < 0.01
       - says: Without latency
         when: estimate_error < 0.002
         change: { network: { latency: { baseMs: 0, spreadMs: 0 } } }
@@ -54,41 +56,50 @@ steps:
     show:
       count:
         Nodes with a count: estimators
-    until: estimators == 24 && estimate_spread < 0.002 && estimate_error < 0.0002
+    until: estimators == 12 && estimate_spread < 0.002 && estimate_error < 0.0002
     at_most: 60
     ask:
       kind: number
-      text: On which count do the 24 nodes agree now?
+      text: On which count do the 12 nodes agree now?
       answer: rounded(mean_estimate)
       tolerance: "0"
       unit: counted nodes
-    explain: On 24. What one node adds, the other subtracts, so the sum stays 1.
+    explain: On 12. What one node adds, the other subtracts, so the sum stays 1.
     claims:
-      - says: On 24. ... stays 1
-        when: abs(mean_estimate - 24) < 0.05 && sum_created == 0
+      - says: On 12. ... stays 1
+        when: abs(mean_estimate - 12) < 0.05 && sum_created == 0
       - says: Averaging is right only while
         when: sum_created == 0 && sum_lost == 0 && estimate_error < 0.002
   - title: Lose a few messages
     text: >-
       The rule stays the exact one. But now the network loses one message in ten. A rumor would still reach every node.
-    change: { payload: { averaging: push-pull }, network: { loss: 0.1 } }
+    change: { seed: 1, payload: { averaging: push-pull }, network: { loss: 0.1 } }
     show:
       count:
         Lost messages: lost
-    until: estimators == 24 && estimate_spread < 0.002
+    until: estimators == 12 && estimate_spread < 0.0001
     at_most: 60
     ask:
-      kind: number
-      text: On which count do the 24 nodes agree?
-      answer: mean_estimate
-      tolerance: "1"
-      unit: counted nodes
+      kind: choice
+      text: Do the 12 nodes agree on a count?
+      options:
+        - { text: "yes, always on exactly 12", when: estimate_spread < 0.001 && sum_lost == 0 }
+        - { text: "yes, on a count that differs by run", when: estimate_spread < 0.001 && sum_lost != 0 }
+        - { text: "no, never", when: estimate_spread >= 0.001 }
     explain: >-
-      On {mean_estimate}. When an answer is lost, one node has added an amount that nobody subtracts. Later rounds do
-      not repair that: they only share the error among all.
+      A lost answer leaves an exchange half done. Here the sum became {1 - sum_lost}, so all count 12 / {1 - sum_lost} =
+      {rounded(10 * mean_estimate) / 10}, for good. The sum can fall or grow, so a count can be too high or too low.
     claims:
-      - says: On {mean_estimate}. ... nobody subtracts
+      - says: A lost answer
         when: lost > 0 && sum_lost != 0 && sum_created == 0
-      - says: Later rounds do not repair
-        when: abs(mean_estimate - {mean_estimate}) < 0.1 && estimate_spread < 0.002
-        until: now >= 45
+      - says: Here the sum became
+        when: abs(mean_estimate - 12 / (1 - sum_lost)) < 0.01
+      - says: for good
+        when: abs(mean_estimate - {mean_estimate}) < 0.01
+        until: now >= 50
+      - says: The sum can fall
+        when: sum_lost > 0 && mean_estimate > 12
+        percent: 30
+      - says: or grow
+        when: sum_lost < 0 && mean_estimate < 12
+        percent: 30
