@@ -39,7 +39,7 @@ internal static class FigureText
     /// <summary>Returns the entries of the legend for the links of partial views.</summary>
     public static IEnumerable<LegendEntry> LegendOf(LinkSummary links, string selected) =>
     [
-        new("stale-link", "lists a stopped node"),
+        new("stale-link", "lists a stopped node"), new("bridge-link", "unites the groups"),
         new("own-link", links.IsDirected ? $"{selected} lists" : $"link of {selected}"),
         new("incoming-link", $"lists {selected}"), new("view-link", links.IsDirected ? "lists another" : "link"),
         new("isolated", "has no link"), new("in-degree", "larger: listed by more"),

@@ -89,8 +89,6 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
 
     private static JsonObject BalanceOf(MassBalance balance)
     {
-        var unexplained = balance.Unexplained.SumValue;
-        var change = unexplained < 0 ? "destroyed" : "created";
         var parts = new JsonArray(
             PartOf("held", balance.Held.SumValue), PartOf("in flight", balance.InFlight.SumValue),
             PartOf("lost", balance.Lost.SumValue));
@@ -100,10 +98,21 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
             ["title"] = $"Sum put in: {TextOf(balance.Start.SumValue)}{copies}",
             ["due"] = (balance.Start + balance.Duplicated).SumValue,
             ["parts"] = parts,
-            ["change"] = unexplained == 0 ? "" : $"the exchanges {change} {SizeOf(unexplained)}",
+            ["change"] = ChangeOf(balance),
         };
 
         static JsonArray PartOf(string name, double amount) => new($"{name} {TextOf(amount)}", amount);
+    }
+
+    private static string ChangeOf(MassBalance balance)
+    {
+        return balance.Unexplained.SumValue switch
+        {
+            < 0 and var amount => $"the exchanges destroyed {SizeOf(amount)}",
+            > 0 and var amount => $"the exchanges created {SizeOf(amount)}",
+            _ when balance.Lost.SumValue < 0 => "it grew: negative amounts were lost",
+            _ => "",
+        };
 
         static string SizeOf(double amount) => TextOf(Math.Abs(amount)) is not "0" and var text ? text : "a trace";
     }

@@ -20,7 +20,7 @@ internal sealed class LinkPicture(LabRun run) : IStageFigure
     private const int MaxNames = 4;
 
     private readonly Dictionary<string, string> _parts = [];
-    private (LinkSummary? Links, NodeId? Selected) _described;
+    private (LinkSummary? Links, LinkSummary? Split, NodeId? Selected) _described;
 
     private LinkCensus Census => run.Cluster.ViewLinks!; // The membership has partial views.
 
@@ -51,12 +51,14 @@ internal sealed class LinkPicture(LabRun run) : IStageFigure
     public IReadOnlyDictionary<string, string> Describe()
     {
         var links = Links;
-        if (ReferenceEquals(links, _described.Links) && run.Selected == _described.Selected)
+        var split = links.IsSplit ? links : FindRecentSplit();
+        if (ReferenceEquals(links, _described.Links) && ReferenceEquals(split, _described.Split)
+            && run.Selected == _described.Selected)
         {
             return _parts;
         }
 
-        _described = (links, run.Selected);
+        _described = (links, split, run.Selected);
         _parts.Clear();
         _parts["histogram"] = HistogramOf(links).ToJsonString();
         if (Census.NodeCount > FrameBuilder.MaxWithFlights)
@@ -66,7 +68,7 @@ internal sealed class LinkPicture(LabRun run) : IStageFigure
 
         _parts["style"] = new JsonObject { ["isDirected"] = links.IsDirected, ["selected"] = run.Selected?.Index }
             .ToJsonString();
-        _parts["places"] = ListOf(links.IsSplit ? PlacesOf(links) : [], place => place).ToJsonString();
+        _parts["places"] = ListOf(split is null ? [] : PlacesOf(split), place => place).ToJsonString();
         _parts["isolated"] = ListOf(links.Isolated, node => node.Index).ToJsonString();
         WriteLinks(links);
         if (Census.NodeCount <= FrameBuilder.MaxLabelled)
@@ -86,6 +88,11 @@ internal sealed class LinkPicture(LabRun run) : IStageFigure
             && (!Links.IsSplit || Links.GroupOf[mark.InformedBy - 1] == Links.GroupOf[node.Index]);
         return isShown ? mark : mark with { InformedBy = 0, Round = 0 };
     }
+
+    // In one ring, the links that have united the groups would look like all others.
+    private LinkSummary? FindRecentSplit() =>
+        run.Narration.Figure is LinkNarrator { RecentSplit: { } split } && split.GroupOf.Count == Census.NodeCount
+            ? split : null;
 
     private void WriteLinks(LinkSummary links)
     {

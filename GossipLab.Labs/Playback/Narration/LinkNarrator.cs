@@ -23,6 +23,9 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
     // Links count as changing for this time. Groups that are apart for the same time after a heal are told.
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
 
+    // Groups that were apart for longer than a rest keep their places for this time after a link has united them.
+    private static readonly TimeSpan Reunion = TimeSpan.FromSeconds(5);
+
     // The killed nodes that others may still list.
     private ImmutableList<NodeId> _killed = [];
     private Instant _checkAt;
@@ -31,9 +34,15 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
     private string _checked = "";
     private int _groups = 1;
     private int _sent;
+    private LinkSummary? _split;
+    private Instant? _splitSince;
+    private Instant? _unitedAt;
 
     /// <summary>Whether the value was set, and no command has come since it reached all nodes.</summary>
     public bool IsAboutValue { get; private set; }
+
+    /// <summary>The links at the end of a lasting split, until shortly after its groups unite; else null.</summary>
+    public LinkSummary? RecentSplit => run.Now - _unitedAt >= Reunion ? null : _split;
 
     public (TraceStamp Stamp, Rule Rule, Tone Tone)? LastRule { get; private set; }
 
@@ -124,6 +133,7 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
         }
 
         _checked = text;
+        FollowSplit(at);
         SayForgotten(at, log);
         SayGroups(at, log);
     }
@@ -158,6 +168,23 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
             _ => Plain("whole", $"Each of the {running} nodes lists at most {Quantity.Of(links.MaxView, "other")}.",
                 "Their links connect them all."),
         };
+    }
+
+    private void FollowSplit(Instant at)
+    {
+        if (!Links.IsSplit)
+        {
+            _splitSince = null;
+            _unitedAt ??= at;
+            return;
+        }
+
+        _splitSince ??= at;
+        if (at - _splitSince >= Rest)
+        {
+            _split = Links;
+            _unitedAt = null;
+        }
     }
 
     private void SayForgotten(Instant at, RemarkLog log)

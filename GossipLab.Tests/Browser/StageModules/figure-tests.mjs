@@ -1,5 +1,7 @@
-import { Figure } from '/js/stage/figure.mjs';
+import { divideForFigure, Figure, FigureKind } from '/js/stage/figure.mjs';
 import { layOutGroups } from '/js/stage/group-layout.mjs';
+import { layOut } from '/js/stage/layouts.mjs';
+import { marksOfLinks } from '/js/stage/view-links.mjs';
 import { equal, isTrue } from './check.mjs';
 
 const Phone = { width: 390, height: 360 };
@@ -15,6 +17,22 @@ export function Groups_stand_apart_and_on_the_stage() {
       isTrue(places.every((own, other) => own === group || distanceTo(other) > 4 * r), `${what} is near another group`);
     });
   }
+}
+
+export function Twelve_estimates_keep_their_digits_on_a_low_stage() {
+  for (let height = 190; height <= 400; height += 10) {
+    const { room } = divideForFigure({ ...Phone, height }, FigureKind.Estimates, 12);
+
+    isTrue(layOut('squares', 12, room).r >= 10, `no digits at a height of ${height}`);
+  }
+}
+
+export function A_link_between_two_groups_has_its_own_mark() {
+  const figure = new Figure();
+
+  figure.apply({ links0: [1], links1: [0, 2], links2: [1], places: [0, 0, 1] }, true);
+
+  equal(marksOfLinks({ figure, badges: [0, 0, 0], count: 3 }).filter(Boolean), ['view-link', 'bridge-link']);
 }
 
 export function A_frame_changes_only_its_parts_and_a_snapshot_replaces_all() {

@@ -21,7 +21,7 @@
  * @property {string} title
  * @property {number} due          what the parts add up to under a correct rule
  * @property {[text: string, amount: number][]} parts held, in flight and lost; an amount can be negative
- * @property {string} change       what the rule has created or destroyed, or ''
+ * @property {string} change       what the rule has created or destroyed, or why a loss made the sum grow, or ''
  *
  * @typedef {{ title: string, note: string, width: number, counts: number[] }} Histogram
  */
@@ -34,6 +34,10 @@ const Margin = 6;
 const MinWidthBeside = 640;
 /** In a smaller disc, three digits and a point are hard to read, CSS px. */
 const MinRadiusOfEstimate = 16;
+/** The room of a disc that is just large enough for a text, with its name, CSS px. */
+const Cell = { width: 27, height: 42 };
+/** The chart takes the room that rows of such discs leave, up to this height, CSS px. */
+const MaxHeightBesideRows = 200;
 /** A disc that nobody lists keeps this share of the radius. */
 const MinRadiusShare = 0.45;
 
@@ -80,7 +84,7 @@ export class Figure {
     return this.#parts.get('style') ?? {};
   }
 
-  /** @returns {number[]} the group with which each node stands; empty while there is only one */
+  /** @returns {number[]} the group with which each node stands; empty from shortly after they have united */
   get places() {
     return list(this.#parts.get('places'));
   }
@@ -143,10 +147,11 @@ export const radiusOf = ({ layout, cluster }, index) => layout.r * cluster.figur
  * Divides the stage between the nodes and the panel of a figure.
  * @param {import('./layouts.mjs').Size} size
  * @param {number} kind
+ * @param {number} count the number of nodes
  * @returns {{ room: import('./layouts.mjs').Size, panel: import('./exchange-panel.mjs').Area } | null} null if the
  *   figure has no panel
  */
-export function divideForFigure(size, kind) {
+export function divideForFigure(size, kind, count) {
   const isChart = kind === FigureKind.Estimates;
   if (!isChart && kind !== FigureKind.LinksAndHistogram) return null;
   const { width, height } = size;
@@ -158,7 +163,9 @@ export function divideForFigure(size, kind) {
     return { room: { ...size, width: panel.left - Margin }, panel };
   }
   const ofChart = Math.min(height * 0.62, Math.max(160, Math.min(280, height * 0.5)));
-  const down = isChart ? ofChart : Math.min(74, height / 4);
+  const rows = Math.ceil(count / Math.floor((width - 2 * Margin) / Cell.width));
+  const spare = Math.min(MaxHeightBesideRows, height - rows * Cell.height - 2 * Margin);
+  const down = isChart ? Math.max(ofChart, spare) : Math.min(74, height / 4);
   const panel = { left: Margin, top: height - down - 2, width: width - 2 * Margin, height: down };
   return { room: { ...size, height: panel.top - 2 }, panel };
 }

@@ -35,7 +35,8 @@ export class GridPainter {
     if (key === this.#planFor) return this.plan;
     this.#planFor = key;
     const zones = scene.zones?.length === cluster.count ? scene.zones : null;
-    this.plan = planHeatGrid(cluster.count, divideForFigure(size, scene.figure)?.room ?? size, dpr, zones);
+    const room = divideForFigure(size, scene.figure, cluster.count)?.room ?? size;
+    this.plan = planHeatGrid(cluster.count, room, dpr, zones);
     this.#looks = new Uint32Array(this.plan.cells);
     this.#before = new Uint32Array(this.plan.cells);
     this.#since = new Float64Array(this.plan.cells).fill(-Infinity);

@@ -3,6 +3,8 @@ import { empty, layOut } from './layouts.mjs';
 
 /** The room that a group leaves toward its neighbors, CSS px. */
 const Gap = 6;
+/** More room between groups side by side, so that the line of a partition passes their names, CSS px. */
+const Aisle = 24;
 
 /**
  * @param {string} name ring | cloud
@@ -40,10 +42,10 @@ function arrange(name, size, rows) {
   const layout = { ...empty(name, rows.flat(2).length, size), r: Infinity, centers: [] };
   const heights = divide(size.height, rows.map(row => Math.max(...row.map(group => group.length))));
   rows.forEach((row, line) => {
-    const widths = divide(size.width, row.map(group => group.length));
+    const widths = divide(size.width - (row.length - 1) * Aisle, row.map(group => group.length));
     row.forEach((group, column) => {
       const box = { ...size, width: widths[column].length - Gap, height: heights[line].length - Gap };
-      const left = widths[column].start + Gap / 2;
+      const left = widths[column].start + column * Aisle + Gap / 2;
       const top = heights[line].start + Gap / 2;
       const own = layOut(name, group.length, box);
       layout.r = Math.min(layout.r, own.r);

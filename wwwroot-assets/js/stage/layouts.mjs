@@ -146,10 +146,21 @@ function nearestGap(layout) {
 
 /** Returns squares in which no node changes its row when text beside the stage grows or shrinks. */
 function steadySquares(n, size, order, before) {
-  const best = squares(n, size, order, Math.max(1, Math.round(Math.sqrt((n * size.width * 1.25) / size.height))));
+  const best = fittingSquares(n, size, order);
   if (!before?.columns || before.x.length !== n || before.width !== size.width) return best;
   const kept = squares(n, size, order, before.columns);
-  return kept.r >= best.r * MinShareOfKept ? kept : best;
+  const losesTexts = kept.r < MinRadiusOfFew && best.r >= MinRadiusOfFew;
+  return kept.r >= best.r * MinShareOfKept && !losesTexts ? kept : best;
+}
+
+/** Returns squares in the shape of the stage, or with one row less if only then their discs have room for a text. */
+function fittingSquares(n, size, order) {
+  const columns = Math.max(1, Math.round(Math.sqrt((n * size.width * 1.25) / size.height)));
+  const usual = squares(n, size, order, columns);
+  const rows = Math.ceil(n / columns);
+  if (usual.r >= MinRadiusOfFew || rows < 2) return usual;
+  const flatter = squares(n, size, order, Math.ceil(n / (rows - 1)));
+  return flatter.r >= MinRadiusOfFew ? flatter : usual;
 }
 
 /** @returns {Layout} */

@@ -193,7 +193,8 @@ export function drawNames(ctx, picture) {
     ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
     const text = box.text ?? nameOf(cluster.scene, index);
     ctx.lineWidth = picture.layout.isSquare ? 7 : 3; // A title hides the line of a partition.
-    if (picture.layout.name !== 'ring') ctx.strokeText(text, box.x, box.y); // hides arrows
+    const isOneRing = picture.layout.name === 'ring' && !picture.layout.centers;
+    if (!isOneRing) ctx.strokeText(text, box.x, box.y); // hides arrows
     ctx.fillText(text, box.x, box.y);
   });
 }

@@ -171,12 +171,13 @@ export class Renderer {
     if (this.mode === 'grid') {
       this.#painters.grid.prepare(picture);
       picture.partitions = [];
-      picture.panel = divideForFigure(size, cluster.scene.figure)?.panel ?? null;
+      picture.panel = divideForFigure(size, cluster.scene.figure, count)?.panel ?? null;
       return;
     }
     const old = picture.layout;
     const whole = { ...size, surround: picture.palette.surround };
-    const { room, panel } = divideForFigure(whole, cluster.scene.figure) ?? divideStage(whole, cluster.scene.items);
+    const { room, panel } = divideForFigure(whole, cluster.scene.figure, count)
+      ?? divideStage(whole, cluster.scene.items);
     picture.panel = panel;
     const places = this.#placeNodes(count, room);
     const isGrown = old.x.length !== count && this.mode === 'ring';

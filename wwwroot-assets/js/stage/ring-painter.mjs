@@ -37,7 +37,9 @@ export function discOf(picture, index, place) {
     share: cluster.shareOfBelievers(index),
     isWitness: cluster.isWitness(index),
     text: hasValue ? value : '',
-    holdsNothing: !hasValue,
+
+    // Discs of partial views differ in size. If only the large ones said "up", the others would look down.
+    holdsNothing: !hasValue && cluster.scene.figure < FigureKind.Links,
     generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,
     hasArc: false,
     gauge: gaugeOf(cluster, index),

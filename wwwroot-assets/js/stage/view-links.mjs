@@ -1,6 +1,7 @@
 /**
- * Draws the links of partial views: faint lines, dark ones for the selected node, and dashed ones to a node that has
- * stopped. A link has an arrowhead if it is directed, or if only one of its ends keeps it.
+ * Draws the links of partial views: faint lines, dark ones for the selected node, dashed ones to a node that has
+ * stopped, and thick ones between groups that have just united. A link has an arrowhead if it is directed, or if only
+ * one of its ends keeps it.
  */
 import { radiusOf } from './figure.mjs';
 import { Badge } from './frame-format.mjs';
@@ -12,6 +13,7 @@ const Looks = {
   'incoming-link': { color: 'none', share: 1, width: 1.6, dash: [] },
   'own-link': { color: 'text', share: 1, width: 1.8, dash: [] },
   'stale-link': { color: 'text', share: 0.8, width: 1.6, dash: [4, 4] },
+  'bridge-link': { color: 'accent', share: 1, width: 2.6, dash: [] },
 };
 /** The share of its color that a faint link keeps beside those of a selected node. */
 const BesideSelected = 0.5;
@@ -21,7 +23,7 @@ const BesideSelected = 0.5;
  * @returns {{ from: number, to: number, mark: string, hasHead: boolean }[]}
  */
 function linesOf({ figure, badges, count }) {
-  const { links, style: { isDirected, selected } } = figure;
+  const { links, places, style: { isDirected, selected } } = figure;
   const lines = [];
   for (const [from, peers] of links) {
     for (const to of peers.filter(peer => Number.isInteger(peer) && peer >= 0 && peer < count && from < count)) {
@@ -29,6 +31,7 @@ function linesOf({ figure, badges, count }) {
       if (isMutual && to < from) continue;
       let mark = 'view-link';
       if (badges[to] & (Badge.Down | Badge.Left)) mark = 'stale-link';
+      else if (places[from] !== places[to]) mark = 'bridge-link';
       else if (from === selected || (isMutual && to === selected)) mark = 'own-link';
       else if (to === selected) mark = 'incoming-link';
       lines.push({ from, to, mark, hasHead: !isMutual });

@@ -8,6 +8,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
+using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Tests.Services.Labs.Frames;
 
@@ -38,6 +39,17 @@ public sealed class FigureFrameTests
         Assert.Equal("the exchanges created 0.17", (string?)PartOf(run, "balance")["change"]);
         Assert.Equal("all: 171", (string?)PartOf(run, "chart")["agreed"]);
         Assert.Equal("24 nodes as lines, all as a band", (string?)PartOf(run, "chart")["note"]);
+    }
+
+    [Fact]
+    public void The_bar_says_why_a_loss_has_made_the_sum_grow()
+    {
+        var scenario = new LessonCatalog().Find("all-agree-and-all-are-wrong")!.Steps[2].Scenario with { Seed = 4 };
+
+        var balance = PartOf(RunOf(scenario, 30_000), "balance");
+
+        Assert.Equal("lost −0.317", (string?)balance["parts"]![2]![0]);
+        Assert.Equal("it grew: negative amounts were lost", (string?)balance["change"]);
     }
 
     [Fact]
@@ -83,8 +95,9 @@ public sealed class FigureFrameTests
     [Theory]
     [InlineData(4_000, "")]
     [InlineData(94_000, "00000000000000001111111111111111")]
-    [InlineData(96_000, "")]
-    public void The_halves_stand_apart_from_the_partition_until_a_node_joins_across(int timeMs, string places) =>
+    [InlineData(96_000, "00000000000000001111111111111111")]
+    [InlineData(101_000, "")]
+    public void The_halves_stand_apart_from_the_partition_until_5_s_after_a_join(int timeMs, string places) =>
         Assert.Equal(places, string.Concat(PartOf(RunOf(KeyVisits.With("split-stays"), timeMs), "places").AsArray()));
 
     [Fact]
