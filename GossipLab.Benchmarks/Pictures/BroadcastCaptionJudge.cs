@@ -118,6 +118,7 @@ internal sealed class BroadcastCaptionJudge
         Add("A link that brings a duplicate becomes a lazy link",
             _ => Spread.Copies > Spread.Deliveries && Cluster.Scenario.Payload == PlumtreeProtocol.Definition);
         Add($"Of them, {Count} got it on request", said => All.Count(GotOnRequest) == (int)said[0]);
+        Add("Several nodes have had to ask for it", _ => All.Count(node => Spread.WaitOf(node)?.HasAsked == true) > 1);
         Add("Their requests have repaired the tree",
             _ => Others.Count == 0 && CountTrees() == 1 && Holders.Exists(GotOnRequest));
         Add($"{Node} asks {Node} for the message, and for a link in the tree", said => Others.Contains(IdOf(said[0]))

@@ -230,7 +230,7 @@ public sealed class CaptionJudge
         Add($"{Node} is paused", n => Process(n[0]) is { IsUp: true, IsPaused: true });
         Add($@"{Node} (?:starts|restarts with .*? disk)\. It has {Count} and asks n\d+ to let it join",
             n => _items is null && Runs(n[0]) && ValueOf(n[0]) == n[1]);
-        Add($@"{Node} restarts\. Its data was only in memory", n => Runs(n[0]));
+        Add($@"{Node} restarts\. Its (?:data was|messages were) only in memory", n => Runs(n[0]));
         Add($@"{Node} (?:resumes|starts|restarts with .*? disk)(?:\. It asks n\d+ to let it join)?", n => Runs(n[0]));
         Add($@"{Node} asks n\d+ to let it join", n => Runs(n[0]));
         Add($"{Node} leaves", n => Process(n[0]).HasLeft);

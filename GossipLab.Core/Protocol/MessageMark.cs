@@ -19,7 +19,7 @@ public sealed record MessageMark(IReadOnlyList<(double X, double Y)> Points)
     /// <summary>A triangle that points up.</summary>
     public static MessageMark Triangle { get; } = new([(0, -1), (1, 0.8), (-1, 0.8)]) { IsUpright = true };
 
-    /// <summary>A plus sign.</summary>
+    /// <summary>A plus sign that stays upright.</summary>
     public static MessageMark Plus { get; } = new(
     [
         (0.4, -1), (0.4, -0.4), (1, -0.4), (1, 0.4), (0.4, 0.4), (0.4, 1),
@@ -27,7 +27,7 @@ public sealed record MessageMark(IReadOnlyList<(double X, double Y)> Points)
     ])
     { IsUpright = true };
 
-    /// <summary>A minus sign.</summary>
+    /// <summary>A minus sign that stays upright.</summary>
     public static MessageMark Minus { get; } = new([(1, 0.4), (-1, 0.4), (-1, -0.4), (1, -0.4)]) { IsUpright = true };
 
     /// <summary>Two triangles that meet at their tips, and turn with the flight.</summary>

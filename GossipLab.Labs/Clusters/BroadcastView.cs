@@ -1,3 +1,4 @@
+using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Protocols;
 
@@ -16,6 +17,9 @@ public sealed record BroadcastView(PayloadDefinition Payload, int Message)
 
     /// <summary>The time until the last first copy, if all running nodes have the message; otherwise null.</summary>
     public TimeSpan? TimeUntilAll { get; init; }
+
+    /// <summary>The running node of hop 1 that has the most nodes below it; null if there is none.</summary>
+    public NodeId? LargestBranch { get; init; }
 }
 
 /// <summary>What a node has of the shown message of a broadcast.</summary>

@@ -283,7 +283,7 @@ public sealed class LabRun : IStageSource
     {
         if (!History.CanExtendBranch)
         {
-            ForkNow(CommandText.Of(command));
+            ForkNow(CommandText.Of(command, Options.Payload));
         }
 
         return History.Post(command, "").At;

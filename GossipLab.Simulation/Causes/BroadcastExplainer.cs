@@ -34,7 +34,7 @@ internal sealed class BroadcastExplainer(
     {
         var name = Invariant($"message {question.Number}");
         if (census.Messages.ElementAtOrDefault((int)question.Number - 1) is not { } message
-            || message.ReceiptOf(question.Node) is null)
+            || message.ReceiptOf(question.Node) is null || IsAboutLoss(question, census, message))
         {
             return $"{question.Node} lacks {name}";
         }
@@ -47,8 +47,13 @@ internal sealed class BroadcastExplainer(
     /// <summary>Returns the answer for a node; null if its delivery is not recorded any more.</summary>
     public CauseGraph? Explain(NodeId node)
     {
-        var path = spread.ReceiptOf(node) is null ? [] : PathTo(spread, node);
-        if (path.Count == 0)
+        var isLost = IsAboutLoss(inquiry.Question, census, spread);
+        var path = isLost || spread.ReceiptOf(node) is null ? [] : PathTo(spread, node);
+        if (isLost)
+        {
+            ExplainLoss(node);
+        }
+        else if (path.Count == 0)
         {
             ExplainLack(node);
         }
@@ -69,6 +74,11 @@ internal sealed class BroadcastExplainer(
             Related = RelatedTo(node),
         };
     }
+
+    // Whether a question asks why a node lacks a message that it had before a restart.
+    private static bool IsAboutLoss(CauseQuestion question, BroadcastCensus census, BroadcastSpread message) =>
+        question.Kind == CauseQuestionKind.MissingMessage && message.ReceiptOf(question.Node) is not null
+        && !census.Has(message, question.Node);
 
     // From the author to a node that has the message.
     private static List<NodeId> PathTo(BroadcastSpread message, NodeId node)
@@ -207,6 +217,22 @@ internal sealed class BroadcastExplainer(
         }
 
         AddAbsence(cause, asker, (asked.Stamp.At, asked.Stamp.Id));
+    }
+
+    private void ExplainLoss(NodeId node)
+    {
+        var root = graph.Add(null, new CauseNode
+        {
+            Form = CauseForm.Effect, Key = "loss", Text = $"{node} has lost {Name}", At = inquiry.At, Node = node,
+        }, null);
+        var got = spread.ReceiptOf(node).GetValueOrDefault().At;
+        _summary.Add($"it had it at {CausePhrases.Time(got)}, but a broadcast keeps nothing on disk");
+        AddStall(root, node, got, inquiry.At);
+        if (_record.Commands.LastOrDefault(entry => entry.Command is RestartNode restart && restart.Node == node)
+            is { } start)
+        {
+            graph.AddCommand(root, start);
+        }
     }
 
     private void ExplainLack(NodeId node)

@@ -25,9 +25,7 @@ internal sealed partial class CauseGraphBuilder
         {
             Form = entry.Kind == TraceKind.Command ? CauseForm.Command : CauseForm.Effect,
             Key = entry.Kind == TraceKind.Command ? $"{stamp.At}" : KeyOf(entry),
-            Text = entry.Kind == TraceKind.Command
-                ? $"command: {CommandText.Of(entry.Command!)}" // The command of a command entry is never null.
-                : TextOf(entry),
+            Text = entry.Kind == TraceKind.Command ? $"command: {DescribeCommand(entry)}" : TextOf(entry),
             At = stamp.At,
             Node = stamp.Node,
             Rule = entry.Kind == TraceKind.Command ? null : what.Rule,

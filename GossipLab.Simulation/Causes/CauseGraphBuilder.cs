@@ -237,7 +237,7 @@ internal sealed partial class CauseGraphBuilder
     }, null);
 
     // The command of a command entry is never null.
-    private static string DescribeCommand(TraceEntry command) => CommandText.Of(command.Command!);
+    private string DescribeCommand(TraceEntry command) => CommandText.Of(command.Command!, _scenario.Payload);
 
     internal CauseNode AddLeaf(CauseNode effect, CauseForm form, string text) => Add(effect, new CauseNode
     {

@@ -204,6 +204,8 @@ public sealed class Inquiry
     {
         _ when !IsAboutNoValue || Question.Node.Index >= _cluster.NodeCount => null,
         { Items: { } census } => ItemQuestions.OfAnyItem(census, Question.Node)[0],
+        { Broadcasts: { Last: { } message } census } when !census.Has(message, Question.Node) =>
+            new(CauseQuestionKind.MissingMessage, Question.Node, NodeId.None, message.Message.Number),
         { Broadcasts.Last: { } message } => CauseQuestion.OfBroadcast(Question.Node, message),
         { Aggregate: not null } => CauseQuestion.OfEstimate(Question.Node),
         _ => null,

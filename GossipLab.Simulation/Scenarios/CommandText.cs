@@ -3,6 +3,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Simulation.Scenarios;
 
@@ -11,6 +12,20 @@ namespace GossipLab.Simulation.Scenarios;
 /// </summary>
 public static class CommandText
 {
+    /// <summary>
+    /// Returns the description of a command for a reader of a run. A broadcast numbers its messages itself, so the
+    /// value of one is left out.
+    /// </summary>
+    /// <param name="command">The command.</param>
+    /// <param name="payload">The payload of the run; null for the one value.</param>
+    public static string Of(ClusterCommand command, PayloadDefinition? payload) => (command, payload?.Shape) switch
+    {
+        (SetValue { Bytes: { } bytes } set, PayloadShape.Broadcast) =>
+            FormattableString.Invariant($"send a message of {bytes} B from {set.Node}"),
+        (SetValue set, PayloadShape.Broadcast) => $"send a message from {set.Node}",
+        _ => Of(command),
+    };
+
     /// <summary>Returns the description of a command, for example <c>kill n3</c>.</summary>
     /// <param name="command">The command.</param>
     public static string Of(ClusterCommand command) => command switch

@@ -96,15 +96,15 @@ internal static class FaultText
     public static string NotAnotherNode(NodeId node, int nodes) =>
         $"Enter a node from n0 to n{nodes - 1}, other than {node}.";
 
-    public static string Without(IReadOnlyList<TimedCommand> actions) =>
-        actions is [var only] ? $"without {Describe(only)}" : $"without {actions.Count} later actions";
+    public static string Without(IReadOnlyList<TimedCommand> actions, Scenario run) =>
+        actions is [var only] ? $"without {Describe(only, run)}" : $"without {actions.Count} later actions";
 
-    public static string StillToCome(IReadOnlyList<TimedCommand> actions, bool isNewBranch)
+    public static string StillToCome(IReadOnlyList<TimedCommand> actions, Scenario run, bool isNewBranch)
     {
         var lead = isNewBranch ? "This new branch repeats" : "This run still has";
         return actions is [var only]
-            ? $"{lead} a later action: {Describe(only)}."
-            : $"{lead} {actions.Count} later actions. The first is: {Describe(actions[0])}.";
+            ? $"{lead} a later action: {Describe(only, run)}."
+            : $"{lead} {actions.Count} later actions. The first is: {Describe(actions[0], run)}.";
     }
 
     public static string TakesNoValue(NodeId node) =>
@@ -119,8 +119,8 @@ internal static class FaultText
     public static string LinksChanged(int count) =>
         count == 1 ? "1 link changed" : $"{count} links changed";
 
-    private static string Describe(TimedCommand timed) =>
-        $"{CommandText.Of(timed.Command)} at {TimeText.Of(timed.At)}";
+    private static string Describe(TimedCommand timed, Scenario run) =>
+        $"{CommandText.Of(timed.Command, run.Payload)} at {TimeText.Of(timed.At)}";
 }
 
 /// <summary>The texts of the messages in flight.</summary>

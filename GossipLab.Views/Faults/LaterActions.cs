@@ -13,7 +13,7 @@ namespace GossipLab.Views.Faults;
 internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand> Own, bool IsNewBranch)
 {
     /// <summary>The notice, which names the first action.</summary>
-    public string Text => FaultText.StillToCome(Own, IsNewBranch);
+    public string Text => FaultText.StillToCome(Own, Noticed.Scenario, IsNewBranch);
 
     /// <summary>
     /// The requests for a branch without these actions. The run may have played on, so it first returns to the moment
@@ -22,7 +22,7 @@ internal sealed record LaterActions(LabView Noticed, IReadOnlyList<TimedCommand>
     public PlaybackRequest[] Removal =>
     [
         new JumpToBranch(Noticed.Timeline.Branch.Id), new JumpTo(Noticed.Now),
-        new ForkWithCommands(FaultText.Without(Own), Now: [], Planned:
+        new ForkWithCommands(FaultText.Without(Own, Noticed.Scenario), Now: [], Planned:
             [.. Noticed.Scenario.Commands.Where(timed => timed.At > Noticed.Now && !Own.Contains(timed))]),
     ];
 

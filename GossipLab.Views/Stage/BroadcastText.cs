@@ -1,3 +1,4 @@
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Links;
 
@@ -12,6 +13,9 @@ internal static class BroadcastText
     public const string Axis = "Nodes that have the shown message:";
 
     public static string SendFrom(string node) => $"Send from {node}";
+
+    public static string KillHint(NodeId node) =>
+        $"Kills {node}, which has the most nodes below it. To choose one, click it on the stage.";
 
     /// <summary>Returns what a node has of the message: <c>got message 2 from n8 at hop 3, 4 copies</c>.</summary>
     public static string Of(NodeReceipt node)

@@ -35,7 +35,7 @@ internal static class WhyText
     public const string OpenRun = "Open as run";
     public const string Stop = "Stop";
     public const string Continue = "Continue";
-    public const string NothingToTry = "Nothing to try: the answer contains no message, action or setting.";
+    public const string NothingToTry = "Nothing to try: the answer names no fault or setting that could be changed.";
     public const string Model = "model";
     public const string StillOpen = " (it may still arrive)";
     public const string Close = "Close";

@@ -65,6 +65,7 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
         CopiesEach = Shown.Spread?.CopiesPerDelivery,
         LastHop = Shown.Spread?.LastHop ?? 0,
         TimeUntilAll = Shown is { IsComplete: true, Spread: { } all } ? all.LastDeliveryAt - all.Message.At : null,
+        LargestBranch = Shown.Rows?.Branches.Where(Shown.Links.IsRunning).Cast<NodeId?>().FirstOrDefault(),
     };
 
     public NodeReceipt? ReceiptOf(NodeId node) =>

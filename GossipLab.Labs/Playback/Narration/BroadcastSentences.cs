@@ -181,17 +181,18 @@ internal static class BroadcastSentences
             return OneAtATime;
         }
 
-        return shown.IsDone ? "" : FirstRequestOf(shown, spread) ?? PruningOf(shown);
+        return shown.IsDone ? "" : RequestsOf(shown, spread) ?? PruningOf(shown);
     }
 
     private static string PruningOf(ShownBroadcast shown) =>
         shown.HasPruned && shown.Links.Styles.FirstOrDefault(style => style.IsFaint) is { } faint
             ? $"A link that brings a duplicate becomes a {faint.Name}." : "";
 
-    private static string? FirstRequestOf(ShownBroadcast shown, BroadcastSpread spread) => (
-        from node in NodesOf(shown)
-        let wait = spread.WaitOf(node).GetValueOrDefault()
-        where wait.HasAsked
-        orderby wait.Since, node.Index
-        select $"{node} has asked {wait.Peer} for it.").FirstOrDefault();
+    private static string? RequestsOf(ShownBroadcast shown, BroadcastSpread spread) =>
+        NodesOf(shown).Where(node => spread.WaitOf(node) is { HasAsked: true }).Take(2).ToList() switch
+        {
+            [] => null,
+            [var only] => $"{only} has asked {spread.WaitOf(only)?.Peer} for it.",
+            _ => "Several nodes have had to ask for it.",
+        };
 }

@@ -22,6 +22,10 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         {
             sentence = sentence with { Detail = command is KillNode ? "A crash closes connections." : "" };
         }
+        else if (facts.Broadcast is not null && command is RestartNode && !isFirstStart)
+        {
+            sentence = new StageSentence($"{node} restarts.", Tone.Alive, "Its messages were only in memory.");
+        }
         else if ((DetailOfFigure(command, node) ?? DetailOfConnections(command)) is { } detail)
         {
             sentence = sentence with { Detail = detail };

@@ -17,6 +17,7 @@ public readonly record struct HopPlace(int Row, NodeId Parent)
 public sealed class HopRows
 {
     private readonly HopPlace[] _places;
+    private NodeId[]? _branches;
 
     private HopRows(NodeId author, HopPlace[] places)
     {
@@ -32,6 +33,9 @@ public sealed class HopRows
 
     /// <summary>Number of nodes that this message had reached by then, besides its author.</summary>
     public int Deliveries { get; private init; }
+
+    /// <summary>The nodes of the second row, those with the most nodes below them first.</summary>
+    public IReadOnlyList<NodeId> Branches => _branches ??= SortBranches();
 
     /// <summary>
     /// Returns the rows by the distance from a node over strong links. Faint links count for the nodes that those do
@@ -93,4 +97,17 @@ public sealed class HopRows
 
     /// <summary>Returns the place of a node, also of one that was added later.</summary>
     public HopPlace PlaceOf(NodeId node) => node.Index < _places.Length ? _places[node.Index] : HopPlace.None;
+
+    private NodeId[] SortBranches()
+    {
+        var below = new int[_places.Length];
+        var nodes = Enumerable.Range(0, _places.Length);
+        foreach (var node in nodes.Where(node => _places[node].Row > 1).OrderByDescending(node => _places[node].Row))
+        {
+            below[_places[node].Parent.Index] += below[node] + 1;
+        }
+
+        var branches = nodes.Where(node => _places[node].Row == 1).OrderByDescending(node => below[node]);
+        return [.. branches.Select(node => new NodeId(node))];
+    }
 }

@@ -29,6 +29,17 @@ export function Discs_stay_apart_on_the_stage_and_below_their_parents() {
   }
 }
 
+export function The_sides_of_a_partition_stand_beside_each_other_in_each_row() {
+  const nodes = treeOf(26);
+  const side = nodes.map((_, index) => index).filter(index => index % 2 === 0);
+
+  const { x } = layOutHops(nodes, 26, Phone, false, side);
+
+  const isLeftOfOthers = one => nodes.every(({ row }, other) =>
+    side.includes(other) || row !== nodes[one].row || x[one] < x[other]);
+  isTrue(side.every(isLeftOfOthers), 'the sides are mixed');
+}
+
 export function The_discs_of_26_nodes_have_room_for_their_names_on_a_phone() {
   isTrue(layOutHops(treeOf(26), 26, Phone, false).r >= 10, 'the discs are too small');
 }

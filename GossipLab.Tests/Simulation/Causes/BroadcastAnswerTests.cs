@@ -38,6 +38,22 @@ public sealed class BroadcastAnswerTests
     }
 
     [Fact]
+    public void A_node_that_has_restarted_lacks_the_message_because_of_that()
+    {
+        var scenario = Healing.Then(7, new KillNode(N(7))).Then(8, new RestartNode(N(7), KeepDisk: true));
+
+        var (_, graph) = Ask(scenario, 7, 9);
+
+        Assert.Equal("n7 has lost message 4", graph.Root.Text);
+        Assert.Contains(graph.Nodes, cause => cause.Text == "command at 7.0 s: kill n7");
+        Assert.Contains(graph.Nodes, cause => cause.Text == "command at 8.0 s: restart n7 with its disk");
+    }
+
+    [Fact]
+    public void The_command_that_sends_a_message_gives_it_no_second_number() => Assert.Contains(
+        Ask(Healing, 7, 7).Graph.Nodes, cause => cause.Text == "command at 6.0 s: send a message from n0");
+
+    [Fact]
     public void A_node_that_was_not_late_is_not_blamed_on_the_crash()
     {
         var cluster = Healing.After(5.9);

@@ -83,7 +83,10 @@ public sealed record BroadcastRace(IReadOnlyList<BroadcastEntry> Entries) : IMea
     public IReadOnlyList<RaceChart> ChartsAt(IReadOnlyList<LabView?> views)
     {
         RaceChart Chart(string title, string format, Func<BroadcastResult, double> read) =>
-            new(title, [.. Entries.Zip(views, (entry, view) => BarOf(entry, view, read(entry.Result), format))]);
+            new(title, [.. Entries.Zip(views, (entry, view) => BarOf(entry, view, read(entry.Result), format))])
+            {
+                Full = Entries.Max(entry => read(entry.Result)),
+            };
 
         return
         [

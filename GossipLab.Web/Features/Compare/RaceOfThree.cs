@@ -18,7 +18,11 @@ public sealed record RaceCase(string Key, string Label, string Description, Scen
 /// <summary>One number of each protocol of a race.</summary>
 /// <param name="Title">The name of the number.</param>
 /// <param name="Bars">The numbers with their labels and texts.</param>
-public sealed record RaceChart(string Title, IReadOnlyList<(string Label, double Number, string Text)> Bars);
+public sealed record RaceChart(string Title, IReadOnlyList<(string Label, double Number, string Text)> Bars)
+{
+    /// <summary>The number of a full bar, unless one of the bars is longer. Default 0.</summary>
+    public double Full { get; init; }
+}
 
 /// <summary>The measured runs of one case.</summary>
 public interface IMeasuredRace

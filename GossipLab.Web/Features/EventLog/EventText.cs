@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 
@@ -9,16 +10,21 @@ namespace GossipLab.Web.Features.EventLog;
 /// <summary>Describes events in plain words. The subject is always a node, never the cluster as a whole.</summary>
 internal static class EventText
 {
+    /// <summary>Returns an event of a run without a broadcast as a sentence.</summary>
+    public static string Of(TraceEntry entry) => Of(entry, null);
+
     /// <summary>
     /// Returns the event as a sentence, for example <c>n4 has no answer from n3 and asks helpers</c>.
     /// </summary>
-    public static string Of(TraceEntry entry)
+    /// <param name="entry">The event.</param>
+    /// <param name="payload">The payload of its run; null for the one value.</param>
+    public static string Of(TraceEntry entry, PayloadDefinition? payload)
     {
         return entry.Kind switch
         {
             TraceKind.Command when entry.Command is PutKey { IsOfLoad: true } or SetValue { IsOfLoad: true } =>
-                $"Load: {CommandText.Of(entry.Command)}",
-            TraceKind.Command => $"You: {CommandText.Of(entry.Command!)}", // A command entry always has its command.
+                $"Load: {CommandText.Of(entry.Command, payload)}",
+            TraceKind.Command => $"You: {CommandText.Of(entry.Command!, payload)}", // It always has its command.
             TraceKind.Sent => $"{entry.Flight.From} sends {MessageText.Of(entry.Message)} to {entry.Flight.To}",
             TraceKind.Arrived => $"{entry.Flight.To} gets {MessageText.Of(entry.Message)} from {entry.Flight.From}",
             TraceKind.Lost => Lost(entry),

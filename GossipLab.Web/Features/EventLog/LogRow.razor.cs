@@ -2,6 +2,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.EventLog;
@@ -24,6 +25,12 @@ public sealed partial class LogRow
     /// <summary>Raised when the visitor asks why the event happened. Without a handler the button is hidden.</summary>
     [Parameter]
     public EventCallback<CauseQuestion> WhyAsked { get; set; }
+
+    /// <summary>The payload of the run; null for the one value.</summary>
+    [Parameter]
+    public PayloadDefinition? Payload { get; set; }
+
+    private string Text => EventText.Of(Entry, Payload);
 
     private string Kind => LogFilter.KindOf(Entry).ToString().ToLowerInvariant();
 

@@ -85,9 +85,17 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
     public bool IsUp(NodeId node) => session.View.IsUp(node);
 
-    /// <summary>Kills a random running node. The selected node is killed only if no other node runs.</summary>
+    /// <summary>
+    /// Kills a random running node. The selected node is killed only if no other node runs. In a broadcast most nodes
+    /// are leaves, whose death shows nothing, so it takes the largest branch.
+    /// </summary>
     public Task KillRandomAsync()
     {
+        if (session.View.Broadcast?.LargestBranch is { } branch)
+        {
+            return ExecuteAsync(NodeActionKind.Kill, branch);
+        }
+
         var others = session.View.NodeRows
             .Where(node => node.Process == ProcessState.Running && node.Id != Chosen()).ToArray();
         return ExecuteAsync(NodeActionKind.Kill,

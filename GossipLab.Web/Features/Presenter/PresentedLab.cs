@@ -44,7 +44,7 @@ public sealed class PresentedLab(Lab lab) : IPresentable
             var view = lab.View;
             var ahead = view.Scenario.Commands.Where(timed => timed.At > view.Now).Take(MaxAhead)
                 .Select(timed => new SpeakerNote(PresenterText.At(TimeText.Of(timed.At)),
-                    CommandText.Of(timed.Command)));
+                    CommandText.Of(timed.Command, view.Scenario.Payload)));
             var sentence = LibraryText.FindDescription(view.Scenario);
             return
             [
@@ -58,7 +58,7 @@ public sealed class PresentedLab(Lab lab) : IPresentable
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Chapters =>
-        [PresenterText.Start, .. Commands.Select(timed => CommandText.Of(timed.Command))];
+        [PresenterText.Start, .. Commands.Select(timed => CommandText.Of(timed.Command, lab.View.Scenario.Payload))];
 
     /// <inheritdoc/>
     public int Chapter => Commands.Count(timed => timed.At <= lab.View.Now);

@@ -81,8 +81,8 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
 
     private static string Whole(Instant at) => at.Milliseconds.ToString("0", CultureInfo.InvariantCulture);
 
-    private static string TextOf(TimedCommand pin) =>
-        TimelineText.Pin(UiSentence.Of(CommandText.Of(pin.Command)).TrimEnd('.'), TimeText.Of(pin.At));
+    private string TextOf(TimedCommand pin) => TimelineText.Pin(
+        UiSentence.Of(CommandText.Of(pin.Command, View.Scenario.Payload)).TrimEnd('.'), TimeText.Of(pin.At));
 
     private static string TextOf(TickKind kind) => kind switch
     {

@@ -95,7 +95,7 @@ export function drawBroadcastLinks(ctx, picture) {
 
   drawLines(ctx, picture, plan.faint, { color: blend('none', 0.42), width: Math.min(1, width), dash: [3, 3] });
   drawLines(ctx, picture, plan.strong.filter(ends => !isTreeLink(ends)),
-    { color: blend('none', 0.15 + 0.6 * crowd), width: Math.max(0.6, width * 0.7 * crowd) });
+    { color: blend('none', 0.35 + 0.4 * crowd), width: Math.max(0.6, width * 0.7 * crowd) });
   drawLines(ctx, picture, plan.strong.filter(isTreeLink),
     { color: blend('none', head > 0 ? 0.9 : 0.5), width: hasCycles ? width * 0.8 : width });
   drawLines(ctx, picture, plan.heard, { color: blend('suspect', 0.75), width: Math.min(1.2, width), dash: [5, 4] });

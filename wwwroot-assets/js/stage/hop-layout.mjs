@@ -18,6 +18,8 @@ const MinGapInCloud = 4;
 const LineStep = 2.1;
 /** The room above the nodes without a hop, as a share of that between other rows. */
 const GapWithoutArrows = 0.5;
+/** The room below them, for the names of those that are down, CSS px. */
+const RoomForNames = 6;
 /** Rows are no further apart than this, CSS px. */
 const MaxGapPx = 170;
 /** From this width on, the names of the rows have one line, CSS px. */
@@ -31,16 +33,18 @@ export const countersHeightOf = size => (size.height < 300 ? 22 : 38) + (size.su
  * @param {number} count the number of places
  * @param {import('./layouts.mjs').Size} size
  * @param {boolean} isCloud
+ * @param {number[]} side the nodes on one side of a partition. They stand at the left, so that one line parts them.
  * @returns {import('./layouts.mjs').Layout}
  */
-export function layOutHops(nodes, count, size, isCloud) {
+export function layOutHops(nodes, count, size, isCloud, side = []) {
   const layout = empty(isCloud ? 'cloud' : 'hops', count, size);
   const isWide = size.width >= MinWideWidth;
   const left = isWide ? 62 : 26;
   const width = Math.max(20, size.width - left - (isWide ? 24 : 7));
-  const height = Math.max(20, size.height - countersHeightOf(size) - 12);
-  const wanted = spreadLeaves(nodes, count);
+  const wanted = besideEachOther(spreadLeaves(nodes, count), side);
   const rows = rowsOf(nodes, wanted);
+  const below = !isCloud && rows.at(-1)?.row < 0 ? RoomForNames : 0;
+  const height = Math.max(20, size.height - countersHeightOf(size) - 12 - below);
   const linesOf = (members, r) => Math.ceil(members.length / Math.max(1, Math.floor((width * RadiusShare) / r)));
   const thicknessOf = (members, r) => r * (2 + LineStep * (linesOf(members, r) - 1));
   // The links within the last row hang below it.
@@ -63,7 +67,7 @@ export function layOutHops(nodes, count, size, isCloud) {
   let top = 8 + (roomOf(r) - gap * allGaps) / 2;
   layout.bands = rows.map(({ row, members }, order) => {
     const lines = linesOf(members, r);
-    const shares = members.map((index, place) => (row > 0 ? wanted[index] : (place + 0.5) / members.length));
+    const shares = members.map(index => wanted[index]);
     const pitch = Math.min(r / RadiusShare / lines, (width - 2 * r) / Math.max(1, members.length - 1));
     keepApart(shares.map(share => share * width), pitch, r, width - r).forEach((x, place) => {
       layout.x[members[place]] = left + x;
@@ -102,10 +106,19 @@ function spreadLeaves(nodes, count) {
   const shares = new Float64Array(count).fill(0.5);
   const leaves = order.filter(index => children[index].length === 0);
   leaves.forEach((index, place) => { shares[index] = (place + 0.5) / leaves.length; });
-  for (const index of order.toReversed().filter(one => children[one].length > 0)) {
+  for (const index of order.toReversed().filter(one => children[one].length > 0 && hasParent(one))) {
     shares[index] = (shares[children[index][0]] + shares[children[index].at(-1)]) / 2;
   }
+  const apart = indexes.filter(index => !(nodes[index]?.row >= 0));
+  apart.forEach((index, place) => { shares[index] = (place + 0.5) / apart.length; });
   return shares;
+}
+
+/** Returns the shares with one side of a partition at the left, and room for each side by its number of nodes. */
+function besideEachOther(shares, side) {
+  const left = new Set(side);
+  const border = left.size / Math.max(1, shares.length);
+  return shares.map((share, index) => (left.has(index) ? share * border : border + share * (1 - border)));
 }
 
 /** Returns the rows that have nodes, from the top, each with its nodes from the left. */

@@ -198,7 +198,7 @@ export class Renderer {
     const zones = scene.zones?.length === count ? scene.zones : null;
     const isTiled = this.mode === 'ring' && hasTiles(scene);
     if (scene.isBroadcast && this.#layoutName === 'auto') {
-      return layOutHops(broadcast.nodes, count, room, this.mode === 'cloud');
+      return layOutHops(broadcast.nodes, count, room, this.mode === 'cloud', scene.partitions[0]?.side);
     }
     if (scene.drawing && this.#layoutName === 'auto') {
       const drawn = layOutDrawn(count, room, scene.drawing, zones);

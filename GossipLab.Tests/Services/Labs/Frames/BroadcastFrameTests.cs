@@ -35,6 +35,19 @@ public sealed class BroadcastFrameTests
     public void A_node_that_a_finished_message_has_not_reached_is_in_no_row_of_a_hop() =>
         Assert.Equal(-1, RowsOf(NodesOf(RunOf(Tree, 5_900)))[12]);
 
+    [Theory]
+    [InlineData(26)]
+    [InlineData(200)]
+    [InlineData(1_000)]
+    public void The_death_of_the_largest_branch_breaks_a_tree_of_any_size(int nodes)
+    {
+        var formed = Tree with { Nodes = nodes, Commands = [.. Tree.Commands.Take(2)] };
+        var kill = new KillNode(RunOf(formed, 3_900).Narration.Broadcast!.Shown.Rows!.Branches[0]);
+        var broken = formed with { Commands = [.. formed.Commands, new(Ms(4_000), kill), Tree.Commands[3]] };
+
+        Assert.InRange(RunOf(broken, 4_900).Cluster.Spread.Informed, 1, 0.95 * nodes);
+    }
+
     [Fact]
     public void The_arrows_of_a_repair_are_marked()
     {
