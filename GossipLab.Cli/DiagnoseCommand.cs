@@ -92,6 +92,7 @@ internal static class DiagnoseCommand
         {
             verdict = NameOf(diagnosis.Verdict),
             summary = diagnosis.Summary,
+            coverage = diagnosis.Coverage,
             notes = diagnosis.Notes,
             state = diagnosis.State is not { } state ? null : new
             {

@@ -13,6 +13,7 @@ internal static class DiagnosisReport
     {
         var text = new StringBuilder();
         var log = diagnosis.Log;
+        text.Append(diagnosis.Coverage is { } coverage ? Line(coverage) : "");
         text.Append(diagnosis.State is { } state ? Line(state.Text) : "");
         text.Append(diagnosis.Causes.Count == 0 ? Line(diagnosis.Summary) : "");
         text.AppendJoin("", diagnosis.Interruptions.Select(one => Line($"Effect: {one.Text}")));

@@ -38,6 +38,9 @@ public sealed record ClusterDiagnosis
     /// <summary>All incidents, with a cause or without, in the order of their start.</summary>
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
+    /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
+    public string? Coverage { get; init; }
+
     /// <summary>Who is missing at the end of the logs; null if they have no events.</summary>
     public EndState? State { get; init; }
 
@@ -137,6 +140,7 @@ public sealed record ClusterDiagnosis
                     .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
             Others = [.. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))],
+            Coverage = LogCoverage.Describe(facts),
             State = WithRemarks(facts, causes, state),
             Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
             Outages = facts.AllOutages,

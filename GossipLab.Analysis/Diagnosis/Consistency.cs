@@ -46,7 +46,8 @@ internal static class Consistency
         }
 
         var refusing = facts.Authors.Except(state.Absent.Select(one => one.Member))
-            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)).ToList();
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            .Where(member => !LastLines.MayBeFailed(facts, member)).ToList();
         if (Recoveries.DescribeWait(facts, refusing, state.Absent) is not null)
         {
             return null;
@@ -54,8 +55,8 @@ internal static class Consistency
 
         var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal).Kind);
         var needed = refusals.Contains(LogEventKind.Unavailable) ? 1 : MinMissingOfMajority;
-        return state.Absent.Count < needed
-            ? "Nodes still refuse commands, and the members that are known to be missing do not explain that." : null;
+        return state.Absent.Count >= needed ? null : $"Nodes still refused commands{LastLines.AsOf(facts, refusing)}, "
+            + "and the members that are known to be missing do not explain that.";
     }
 
     /// <summary>Returns whether an outage is a further report of a process that has ended for good.</summary>

@@ -7,6 +7,9 @@ internal static class EndGroups
     private const int MaxCompared = 8;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
 
+    // The members of one rolling restart are away for similar times.
+    private static readonly TimeSpan MaxDifference = TimeSpan.FromSeconds(30);
+
     /// <summary>Returns the first end, and those that came together with it or in turn after it.</summary>
     public static List<ProcessEnd> Narrow(LogFacts facts, List<ProcessEnd> group)
     {
@@ -26,7 +29,8 @@ internal static class EndGroups
         }
 
         var turns = ends.TakeWhile((end, place) => end.Restart is not null
-            && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(ends[..(place + 1)])).ToList();
+            && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(ends[..(place + 1)])
+            && !((end.Until - end.Start - (ends[0].Until - ends[0].Start))?.Duration() > MaxDifference)).ToList();
         return turns.Count >= ManyMembers ? turns : together;
     }
 

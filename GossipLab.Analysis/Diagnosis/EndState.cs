@@ -44,6 +44,9 @@ public enum Absence
 
     /// <summary>It runs, but some have yet to clear their verdict on it.</summary>
     StillFlagged,
+
+    /// <summary>It had left, but it ran later, or no log covers the time since. It may be back.</summary>
+    LeftEarlier,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -76,9 +79,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         List<AbsentMember> absent =
         [
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
+                    .OrderBy(outage => !Onsets.HasCredibleWitness(facts, outage))
                     .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted))
                     .Append(FindLeave(facts, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
-                .OfType<AbsentMember>(),
+                .OfType<AbsentMember>().Select(one => LastLines.Check(facts, one)),
         ];
 
         // A contact that refuses connections is known only from the failed attempts to reach it.
@@ -99,8 +103,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
                 .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
         ];
-        var sentences = absent.GroupBy(one => (one.Kind, MayRun: MayRun(facts, causes, one)))
-            .OrderBy(same => same.Key).Select(same => Describe(facts, [.. same], same.Key.MayRun))
+        var sentences = AbsenceSentences.Describe(facts, absent, one => MayRun(facts, causes, one))
             .DefaultIfEmpty(DescribeNobody(facts));
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
@@ -116,25 +119,26 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
         text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
-        text = string.Join(' ', LoneVerdicts.DescribeView(facts, absent).Prepend(text));
+        text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));
+        text = string.Join(' ', LastLines.DescribeReturns(facts, causes, absent).Prepend(text));
         if (awake.Length > 0)
         {
             text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";
         }
 
-        var refusal = $"refuse{(refusing.Length == 1 ? "s" : "")} commands";
         if (refusing.Length == 0 || facts.Log.IsFiltered)
         {
             return new EndState(facts.End, absent, text);
         }
 
+        text = $"{text} {LastLines.DescribeRefusal(facts, refusing)}";
         if (Recoveries.DescribeWait(facts, refusing, absent) is { } wait)
         {
-            return new EndState(facts.End, absent, $"{text} {facts.NamesOf(refusing)} {refusal}. {wait}");
+            return new EndState(facts.End, absent, $"{text} {wait}");
         }
 
         var remarks = FindRemarks(facts, causes, absent, refusing);
-        text = $"{text} {facts.NamesOf(refusing)} {refusal}. {string.Join(' ', remarks)}";
+        text = $"{text} {string.Join(' ', remarks)}";
         return new EndState(facts.End, absent, text) { MayLackMembers = true };
     }
 
@@ -283,8 +287,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         return back?.At > outage.To ? back : null;
     }
 
-    // A member that is cut off can end without a line. Without probes, all logs then end long before they are read.
-    private static bool HasFallenSilent(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last
+    /// <summary>Returns whether a log ends early. Without probes, all logs end long before they are read.</summary>
+    internal static bool HasFallenSilent(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last
         > (facts.Log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue);
 
     private static IEnumerable<string> DescribeSilence(
@@ -416,81 +420,4 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)
         || facts.Log.Rejoins.Any(one => one.Author == member)
         || facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Refutation, TimeSpan.MinValue));
-
-    private static string Describe(LogFacts facts, List<AbsentMember> same, bool mayRun)
-    {
-        var isOne = same.Count == 1;
-        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
-        if (same[0].Kind == Absence.Silent
-            && Recoveries.HaveRestoredMajority(facts, [.. same.Select(absent => absent.Member)]))
-        {
-            var who = isOne ? $"{names} seems to run" : $"at least one of {names} runs";
-            return $"the majority is back, so {who} again, if these are the logs of all nodes";
-        }
-
-        if (same[0].Kind == Absence.Silent)
-        {
-            var last = same.Select(absent => absent.Since).MaxBy(since => since.At);
-            return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down";
-        }
-
-        if (same[0].Kind == Absence.Disputed)
-        {
-            var listers = facts.AllOutages.Where(outage => same.Exists(absent => absent.Member == outage.Member))
-                .Where(outage => LoneVerdicts.IsOutdated(facts, outage)).SelectMany(outage => outage.Listers);
-            return $"{names} had answered again, but {facts.NamesOf([.. listers.Distinct().Order()])} still took "
-                + $"{(isOne ? "it" : "them")} for failed, which no other member confirmed";
-        }
-
-        var word = facts.Log.Program.FailedWord;
-        var accusers = same.Select(absent => LoneVerdicts.FindLoneAccuser(facts, absent.Member)).Distinct();
-        var (one, several) = same[0].Kind switch
-        {
-            Absence.ListedAsFailed when accusers.ToList() is [{ } accuser] =>
-                ($"is {word} by {facts.NameOf(accuser)}", $"are {word} by {facts.NameOf(accuser)}"),
-            Absence.Down when mayRun => ("seems to be down", "seem to be down"),
-            Absence.Down => ("is down", "are down"),
-            Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>
-                ("is not reached", "are not reached"),
-            Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
-            Absence.ListedAsFailed => ($"is {word}", $"are {word}"),
-            Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
-            Absence.Replaced => ("is back under a new id", "are back under new ids"),
-            Absence.NotRejoined =>
-                ("was started again, but has not rejoined", "were started again, but have not rejoined"),
-            Absence.Suspected => ("may still be suspected", "may still be suspected"),
-            Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
-            Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),
-            Absence.FailedInSecondPool =>
-                ("is listed as failed in the WAN pool", "are listed as failed in the WAN pool"),
-            Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
-            _ => ("has left or was shut down", "have left or were shut down"),
-        };
-        var times = same.ConvertAll(absent => DescribeStart(facts, absent));
-        if (times.Distinct().Count() == 1)
-        {
-            return $"{names} {(isOne ? one : several)} ({times[0]})";
-        }
-
-        var dated = same.Zip(times, (absent, time) => $"{facts.NameOf(absent.Member)} ({time})");
-        return $"{LogFacts.List([.. dated])} {several}";
-
-        bool WritesOn(int member) => facts.Log.Members[member].HasLog && !HasFallenSilent(facts, member);
-    }
-
-    private static string DescribeStart(LogFacts facts, AbsentMember absent)
-    {
-        if (absent.Kind == Absence.Removed)
-        {
-            return $"by {LogTime.Write(absent.Since.At)}";
-        }
-
-        if (absent.Kind is Absence.Replaced or Absence.NotRejoined
-            || Onsets.FindEarlierMiss(facts, absent.Member, absent.Since.At) is not { } missed)
-        {
-            return $"{absent.Since}";
-        }
-
-        return $"{absent.Since}; missed already at {LogTime.Write(missed)}, and not back since";
-    }
 }

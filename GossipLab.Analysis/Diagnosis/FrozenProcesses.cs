@@ -140,8 +140,8 @@ internal static class FrozenProcesses
         var duration = LogFacts.Count(Math.Max(1, seconds), "second");
         var evidence = new List<LogEvidence>
         {
-            facts.Cite($"{LogFacts.Count(outage.Accusers.Count, "member")} got no answer from {name} between "
-                + $"{LogTime.Write(outage.From)} and {LogTime.Write(outage.End)}.",
+            facts.Cite($"{LogFacts.Count(outage.Accusers.Count, "member")} got no answer from {name} "
+                + $"{LogTime.Write(outage.From, outage.End)}.",
                 found => found.Subject == member && outage.Contains(found.At) && found.Kind == LogEventKind.Suspicion),
         };
         if (!LogCoverage.BeginsLate(facts, outage) && SilenceAround(facts.Log.Members[member], outage) is { } silence)

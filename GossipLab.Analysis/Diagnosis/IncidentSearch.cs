@@ -172,11 +172,12 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             [_, _, ..] => $" {outages.Length} times",
             [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard => " while there was no majority",
-            [{ IsOpen: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
+            [{ IsOpen: false, IsEndUnreported: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
             _ => "",
         };
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
-        var title = $"{facts.NameOf(member)} was {what}{pool}{extent}. The logs do not tell why.";
+        var byWhom = DividedViews.ByWhom(facts, outages);
+        var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. The logs do not tell why.";
         var advice = OpenQuestions.NextStep(facts, [member]);
         var first = LogTime.Write(facts.Log.Members[member].First.GetValueOrDefault());
         if (LogCoverage.BeginsLate(facts, outages[0]) && first != LogTime.Write(outages[0].From))
@@ -202,13 +203,21 @@ internal sealed class IncidentSearch(LogFacts facts)
             title += $" It was removed at {LogTime.Write(removal.At)}, by force-leave or automatically.";
         }
 
+        var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End);
+        if (!isOpen && outages[^1].IsEndUnreported)
+        {
+            title += $" It ran at {LogTime.Write(outages[^1].End)}, but no line of {facts.NamesOf(listers)} takes the "
+                + "verdict back.";
+            period = period with { Until = null, LastSeen = outages[^1].To };
+        }
+
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = title,
             Advice = advice,
             From = outages[0].From,
             To = outages[^1].To,
-            Period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End),
+            Period = period,
             Outages = outages,
             For =
             [

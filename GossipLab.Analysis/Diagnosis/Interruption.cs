@@ -43,6 +43,7 @@ internal static class InterruptionSearch
             .Where(one => one.Kind is Absence.ListedAsFailed or Absence.Silent or Absence.Unreached)
             .Where(one => facts.End - facts.Log.Members[one.Member].Last > SameEnd).ToList();
         var doubted = silent.Where(one => one.Kind != Absence.Unreached).Select(one => one.Member).ToHashSet();
+        doubted.UnionWith(facts.Authors.Where(member => LastLines.MayBeFailed(facts, member)));
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
@@ -323,12 +324,12 @@ internal static class InterruptionSearch
         var have = all.Members.Count == 1 ? "has" : "have";
         var process = all.Members.Count == 1 ? "its process has" : "their processes have";
         var limit = all.Members.All(member => silent.Exists(one => one.Member == member))
-            ? $" unless {process} ended" : "";
+            ? $" unless {process} ended" : LastLines.AsOf(facts, all.Members);
         var since = LogTime.Write(all.From);
         if (latest - all.From > Moment)
         {
-            return $"{whole}{facts.NamesOf(all.Members)} refuse commands, still going on{limit}. The first began at "
-                + $"{since}, the last at {LogTime.Write(latest)}.";
+            return $"{whole}{facts.NamesOf(all.Members)} have refused commands, still going on{limit}. The first "
+                + $"began at {since}, the last at {LogTime.Write(latest)}.";
         }
 
         return $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on{limit}.";
@@ -392,7 +393,8 @@ internal static class InterruptionSearch
         var end = all switch
         {
             { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
-            { IsOngoing: true } => ". No line tells of a new one, so that seems to be still going on.",
+            { IsOngoing: true } => ". No line tells of a new one, so that seems to be still going on"
+                + $"{LastLines.AsOf(facts, all.Members)}.",
             _ => ". No line tells when that ended.",
         };
         var view = all.Members.Count == 1 ? "its own view" : "their own view";
@@ -408,8 +410,9 @@ internal static class InterruptionSearch
         {
             { Until: { } until } => $"{start}, and found one at {LogTime.Write(until)}. Requests that need a server "
                 + "failed there meanwhile.",
-            { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on. Requests that "
-                + "need a server fail there, such as writes and lookups without a cache.",
+            { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"
+                + $"{LastLines.AsOf(facts, all.Members)}. Requests that need a server fail there, such as writes and "
+                + "lookups without a cache.",
             _ => $"{start}, so requests that need one failed there. No line tells when that ended.",
         };
     }

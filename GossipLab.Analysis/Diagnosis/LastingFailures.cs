@@ -30,7 +30,8 @@ internal static class LastingFailures
         var named = incidents.SelectMany(incident => incident.Affected).ToHashSet();
         var unnamed = state.Absent.Where(one => !named.Contains(one.Member))
             .Where(one => one.Kind is Absence.Down or Absence.ListedAsFailed or Absence.Removed or Absence.Unreached)
-            .Select(one => facts.OutagesOf(one.Member).LastOrDefault(outage => IsLasting(facts, outage)))
+            .Select(one => facts.OutagesOf(one.Member)
+                .LastOrDefault(outage => IsLasting(facts, outage) || FindFutileStart(facts, outage) is not null))
             .OfType<LogOutage>();
         return [.. unnamed.Take(MaxIncidents).Select(outage => Describe(facts, outage))];
     }
@@ -41,6 +42,19 @@ internal static class LastingFailures
         && OwnLines.FindFinalShutdown(facts, outage.Member) is null
         && facts.Next(outage.Member, LogEventKind.Started, outage.From) is null;
 
+    // The incident of a restart is over with the start, also if the others never see the new process.
+    private static LogEvent? FindFutileStart(LogFacts facts, LogOutage outage)
+    {
+        if (outage is not { IsOpen: true, First.IsSecondPool: false } || !facts.Log.Program.ReportsProbes
+            || facts.Log.Members[outage.Member].IsRenamed)
+        {
+            return null;
+        }
+
+        var last = facts.By(outage.Member, outage.From, facts.End).LastOf(OwnLines.IsStartOrStop);
+        return last is { Kind: LogEventKind.Started } start && facts.End - start.At > Ending ? start : null;
+    }
+
     private static bool IsStillWriting(LogFacts facts, int member) =>
         facts.End - facts.Log.Members[member].Last <= Ending;
 
@@ -50,9 +64,13 @@ internal static class LastingFailures
         var name = facts.NameOf(member);
         var what = outage.First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
         var silence = facts.Log.Members[member].Last is { } last ? $" Its log ends at {LogTime.Write(last)}." : "";
+        var byWhom = DividedViews.ByWhom(facts, [outage]);
+        var rest = FindFutileStart(facts, outage) is { } start
+            ? $", and no line ends that, although it was started again at {LogTime.Write(start.At)}."
+            : $", and has not come back.{silence} The logs do not tell whether it still runs.";
         return new LikelyCause(FaultKind.Unknown, [member])
         {
-            Title = $"{name} was {what}, and has not come back.{silence} The logs do not tell whether it still runs.",
+            Title = $"{name} was {what}{byWhom}{rest}",
             Advice = $"Look whether the process of {name} runs, and then whether the others reach it.",
             From = outage.From,
             To = outage.To,

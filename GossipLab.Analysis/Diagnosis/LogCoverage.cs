@@ -7,6 +7,30 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class LogCoverage
 {
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Short = TimeSpan.FromMinutes(2);
+
+    /// <summary>Says which time all logs cover, if one lacks its start and begins late; otherwise null.</summary>
+    public static string? Describe(LogFacts facts)
+    {
+        var cut = facts.Authors.Where(member => !HasStart(facts, member)).ToList();
+        if (cut.Count == 0)
+        {
+            return null;
+        }
+
+        var latest = cut.MaxBy(member => facts.Log.Members[member].First);
+        var from = facts.Log.Members[latest].First.GetValueOrDefault();
+        if (facts.End - from > Short && !(facts.AllOutages is [var first, ..] && first.From < from + Detection))
+        {
+            return null;
+        }
+
+        var period = $"the time from {LogTime.Write(from)} on";
+        return facts.OnlyAuthor >= 0
+            ? $"This log seems to be an excerpt: it has only {period}. Give whole logs, from well before the problem."
+            : $"These logs seem to be excerpts: only {period}, when that of {facts.NameOf(latest)} begins, is "
+                + "covered by all. Give whole logs, or cut all at the same time, well before the problem.";
+    }
 
     /// <summary>Returns whether a member has a log that begins after a time. An empty one does not.</summary>
     public static bool BeginsAfter(LogMember member, TimeSpan at) => member.First > at;
@@ -25,6 +49,20 @@ internal static class LogCoverage
     /// <summary>Returns whether the log of a member begins only after it was first missed.</summary>
     public static bool BeginsLate(LogFacts facts, LogOutage outage) =>
         BeginsAfter(facts.Log.Members[outage.Member], outage.From);
+
+    /// <summary>Returns whether a log has a suspicion with the lines about its connection, which precede it.</summary>
+    public static bool CoversProbe(LogFacts facts, LogOutage outage) => facts
+        .About(outage.Member, outage.From, outage.To).Any(found => found.Kind == LogEventKind.Suspicion
+            && facts.Log.Members[found.Author].First < found.At);
+
+    // A log that begins with a restart lacks the run before it.
+    private static bool HasStart(LogFacts facts, int member)
+    {
+        var start = facts.By(member).FirstOf(found =>
+            found.Kind == LogEventKind.Started || (found.Kind == LogEventKind.Joined && found.Subject == member));
+        return facts.Starts.BeginsLog(start)
+            && !facts.Restarts.Any(restart => restart.Author == member && facts.Starts.BeginsLog(restart));
+    }
 
     // A pause that the member reports, or a connection that its machine accepts, needs no silence to show a freeze.
     private static bool CoversFreezes(LogFacts facts, LikelyCause cause) =>

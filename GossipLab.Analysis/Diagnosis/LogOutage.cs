@@ -79,6 +79,9 @@ public sealed class LogOutage
     /// <summary>Whether a program that also reports returns has listed it as failed.</summary>
     internal bool IsListed { get; private set; }
 
+    /// <summary>Whether only others have seen it again, and none of those that listed it as failed.</summary>
+    internal bool IsEndUnreported { get; private set; }
+
     /// <summary>Finds the outages of all members, in the order of their start.</summary>
     /// <param name="log">The events.</param>
     public static IReadOnlyList<LogOutage> Find(ClusterLog log)
@@ -146,6 +149,7 @@ public sealed class LogOutage
         var joins = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Joined);
         var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
         var conflicts = new EventIndex(log, one => one.Subject, one => one.Kind == LogEventKind.AddressConflict);
+        var end = log.Members.Max(member => member.Last);
         foreach (var outage in returned)
         {
             var latest = outage.End + NewFault;
@@ -156,10 +160,16 @@ public sealed class LogOutage
             var isMissedLater = outage._listers.Any(lister => log.Members[lister].Last > latest)
                 || conflicts.Of(outage.Member, outage.End - Moment, latest)
                     .Any(found => outage._listers.Contains(found.Author));
-            if (!(join <= latest) && (isMissedLater || (outage._hasRunOn && IsFoundByNewcomer(outage))))
+            var isUnreported = outage._hasRunOn || outage._listers.Select(lister => log.Members[lister].Last)
+                .Any(last => last > outage.End + Moment && end - last <= NewFault);
+            var isReportedLater = log.Program.ReportsProbes && join > outage.End + Moment;
+            var staysFailed = isMissedLater || (isUnreported && IsFoundByNewcomer(outage));
+            if (join <= latest ? isReportedLater : staysFailed)
             {
                 outage.ReturnedAt = join;
             }
+
+            outage.IsEndUnreported = log.Program.ReportsProbes && join is null && !outage.IsOpen;
         }
 
         // A process that starts lists the members of its own side.

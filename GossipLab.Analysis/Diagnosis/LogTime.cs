@@ -54,6 +54,10 @@ internal static class LogTime
     /// <summary>Returns whether a time comes from a line with a year.</summary>
     public static bool HasYear(TimeSpan time) => time.Days >= FirstDayWithYear;
 
+    /// <summary>Returns "between" two times of day, or "at" one if they read the same.</summary>
+    internal static string Write(TimeSpan from, TimeSpan to) =>
+        Write(from) == Write(to) ? $"at {Write(from)}" : $"between {Write(from)} and {Write(to)}";
+
     /// <summary>Formats the time of day, as in the logs.</summary>
     public static string Write(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
 

@@ -69,23 +69,6 @@ internal static class LoneVerdicts
         return hasOther ? accuser : null;
     }
 
-    /// <summary>Says who lists members as failed that write on, if these do not list each other.</summary>
-    public static IEnumerable<string> DescribeView(LogFacts facts, List<AbsentMember> absent)
-    {
-        var outages = absent.Where(one => one.Kind == Absence.ListedAsFailed)
-            .SelectMany(one => facts.OutagesOf(one.Member))
-            .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false }
-                && facts.Log.Members[outage.Member].Last > outage.To + MaxSkew).ToList();
-        int[] members = [.. outages.Select(outage => outage.Member).Distinct().Order()];
-        int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
-        if (facts.Log.Program.ReportsProbes && members.Length > 1 && listers.Length > 0
-            && !listers.Intersect(members).Any())
-        {
-            yield return $"That is the view of {facts.NamesOf(listers)}: {facts.NamesOf(members)} wrote on after it, "
-                + "and do not list each other as failed.";
-        }
-    }
-
     // In the second pool, only other servers that run could have agreed.
     private static bool CastsDoubt(LogFacts facts, LogOutage outage, int accuser) => !IsConfirmed(facts, outage)
         && (!outage.First.IsSecondPool || facts.Authors.Any(other => other != accuser && !facts.OutagesOf(other).Any()

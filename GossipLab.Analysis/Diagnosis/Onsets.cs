@@ -82,6 +82,13 @@ internal static class Onsets
             return Amend(facts, cause).Period.Start;
         }
 
+        if (cause is { Kind: FaultKind.StoppedProcess } && !facts.Log.Program.ReportsProbes
+            && new LostConnections(facts).FindEndOf(outage) is { } at && at < outage.From
+            && IsClosedAt(facts, cause, at))
+        {
+            return new StatedTime(at, TimeBasis.Latest);
+        }
+
         return Bound(facts, outage.Member, Of(facts, outage, cause?.Kind == FaultKind.FrozenProcess));
     }
 
@@ -92,6 +99,11 @@ internal static class Onsets
     /// <summary>Returns since when the member of an outage is missed, whether it runs or not.</summary>
     public static StatedTime OfAbsence(LogFacts facts, LogOutage outage) =>
         Bound(facts, outage.Member, FindCredible(facts, outage, outage.From) ?? outage.From);
+
+    /// <summary>Returns whether a member accuses it that most others do not miss at that time.</summary>
+    public static bool HasCredibleWitness(LogFacts facts, LogOutage outage) =>
+        facts.About(outage.Member, outage.From, outage.To).Any(found =>
+            (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found));
 
     /// <summary>Returns when a member was missed well before a time, if it has not returned since.</summary>
     public static TimeSpan? FindEarlierMiss(LogFacts facts, int member, TimeSpan before) => facts.OutagesOf(member)
@@ -144,6 +156,14 @@ internal static class Onsets
         if (own.Count == 0 || IsRefusedAt(facts, own[0].Member, from))
         {
             return from;
+        }
+
+        // A loss of the majority that was over before anybody was missed belongs to an earlier fault.
+        if (cause is { Kind: FaultKind.Partition, Problems: [{ Kind: LogEventKind.LostMajority } loss, ..] }
+            && facts.Next(loss.Author, LogEventKind.Available, loss.At) is { } served
+            && served.At < own.Min(outage => outage.From) - Noticing)
+        {
+            return cause.Problems.FirstOf(found => found.At > served.At + Noticing)?.At ?? from;
         }
 
         var onset = cause.Kind switch

@@ -21,7 +21,7 @@ internal static class OpenQuestions
         if (!log.Program.HasCluster)
         {
             return (DiagnosisVerdict.NoLog, $"This is a log of {log.OtherProgram ?? log.Program.Name}, or a part in "
-                + "which no line is about the cluster. Use the logs of its nodes from their start.");
+                + "which no line tells the state of the cluster. Use the logs of its nodes from their start.");
         }
 
         if (log.OtherProgram is { } other && log.KnownLines == 0)

@@ -121,16 +121,20 @@ internal static class OwnLines
         }
 
         var told = turns.Take(MaxTold).ToList();
+        var removal = cause.Kind == FaultKind.Unknown && cause.Outages is [.., var last]
+            ? Removals.FindForced(facts, last) : null;
+        var sentences = told.Select(own => Describe(facts, own, isMeanwhile: isEnd || own[0].At < removal?.At));
         var amended = cause with
         {
-            Title = string.Join(' ', told.Select(own => Describe(facts, own, isEnd)).Prepend(cause.Title)),
+            Title = string.Join(' ', sentences.Prepend(cause.Title)),
             For = [.. cause.For, facts.Cite("Its own log tells what followed.", told.SelectMany(own => own).Contains)],
         };
         var ends = turns.Where(own => !IsStillMissing(facts, own[0].Author))
             .Select(own => own.LastOf(IsStartOrStop)).OfType<LogEvent>().ToList();
 
         // An incident without a cause is the failure itself, which a shutdown does not end.
-        var staysFailed = cause.Kind == FaultKind.Unknown && ends.Exists(end => end.Kind == LogEventKind.Stopped);
+        var staysFailed = cause.Kind == FaultKind.Unknown
+            && (cause.Period.LastSeen is not null || ends.Exists(end => end.Kind == LogEventKind.Stopped));
         if (cause.Period.Until is not null || ends.Count < cause.Members.Count || staysFailed)
         {
             return amended;

@@ -64,7 +64,8 @@ internal static class Recoveries
         var held = absent.Where(one => refusing.Any(member => HoldsFlag(facts, member, one.Member))).ToList();
         var others = refusing.Where(member => !WaitsForFlag(facts, member, held)).ToList();
         if (held.Exists(one => one.Kind != Absence.StillFlagged)
-            || !others.TrueForAll(member => WaitsToRejoin(facts, member)))
+            || !others.TrueForAll(member => WaitsToRejoin(facts, member) && !LastLines.MayBeFailed(facts, member))
+            || (held.Count == 0 && others.Count > 0 && !others.Exists(one => ReplicaCauses.IsPrimary(facts, one))))
         {
             return null;
         }

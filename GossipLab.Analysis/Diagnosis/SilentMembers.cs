@@ -68,8 +68,7 @@ internal static class SilentMembers
     public static IEnumerable<string> DescribeEndedLogs(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
-        var inferred = causes.Where(Consistency.IsEnd).Where(cause => cause is { IsStated: false, Period.Until: null })
-            .SelectMany(cause => cause.Members).ToHashSet();
+        var inferred = FindInferredEnds(causes);
         var down = absent.FindAll(one => one.Kind == Absence.Down && inferred.Contains(one.Member));
         if (down.Count > 0)
         {
@@ -79,6 +78,13 @@ internal static class SilentMembers
                 : $"If the logs of {names} were copied before the others, they may only be cut off.";
         }
     }
+
+    /// <summary>Returns the members whose lasting end no line states.</summary>
+    public static HashSet<int> FindInferredEnds(IReadOnlyList<LikelyCause> causes) =>
+    [
+        .. causes.Where(Consistency.IsEnd).Where(cause => cause is { IsStated: false, Period.Until: null })
+            .SelectMany(cause => cause.Members),
+    ];
 
     // Of all logs, only one has lines after that time. If its author were cut off, the others would accuse it.
     private static bool IsLeftAlone(LogFacts facts, int member, TimeSpan since) =>

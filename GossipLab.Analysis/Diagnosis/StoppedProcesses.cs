@@ -275,7 +275,7 @@ internal static class StoppedProcesses
 
                 // Only a member's own probe shows whether a connection was accepted.
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
-                    && outage.Accusers.Count > 0;
+                    && LogCoverage.CoversProbe(facts, outage);
                 var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
                 if (isRefusing || !MayRunInSilence(facts, outage))
                 {

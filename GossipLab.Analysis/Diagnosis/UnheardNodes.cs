@@ -155,5 +155,6 @@ internal sealed class UnheardNodes(ClusterLog log)
         && !WasUnavailable(Written(member, TimeSpan.MinValue, at), at - Moment)
         && !Written(member, at - Moment, at + Together).Any(IsRefusal)
         && !_written.Of(member, at - Moment, at + Moment).Any(found => found.IsFailure)
+        && !_written.Of(member, at - Moment, at).Any(found => found.Kind == LogEventKind.Available)
         && !_written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);
 }

@@ -14,7 +14,7 @@ internal sealed record RecordedSequence(
 {
     private const string StepsFile = "steps.json";
     private const int TailOfFew = 30;
-    private static readonly int[] TailLengths = [10, 15, 20, 30, 50];
+    private static readonly int[] TailLengths = [5, 10, 15, 20, 30, 50];
 
     private static readonly LineFilter[] Filters =
     [

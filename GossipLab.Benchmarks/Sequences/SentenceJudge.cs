@@ -16,6 +16,10 @@ internal sealed class SentenceJudge(ClusterDiagnosis diagnosis, List<PlayedFault
         + "|runs and hears the accusations, but|runs, but the others|fails and returns)");
 
     private static readonly Regex Running = Pattern(@"n(\d) runs(?:, but| and hears)");
+    private static readonly Regex Refusing = Pattern(
+        @"(?:n\d(?:, | and )?)+ (?:refuses? commands|ha(?:s|ve) refused commands[^,.]*, still going on)\.");
+
+    private static readonly Regex Name = Pattern(@"n(\d)");
     private static readonly Regex Crashed = Pattern(@"^n(\d) restarted[^.]*a crash or a kill\.");
     private static readonly Regex Frozen = Pattern(@"n(\d) was frozen[^.]* for at least (\d+) second");
 
@@ -30,6 +34,7 @@ internal sealed class SentenceJudge(ClusterDiagnosis diagnosis, List<PlayedFault
         string[] texts =
         [
             state.Text, diagnosis.Summary, .. diagnosis.Incidents.SelectMany(one => new[] { one.Title, one.Advice }),
+            .. diagnosis.Interruptions.Select(one => one.Text),
         ];
         return texts.SelectMany(text => FindWrong(text, state.At)).Concat(JudgeHealth(state.At)).Distinct();
     }
@@ -45,6 +50,8 @@ internal sealed class SentenceJudge(ClusterDiagnosis diagnosis, List<PlayedFault
     [
         .. Blamed.Matches(text).Where(claim => !HadFault(MemberOf(claim))).Select(claim => $"healthy: {claim}"),
         .. Running.Matches(text).Where(claim => IsStopped(MemberOf(claim), at)).Select(claim => $"stopped: {claim}"),
+        .. Refusing.Matches(text).Where(claim => Name.Matches(claim.Value).Any(name => IsStopped(MemberOf(name), at)))
+            .Select(claim => $"stopped: {claim}"),
         .. Crashed.Matches(text).Where(claim => !FaultsOf(claim, FaultAction.Kill).Any())
             .Select(claim => $"not killed: {claim}"),
         .. Frozen.Matches(text).Where(claim => !WasFrozen(claim, at)).Select(claim => $"not so long: {claim}"),

@@ -51,6 +51,7 @@ internal sealed class SequenceJudge
         wrong.AddRange(Diagnosis.Incidents.Select(JudgeStart).Concat(Absent.Select(JudgeStart)).OfType<string>());
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeAffected));
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
+        wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
         if (!_excerpt.IsComplete)
         {
@@ -136,6 +137,10 @@ internal sealed class SequenceJudge
     private bool IsExcused(AbsentMember absent) => _excerpt.CopiedEarlier.Contains(MemberOf(absent.Member))
         && Diagnosis.State?.Text.Contains("copied before", StringComparison.Ordinal) == true;
 
+    private bool IsHiddenByCut(int member) => !_excerpt.Members.Contains(member)
+        && _faults.Exists(fault => fault.Step.IsCut)
+        && Diagnosis.State?.Text.Contains("behind a cut", StringComparison.Ordinal) == true;
+
     // Any fault of a member can make it missed. A cause without its fault is already wrong for that reason.
     private string? JudgeStart(LikelyCause incident)
     {
@@ -195,6 +200,15 @@ internal sealed class SequenceJudge
             .Select(member => $"is not over for {Diagnosis.Log.Members[member].Name}: {incident.Title}");
     }
 
+    // A failure cannot end while a cut still lies between the member and all that have listed it as failed.
+    private IEnumerable<string> JudgeReturn(LikelyCause incident) =>
+        from outage in Diagnosis.Outages
+        where incident.Members.Contains(outage.Member) && outage.IsFailed && outage.End == incident.Period.Until
+        let member = MemberOf(outage.Member)
+        where _faults.Exists(cut => cut.Step.At < outage.From && (cut.Until ?? _end) > outage.End + Moment
+            && outage.Listers.All(lister => cut.Separates(member, MemberOf(lister))))
+        select $"is still cut off at {incident.Period}: {incident.Title}";
+
     // It was started without a contact in reach, and still had none when the answer last claims that.
     private bool CouldNotJoin(int member, IncidentPeriod period)
     {
@@ -243,7 +257,8 @@ internal sealed class SequenceJudge
             Absence.Down when _excerpt.IsComplete
                 && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since.At + Moment) => false,
             Absence.Down => _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at - Moment, _end)),
-            Absence.Left => !_excerpt.IsComplete || _faults.Exists(fault =>
+            Absence.Left when IsExcused(absent) || IsHiddenByCut(member) => true,
+            Absence.Left => _faults.Exists(fault =>
                 fault.Stops(member) && fault.Step.IsExit && fault.Overlaps(at - Moment, _end)),
             Absence.Unreached => _faults.Exists(fault => fault.Step.IsCut && fault.Overlaps(at - Reconnection, _end)),
             Absence.Silent when _excerpt.CopiedEarlier.Contains(member) => true,

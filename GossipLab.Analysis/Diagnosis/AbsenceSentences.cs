@@ -1,0 +1,98 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Puts the members that take no part at the end of the logs into words.</summary>
+internal static class AbsenceSentences
+{
+    /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
+    public static IEnumerable<string> Describe(
+        LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) => absent
+        .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
+        .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
+        .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By));
+
+    private static string ByWhom(LogFacts facts, AbsentMember absent)
+    {
+        if (absent.Kind != Absence.ListedAsFailed)
+        {
+            return "";
+        }
+
+        return LoneVerdicts.FindLoneAccuser(facts, absent.Member) is { } accuser
+            ? $" by {facts.NameOf(accuser)}" : DividedViews.ByWhom(facts, DividedViews.LastingOf(facts, absent.Member));
+    }
+
+    private static string Describe(LogFacts facts, List<AbsentMember> same, bool mayRun, string byWhom)
+    {
+        var isOne = same.Count == 1;
+        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
+        if (same[0].Kind == Absence.Silent
+            && Recoveries.HaveRestoredMajority(facts, [.. same.Select(absent => absent.Member)]))
+        {
+            var who = isOne ? $"{names} seems to run" : $"at least one of {names} runs";
+            return $"the majority is back, so {who} again, if these are the logs of all nodes";
+        }
+
+        if (same[0].Kind == Absence.Silent)
+        {
+            var last = same.Select(absent => absent.Since).MaxBy(since => since.At);
+            return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down";
+        }
+
+        if (same[0].Kind == Absence.Disputed)
+        {
+            var listers = facts.AllOutages.Where(outage => same.Exists(absent => absent.Member == outage.Member))
+                .Where(outage => LoneVerdicts.IsOutdated(facts, outage)).SelectMany(outage => outage.Listers);
+            return $"{names} had answered again, but {facts.NamesOf([.. listers.Distinct().Order()])} still took "
+                + $"{(isOne ? "it" : "them")} for failed, which no other member confirmed";
+        }
+
+        var word = facts.Log.Program.FailedWord;
+        var (one, several) = same[0].Kind switch
+        {
+            Absence.Down when mayRun => ("seems to be down", "seem to be down"),
+            Absence.Down => ("is down", "are down"),
+            Absence.Unreached when !same.TrueForAll(absent => WritesOn(absent.Member)) =>
+                ("is not reached", "are not reached"),
+            Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
+            Absence.ListedAsFailed => ($"is {word}{byWhom}", $"are {word}{byWhom}"),
+            Absence.LeftEarlier => ("may be back after a leave", "may be back after a leave"),
+            Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
+            Absence.Replaced => ("is back under a new id", "are back under new ids"),
+            Absence.NotRejoined =>
+                ("was started again, but has not rejoined", "were started again, but have not rejoined"),
+            Absence.Suspected => ("may still be suspected", "may still be suspected"),
+            Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
+            Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),
+            Absence.FailedInSecondPool =>
+                ("is listed as failed in the WAN pool", "are listed as failed in the WAN pool"),
+            Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
+            _ => ("has left or was shut down", "have left or were shut down"),
+        };
+        var times = same.ConvertAll(absent => DescribeStart(facts, absent));
+        if (times.Distinct().Count() == 1)
+        {
+            return $"{names} {(isOne ? one : several)} ({times[0]})";
+        }
+
+        var dated = same.Zip(times, (absent, time) => $"{facts.NameOf(absent.Member)} ({time})");
+        return $"{LogFacts.List([.. dated])} {several}";
+
+        bool WritesOn(int member) => facts.Log.Members[member].HasLog && !EndState.HasFallenSilent(facts, member);
+    }
+
+    private static string DescribeStart(LogFacts facts, AbsentMember absent)
+    {
+        if (absent.Kind == Absence.Removed)
+        {
+            return $"by {LogTime.Write(absent.Since.At)}";
+        }
+
+        if (absent.Kind is Absence.Replaced or Absence.NotRejoined
+            || Onsets.FindEarlierMiss(facts, absent.Member, absent.Since.At) is not { } missed)
+        {
+            return $"{absent.Since}";
+        }
+
+        return $"{absent.Since}; missed already at {LogTime.Write(missed)}, and not back since";
+    }
+}

@@ -1,0 +1,70 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// With probes, each member has verdicts of its own. One that only some of them share is stated with their names, and
+/// one on a member that writes on is stated with that fact.
+/// </summary>
+internal static class DividedViews
+{
+    private const int MaxNamed = 8;
+    private const int MaxMembers = 12; // Of more members that report a failure, not all are kept.
+    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(3);
+
+    /// <summary>Returns words such as " by n1 and n2" if the verdicts are those of one side; otherwise empty.</summary>
+    public static string ByWhom(LogFacts facts, IReadOnlyList<LogOutage> outages)
+    {
+        if (!facts.Log.Program.ReportsProbes || facts.MemberCount > MaxMembers || outages is not [var first, ..])
+        {
+            return "";
+        }
+
+        int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
+        var isShared = 2 * listers.Length > facts.MemberCount
+            || !facts.Authors.Except(listers).Except([first.Member]).Any();
+        var isOfOneSide = outages.Any(outage => AccusedMeanwhile(facts, outage).Any()
+            || outage.Listers.All(lister => WasMissed(facts, lister, outage)));
+        return !isShared && isOfOneSide && listers.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(listers)}" : "";
+    }
+
+    /// <summary>Returns the verdicts on a member that last at the end of the logs.</summary>
+    public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
+        [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];
+
+    /// <summary>Says which of the failed members ran after the verdict, and whether they miss their accusers.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts, List<AbsentMember> absent)
+    {
+        if (!facts.Log.Program.ReportsProbes)
+        {
+            yield break;
+        }
+
+        var outages = absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Removed)
+            .SelectMany(one => LastingOf(facts, one.Member).TakeLast(1)).ToList();
+        int[] running =
+        [
+            .. outages.Where(outage => facts.Log.Members[outage.Member].Last > outage.FirstFailure?.At + Ending)
+                .Select(outage => outage.Member).Order(),
+        ];
+        if (running.Length == 0)
+        {
+            yield break;
+        }
+
+        yield return $"{facts.NamesOf(running)} still ran after the verdict{LastLines.AsOf(facts, running)}.";
+        if (outages.Exists(outage => running.Contains(outage.Member) && IsMutual(facts, outage)))
+        {
+            yield return "Members that ran have missed each other, which points to the network (such as a partition) "
+                + "or to overload.";
+        }
+    }
+
+    private static bool IsMutual(LogFacts facts, LogOutage outage) => AccusedMeanwhile(facts, outage)
+        .Any(other => outage.Listers.Contains(other) || outage.Accusers.Contains(other));
+
+    private static IEnumerable<int> AccusedMeanwhile(LogFacts facts, LogOutage outage) => facts
+        .By(outage.Member, outage.From, outage.IsOpen ? facts.End : outage.End - Ending)
+        .Where(found => found.Kind == LogEventKind.Suspicion || found.IsFailure).Select(found => found.Subject);
+
+    private static bool WasMissed(LogFacts facts, int lister, LogOutage outage) => facts.OutagesOf(lister)
+        .Any(own => own.IsFailed && own.From <= outage.To + Ending && (own.IsOpen || own.End >= outage.To));
+}

@@ -1,0 +1,121 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Limits each claim about the end of the logs to the time that its lines cover. A log tells nothing about the time
+/// after its last line, and a later line of a member outranks an earlier report that it is gone.
+/// </summary>
+internal static class LastLines
+{
+    private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // A member that leaves writes on for some seconds, and clocks differ.
+    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns words such as " as of its last line at 12:00:00"; empty if the logs reach the end.</summary>
+    public static string AsOf(LogFacts facts, IReadOnlyList<int> members)
+    {
+        if (!members.Any(member => EndsEarly(facts, member)))
+        {
+            return "";
+        }
+
+        var times = members.Select(member => LastOf(facts, member)).ToList();
+        var lines = members.Count == 1 ? "its last line" : "their last lines";
+        return $" as of {lines} {LogTime.Write(times.Min(), times.Max())}";
+    }
+
+    /// <summary>Says that members refuse commands, in the past tense if a log ends before the others.</summary>
+    public static string DescribeRefusal(LogFacts facts, IReadOnlyList<int> refusing)
+    {
+        var names = facts.NamesOf(refusing);
+        if (AsOf(facts, refusing) is not [_, ..] limit)
+        {
+            return refusing.Count == 1 ? $"{names} refuses commands." : $"{names} refuse commands.";
+        }
+
+        var text = $"{names} refused commands{limit}.";
+        int[] doubted = [.. refusing.Where(member => MayBeFailed(facts, member))];
+        return doubted.Length == 0 ? text : $"{text} No line tells the id of {facts.NamesOf(doubted)}: such a log can "
+            + "be that of a failed node, which may have ended since.";
+    }
+
+    /// <summary>Returns whether a log without an id ends early, and can be that of a node that is failed.</summary>
+    public static bool MayBeFailed(LogFacts facts, int member) =>
+        facts.Log.Members[member].IsAnonymous && EndsEarly(facts, member) && facts.AllOutages.Any(outage =>
+            outage.IsOpen && !facts.Log.Members[outage.Member].HasFile && !outage.Listers.Contains(member));
+
+    /// <summary>Returns an absence as outdated if the member can be back without any of these lines telling.</summary>
+    public static AbsentMember Check(LogFacts facts, AbsentMember absent)
+    {
+        if (absent.Kind != Absence.Left || facts.About(absent.Member).LastOf(IsLeave) is not { } leave)
+        {
+            return absent;
+        }
+
+        // A log that covers all the time since the leave would have the return.
+        var member = facts.Log.Members[absent.Member];
+        var hasRunOn = member.Last - leave.At > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
+        var isOutdated = member.HasLog
+            ? hasRunOn || FindLateJoin(facts, absent.Member) is not null : !facts.Authors.Any(CoversRest);
+        return isOutdated ? absent with { Kind = Absence.LeftEarlier } : absent;
+
+        bool CoversRest(int author) =>
+            facts.Log.Members[author].First <= leave.At && facts.End - LastOf(facts, author) <= Ending;
+
+        static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
+    }
+
+    /// <summary>Says why members that have left or ended may be back.</summary>
+    public static IEnumerable<string> DescribeReturns(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
+    {
+        foreach (var one in absent.Where(one => one.Kind == Absence.LeftEarlier).Take(MaxTold))
+        {
+            yield return DescribeReturn(facts, one.Member);
+        }
+
+        // A process that starts behind a cut of the network leaves lines only on its own side.
+        var mayBeDivided = causes.Any(cause => cause.Kind == FaultKind.Partition)
+            || absent.Count(one => one.Kind is Absence.ListedAsFailed or Absence.Removed) > 1;
+        var inferred = SilentMembers.FindInferredEnds(causes);
+        int[] gone =
+        [
+            .. absent.Where(one => one.Kind == Absence.Left || (one.Kind == Absence.Down && HasLog(one.Member)))
+                .Where(one => facts.End - one.Since.At > Ending).Select(one => one.Member).Except(inferred),
+        ];
+        if (mayBeDivided && facts.Log.Program.ReportsProbes && gone.Length > 0)
+        {
+            yield return $"A new start of {facts.NamesOf(gone)} behind a cut of the network would not show if the logs "
+                + "of that side are missing, or were copied before the others.";
+        }
+
+        bool HasLog(int member) => facts.Log.Members[member].HasLog;
+    }
+
+    private static string DescribeReturn(LogFacts facts, int member)
+    {
+        var name = facts.NameOf(member);
+        if (FindLateJoin(facts, member) is { } join)
+        {
+            return $"{facts.NameOf(join.Author)} listed {name} as alive at {LogTime.Write(join.At)}, after the end of "
+                + "its log, which may have been copied before the others.";
+        }
+
+        return facts.Log.Members[member].Last is { } last
+            ? $"{name} ran after its leave, and wrote its last line at {LogTime.Write(last)}."
+            : $"No log covers all the time since the leave of {name}.";
+    }
+
+    // Others can list a member as alive again while it shuts down, but then report its failure.
+    private static LogEvent? FindLateJoin(LogFacts facts, int member)
+    {
+        var latest = facts.About(member, LastOf(facts, member) + Moment, facts.End).LastOf(found =>
+            !found.IsSecondPool && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left));
+        return latest is { Kind: LogEventKind.Joined, IsInferred: false } ? latest : null;
+    }
+
+    private static bool EndsEarly(LogFacts facts, int member) => facts.End - LastOf(facts, member) > Moment;
+
+    private static TimeSpan LastOf(LogFacts facts, int member) => facts.Log.Members[member].Last ?? facts.End;
+}

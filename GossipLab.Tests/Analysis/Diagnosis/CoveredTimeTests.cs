@@ -1,0 +1,67 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A claim holds only for the time that its lines cover, and for the members that make it.</summary>
+public sealed class CoveredTimeTests
+{
+    [Theory]
+    [InlineData("consul-tails-with-a-stale-leave", "c6 may be back after a leave", "has left")]
+    [InlineData("consul-copied-before-a-restart", "listed n3 as alive at 14:53:19", "has left")]
+    [InlineData("redis-tails-with-a-killed-refuser", "n6 refused commands as of its last line at 04:19:28", "refuses")]
+    [InlineData("redis-tails-of-an-isolated-primary", "can be that of a failed node", "regained the majority")]
+    [InlineData("consul-tails-of-two-sides", "are listed as failed by c4;", "are listed as failed;")]
+    [InlineData("consul-servers-after-a-cut", "c5 (noticed at 04:19:42)", "c4 and c5")]
+    [InlineData("valkey-tails-of-a-promotion", "n3 and n5", "n6")]
+    public void The_state_does_not_outlast_its_lines(string log, string said, string wrong)
+    {
+        var text = Of(log).State?.Text;
+
+        Assert.Contains(said, text);
+        Assert.DoesNotContain(wrong, text);
+    }
+
+    [Theory]
+    [InlineData("consul-tails-of-two-sides", "Members that ran have missed each other")]
+    [InlineData("consul-tails-of-a-restart-in-isolation", "c5 still ran after the verdict")]
+    [InlineData("consul-start-behind-a-cut", "A new start of n4 behind a cut of the network would not show")]
+    [InlineData("redis-two-primaries-killed-after-a-cut", "since 04:29:27 at the latest")]
+    public void The_state_has_what_else_the_lines_show(string log, string text) =>
+        Assert.Contains(text, Of(log).State?.Text);
+
+    [Fact]
+    public void A_log_that_can_be_that_of_the_failed_node_shows_no_lasting_refusal()
+    {
+        var diagnosis = Of("redis-tails-with-a-killed-refuser");
+
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("still refuse", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("consul-tails-with-a-join-within-a-side", "c6 was listed", "to 04:25:38, now over")]
+    [InlineData("consul-tails-with-a-newcomer", "n3 was listed", "not known to be over")]
+    [InlineData("consul-tails-of-a-restart-in-isolation", "c5 was listed", "still going on")]
+    [InlineData("consul-tails-of-a-crash-and-a-rolling-restart", "c4 restarted", "until 04:18:08")]
+    [InlineData("consul-tails-of-a-freeze", "n3 stopped or hung", "still going on")]
+    [InlineData("redis-tails-of-two-cuts", "n1, n4 and n5 were running", "15:13:22")]
+    public void An_incident_has_the_times_of_its_own_witnesses(string log, string title, string period) =>
+        Assert.Contains(
+            period,
+            $"{Of(log).Incidents.Single(one => one.Title.StartsWith(title, StringComparison.Ordinal)).Period}");
+
+    [Fact]
+    public void A_freeze_before_the_first_line_of_its_member_may_have_ended_in_a_restart() => Assert.Contains(
+        Of("consul-tails-of-a-watchdog").Causes.SelectMany(cause => cause.Against),
+        doubt => doubt.Text.Contains("it may have been restarted", StringComparison.Ordinal));
+
+    [Fact]
+    public void Only_excerpts_get_the_time_that_all_logs_cover()
+    {
+        Assert.Contains("from 04:22:09 on, when that of s1 begins", Of("consul-tails-with-a-stale-leave").Coverage);
+        Assert.Null(Of("redis-two-primaries-killed-after-a-cut").Coverage);
+    }
+
+    private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
+}
