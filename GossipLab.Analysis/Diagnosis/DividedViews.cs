@@ -21,7 +21,7 @@ internal static class DividedViews
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
         var isShared = 2 * listers.Length > facts.MemberCount
             || !facts.Authors.Except(listers).Except([first.Member]).Any();
-        var isOfOneSide = outages.Any(outage => AccusedMeanwhile(facts, outage).Any()
+        var isOfOneSide = outages.Any(outage => RanOn(facts, outage) || AccusedMeanwhile(facts, outage).Any()
             || outage.Listers.All(lister => WasMissed(facts, lister, outage)));
         return !isShared && isOfOneSide && listers.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(listers)}" : "";
     }
@@ -40,11 +40,7 @@ internal static class DividedViews
 
         var outages = absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Removed)
             .SelectMany(one => LastingOf(facts, one.Member).TakeLast(1)).ToList();
-        int[] running =
-        [
-            .. outages.Where(outage => facts.Log.Members[outage.Member].Last > outage.FirstFailure?.At + Ending)
-                .Select(outage => outage.Member).Order(),
-        ];
+        int[] running = [.. outages.Where(outage => RanOn(facts, outage)).Select(outage => outage.Member).Order()];
         if (running.Length == 0)
         {
             yield break;
@@ -57,6 +53,9 @@ internal static class DividedViews
                 + "or to overload.";
         }
     }
+
+    private static bool RanOn(LogFacts facts, LogOutage outage) =>
+        outage.IsOpen && facts.Log.Members[outage.Member].Last > outage.FirstFailure?.At + Ending;
 
     private static bool IsMutual(LogFacts facts, LogOutage outage) => AccusedMeanwhile(facts, outage)
         .Any(other => outage.Listers.Contains(other) || outage.Accusers.Contains(other));

@@ -120,7 +120,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
         text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
         text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));
-        text = string.Join(' ', LastLines.DescribeReturns(facts, causes, absent).Prepend(text));
+        text = string.Join(' ', LastLines.DescribeReturns(facts, absent).Prepend(text));
         if (awake.Length > 0)
         {
             text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";

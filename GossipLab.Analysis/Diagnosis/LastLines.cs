@@ -66,16 +66,14 @@ internal static class LastLines
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
     }
 
-    /// <summary>Says why members that have left or ended may be back.</summary>
-    public static IEnumerable<string> DescribeReturns(
-        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
-    {
-        foreach (var one in absent.Where(one => one.Kind == Absence.LeftEarlier).Take(MaxTold))
-        {
-            yield return DescribeReturn(facts, one.Member);
-        }
+    /// <summary>Says why members that have left may be back.</summary>
+    public static IEnumerable<string> DescribeReturns(LogFacts facts, List<AbsentMember> absent) => absent
+        .Where(one => one.Kind == Absence.LeftEarlier).Take(MaxTold).Select(one => DescribeReturn(facts, one.Member));
 
-        // A process that starts behind a cut of the network leaves lines only on its own side.
+    /// <summary>Returns a note that a process which starts behind a cut leaves lines only on its own side.</summary>
+    public static IEnumerable<string> FindNotes(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, IReadOnlyList<AbsentMember> absent)
+    {
         var mayBeDivided = causes.Any(cause => cause.Kind == FaultKind.Partition)
             || absent.Count(one => one.Kind is Absence.ListedAsFailed or Absence.Removed) > 1;
         var inferred = SilentMembers.FindInferredEnds(causes);

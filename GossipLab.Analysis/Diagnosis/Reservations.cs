@@ -54,13 +54,6 @@ internal static class Reservations
                 + "may have been frozen first, and have ended later.";
         }
 
-        if (cause is { Kind: FaultKind.FrozenProcess, Period.Until: not null, Members: [var frozen] }
-            && facts.Log.Members[frozen].First is { } begin && begin > cause.Period.From)
-        {
-            yield return $"Its own log begins only at {LogTime.Write(begin)}, so it may have been restarted instead of "
-                + "waking up.";
-        }
-
         if (cause.Kind == FaultKind.PacketLoss)
         {
             yield return "The rate is a rough estimate. The real one can be half or twice as high.";

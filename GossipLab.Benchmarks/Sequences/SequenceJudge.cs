@@ -137,9 +137,11 @@ internal sealed class SequenceJudge
     private bool IsExcused(AbsentMember absent) => _excerpt.CopiedEarlier.Contains(MemberOf(absent.Member))
         && Diagnosis.State?.Text.Contains("copied before", StringComparison.Ordinal) == true;
 
-    private bool IsHiddenByCut(int member) => !_excerpt.Members.Contains(member)
+    private bool IsHiddenByCut(int member) =>
+        (!_excerpt.Members.Contains(member) || _excerpt.CopiedEarlier.Contains(member))
         && _faults.Exists(fault => fault.Step.IsCut)
-        && Diagnosis.State?.Text.Contains("behind a cut", StringComparison.Ordinal) == true;
+        && Diagnosis.Notes.Any(note => note.Contains("behind a cut", StringComparison.Ordinal)
+            && note.Contains(SequenceStep.NameOf(member), StringComparison.Ordinal));
 
     // Any fault of a member can make it missed. A cause without its fault is already wrong for that reason.
     private string? JudgeStart(LikelyCause incident)
@@ -253,11 +255,10 @@ internal sealed class SequenceJudge
         var at = Diagnosis.State?.At ?? _end;
         var isTrue = absent.Kind switch
         {
-            Absence.Down when IsExcused(absent) => true,
+            Absence.Down or Absence.Left when IsExcused(absent) || IsHiddenByCut(member) => true,
             Absence.Down when _excerpt.IsComplete
                 && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since.At + Moment) => false,
             Absence.Down => _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at - Moment, _end)),
-            Absence.Left when IsExcused(absent) || IsHiddenByCut(member) => true,
             Absence.Left => _faults.Exists(fault =>
                 fault.Stops(member) && fault.Step.IsExit && fault.Overlaps(at - Moment, _end)),
             Absence.Unreached => _faults.Exists(fault => fault.Step.IsCut && fault.Overlaps(at - Reconnection, _end)),

@@ -25,7 +25,6 @@ public sealed class CoveredTimeTests
     [Theory]
     [InlineData("consul-tails-of-two-sides", "Members that ran have missed each other")]
     [InlineData("consul-tails-of-a-restart-in-isolation", "c5 still ran after the verdict")]
-    [InlineData("consul-start-behind-a-cut", "A new start of n4 behind a cut of the network would not show")]
     [InlineData("redis-two-primaries-killed-after-a-cut", "since 04:29:27 at the latest")]
     public void The_state_has_what_else_the_lines_show(string log, string text) =>
         Assert.Contains(text, Of(log).State?.Text);
@@ -52,9 +51,9 @@ public sealed class CoveredTimeTests
             $"{Of(log).Incidents.Single(one => one.Title.StartsWith(title, StringComparison.Ordinal)).Period}");
 
     [Fact]
-    public void A_freeze_before_the_first_line_of_its_member_may_have_ended_in_a_restart() => Assert.Contains(
-        Of("consul-tails-of-a-watchdog").Causes.SelectMany(cause => cause.Against),
-        doubt => doubt.Text.Contains("it may have been restarted", StringComparison.Ordinal));
+    public void A_member_that_has_left_may_have_started_behind_a_cut() => Assert.Contains(
+        Of("consul-start-behind-a-cut").Notes,
+        note => note.StartsWith("A new start of n4 behind a cut", StringComparison.Ordinal));
 
     [Fact]
     public void Only_excerpts_get_the_time_that_all_logs_cover()

@@ -73,7 +73,7 @@ public sealed class HiddenOutageTests
     [Theory]
     [InlineData("redis-replicas-refused", "refuses connections")]
     [InlineData("redis-promoted-then-silent", "may be back already: a primary")]
-    [InlineData("consul-servers-cannot-send", "That is the view of client4, client5 and client6")]
+    [InlineData("consul-servers-cannot-send", "are listed as failed by client4, client5 and client6")]
     [InlineData("consul-leave-beside-a-moved-client", "client5 has left")]
     public void The_state_at_the_end_uses_what_the_logs_show(string log, string expected) =>
         Assert.Contains(expected, Diagnose(Read($"sequences/{log}")).State?.Text);

@@ -49,7 +49,7 @@ public sealed class OperatorViewTests
     {
         var diagnosis = Of("redis-restart-filtered-by-word");
 
-        Assert.DoesNotContain("refuse commands", diagnosis.State?.Text);
+        Assert.DoesNotMatch("refuse[sd]? commands", diagnosis.State?.Text);
         Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
     }
 

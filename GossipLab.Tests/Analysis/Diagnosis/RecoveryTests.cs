@@ -8,6 +8,7 @@ public sealed class RecoveryTests
 {
     private const string Cut = "redis-late-verdict-after-cut";
     private const string TwoFrozen = "valkey-two-primaries-wake-up";
+    private const string Refused = @"refused commands as of (its last line|their last lines) [^.]+\.";
 
     [Theory]
     [InlineData("valkey-flag-outlasts-cut", "18:22:02")]
@@ -18,7 +19,7 @@ public sealed class RecoveryTests
 
         Assert.Equal(Absence.StillFlagged, Assert.Single(diagnosis.State!.Absent).Kind); // The log has events.
         Assert.Contains("n1 runs, but is still flagged as failed", diagnosis.State.Text);
-        Assert.Contains("n2, n3, n4 and n6 refuse commands. The flag of a primary", diagnosis.State.Text);
+        Assert.Matches($"n2, n3, n4 and n6 {Refused} The flag of a primary", diagnosis.State.Text);
         Assert.DoesNotContain("may be down", diagnosis.State.Text);
         Assert.Empty(diagnosis.Notes);
     }
@@ -29,9 +30,9 @@ public sealed class RecoveryTests
         EvidenceOf("valkey-flag-outlasts-cut"));
 
     [Fact]
-    public void Nodes_that_clear_a_flag_some_seconds_after_the_first_are_not_suspected() => Assert.StartsWith(
-        "At the end of the logs, 18:27:44, n1 runs, but is still flagged as failed (noticed at 18:27:13). n2 and n4 "
-            + "refuse commands. The flag",
+    public void Nodes_that_clear_a_flag_some_seconds_after_the_first_are_not_suspected() => Assert.Matches(
+        @"^At the end of the logs, 18:27:44, n1 runs, but is still flagged as failed \(noticed at 18:27:13\)\. n2 and "
+            + $"n4 {Refused} The flag",
         Between(Cut, until: "18:27:45").State?.Text);
 
     [Fact]
@@ -49,7 +50,7 @@ public sealed class RecoveryTests
         var diagnosis = Between("redis-healthy-nodes-flagged-after-cut");
 
         Assert.Contains("n3 and n6 run, but are still flagged as failed", diagnosis.State?.Text);
-        Assert.Contains("refuse commands. The flag of a primary", diagnosis.State?.Text);
+        Assert.Matches($"{Refused} The flag of a primary", diagnosis.State?.Text);
         Assert.All(diagnosis.Incidents, incident => Assert.Contains("although it ran", incident.Title));
     }
 
@@ -67,8 +68,8 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public void A_primary_that_waits_to_serve_again_is_no_sign_of_a_network_fault() => Assert.Contains(
-        "n3 refuses commands. A primary that has just regained the majority waits",
+    public void A_primary_that_waits_to_serve_again_is_no_sign_of_a_network_fault() => Assert.Matches(
+        $"n3 {Refused} A primary that has just regained the majority waits",
         Between(TwoFrozen, until: "18:20:00").State?.Text);
 
     [Fact]
