@@ -12,6 +12,11 @@ internal static class AbsenceSentences
 
     private static string ByWhom(LogFacts facts, AbsentMember absent)
     {
+        if (absent.Kind == Absence.FailedEarlier)
+        {
+            return DividedViews.WhoTries(facts, absent);
+        }
+
         if (absent.Kind != Absence.ListedAsFailed)
         {
             return "";
@@ -55,14 +60,15 @@ internal static class AbsenceSentences
                 ("is not reached", "are not reached"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}{byWhom}", $"are {word}{byWhom}"),
-            Absence.LeftEarlier => ("may be back after a leave", "may be back after a leave"),
+            Absence.LeftEarlier =>
+                ("may be back after a leave or removal", "may be back after a leave or removal"),
             Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined =>
                 ("was started again, but has not rejoined", "were started again, but have not rejoined"),
             Absence.Suspected => ("may still be suspected", "may still be suspected"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
-            Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),
+            Absence.FailedEarlier => ($"is still {word}{byWhom}", $"are still {word}{byWhom}"),
             Absence.FailedInSecondPool =>
                 ("is listed as failed in the WAN pool", "are listed as failed in the WAN pool"),
             Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
@@ -87,7 +93,7 @@ internal static class AbsenceSentences
             return $"by {LogTime.Write(absent.Since.At)}";
         }
 
-        if (absent.Kind is Absence.Replaced or Absence.NotRejoined
+        if (absent.Kind is Absence.Replaced or Absence.NotRejoined or Absence.LeftEarlier
             || Onsets.FindEarlierMiss(facts, absent.Member, absent.Since.At) is not { } missed)
         {
             return $"{absent.Since}";

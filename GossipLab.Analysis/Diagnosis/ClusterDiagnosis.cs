@@ -82,12 +82,7 @@ public sealed record ClusterDiagnosis
 
         var facts = new LogFacts(log);
         var isQuiet = LogHealth.IsQuiet(facts);
-        var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
-        if (log.SetAside.Count > 0)
-        {
-            question ??= "The usable logs show no fault, but a log that was set aside may show one.";
-        }
-
+        var question = FindQuestion(facts, isQuiet);
         var search = new IncidentSearch(facts);
         var causes = FindCauses(facts, search, isQuiet);
         if (causes.Count == 0 && !log.Program.HasCluster)
@@ -179,6 +174,13 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
+
+    private static string? FindQuestion(LogFacts facts, bool isQuiet)
+    {
+        var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
+        return question is null && facts.Log.SetAside.Count > 0
+            ? "The usable logs show no fault, but a log that was set aside may show one." : question;
+    }
 
     private static List<LikelyCause> FindCauses(LogFacts facts, IncidentSearch search, bool isQuiet)
     {

@@ -26,6 +26,16 @@ internal static class DividedViews
         return !isShared && isOfOneSide && listers.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(listers)}" : "";
     }
 
+    /// <summary>Returns the same for those that try to reach a failed member which writes on.</summary>
+    public static string WhoTries(LogFacts facts, AbsentMember absent)
+    {
+        var attempts = facts.About(absent.Member, absent.Since.At, facts.End)
+            .Where(found => found is { Kind: LogEventKind.Reconnecting, IsSecondPool: false });
+        int[] authors = [.. attempts.Select(found => found.Author).Distinct().Order()];
+        var hasRun = facts.Log.Members[absent.Member].Last > absent.Since.At - Ending;
+        return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
+    }
+
     /// <summary>Returns the verdicts on a member that last at the end of the logs.</summary>
     public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];

@@ -45,7 +45,7 @@ public enum Absence
     /// <summary>It runs, but some have yet to clear their verdict on it.</summary>
     StillFlagged,
 
-    /// <summary>It had left, but it ran later, or no log covers the time since. It may be back.</summary>
+    /// <summary>It had left or was removed, but it ran later, or no log covers the time since.</summary>
     LeftEarlier,
 }
 

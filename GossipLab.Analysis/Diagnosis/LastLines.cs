@@ -48,23 +48,28 @@ internal static class LastLines
     /// <summary>Returns an absence as outdated if the member can be back without any of these lines telling.</summary>
     public static AbsentMember Check(LogFacts facts, AbsentMember absent)
     {
-        if (absent.Kind != Absence.Left || facts.About(absent.Member).LastOf(IsLeave) is not { } leave)
+        if (absent.Kind is not (Absence.Left or Absence.Removed)
+            || facts.About(absent.Member).LastOf(IsLeave) is not { } leave)
         {
             return absent;
         }
 
-        // A log that covers all the time since the leave would have the return.
         var member = facts.Log.Members[absent.Member];
         var hasRunOn = member.Last - leave.At > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
-        var isOutdated = member.HasLog
-            ? hasRunOn || FindLateJoin(facts, absent.Member) is not null : !facts.Authors.Any(CoversRest);
+        var isOutdated = absent.Kind switch
+        {
+            Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At),
+            _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null,
+            _ => !IsWatched(facts, absent.Member, leave.At),
+        };
         return isOutdated ? absent with { Kind = Absence.LeftEarlier } : absent;
-
-        bool CoversRest(int author) =>
-            facts.Log.Members[author].First <= leave.At && facts.End - LastOf(facts, author) <= Ending;
 
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
     }
+
+    /// <summary>Returns whether another log covers all the time since then, and so would have a return.</summary>
+    public static bool IsWatched(LogFacts facts, int member, TimeSpan since) => facts.Authors.Any(author =>
+        author != member && facts.Log.Members[author].First <= since && facts.End - LastOf(facts, author) <= Ending);
 
     /// <summary>Says why members that have left may be back.</summary>
     public static IEnumerable<string> DescribeReturns(LogFacts facts, List<AbsentMember> absent) => absent
@@ -101,7 +106,7 @@ internal static class LastLines
         }
 
         return facts.Log.Members[member].Last is { } last
-            ? $"{name} ran after its leave, and wrote its last line at {LogTime.Write(last)}."
+            ? $"{name} ran after that, and wrote its last line at {LogTime.Write(last)}."
             : $"No log covers all the time since the leave of {name}.";
     }
 

@@ -17,6 +17,14 @@ internal static class StaleVerdicts
             return false;
         }
 
+        // The last lines of all logs can lack the return, and still have the verdict of a member that has ended.
+        if (facts.Log.Program.ReportsProbes && facts.Log.Members[outage.Member].First > last
+            && !facts.By(outage.Member).Any(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)
+            && !LastLines.IsWatched(facts, outage.Member, last))
+        {
+            return true;
+        }
+
         return facts.By(outage.Member, last, facts.End).Any(found => found.At > last && IsSignOfLife(facts, found))
             && outage.Listers.All(lister => IsGone(facts, lister));
     }

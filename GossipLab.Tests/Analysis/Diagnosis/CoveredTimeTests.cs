@@ -8,6 +8,7 @@ public sealed class CoveredTimeTests
 {
     [Theory]
     [InlineData("consul-tails-with-a-stale-leave", "c6 may be back after a leave", "has left")]
+    [InlineData("consul-tails-with-a-stale-removal", "s1 may be back after a leave or removal", "taken for failed")]
     [InlineData("consul-copied-before-a-restart", "listed n3 as alive at 14:53:19", "has left")]
     [InlineData("redis-tails-with-a-killed-refuser", "n6 refused commands as of its last line at 04:19:28", "refuses")]
     [InlineData("redis-tails-of-an-isolated-primary", "can be that of a failed node", "regained the majority")]
@@ -40,6 +41,7 @@ public sealed class CoveredTimeTests
 
     [Theory]
     [InlineData("consul-tails-with-a-join-within-a-side", "c6 was listed", "to 04:25:38, now over")]
+    [InlineData("consul-tails-with-a-stale-removal", "s1 was listed", "not known to be over")]
     [InlineData("consul-tails-with-a-newcomer", "n3 was listed", "not known to be over")]
     [InlineData("consul-tails-of-a-restart-in-isolation", "c5 was listed", "still going on")]
     [InlineData("consul-tails-of-a-crash-and-a-rolling-restart", "c4 restarted", "until 04:18:08")]
