@@ -38,6 +38,9 @@ public sealed record ClusterDiagnosis
     /// <summary>All incidents, with a cause or without, in the order of their start.</summary>
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
+    /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
+    public string? Coverage { get; init; }
+
     /// <summary>Who is missing at the end of the logs; null if they have no events.</summary>
     public EndState? State { get; init; }
 
@@ -79,12 +82,7 @@ public sealed record ClusterDiagnosis
 
         var facts = new LogFacts(log);
         var isQuiet = LogHealth.IsQuiet(facts);
-        var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
-        if (log.SetAside.Count > 0)
-        {
-            question ??= "The usable logs show no fault, but a log that was set aside may show one.";
-        }
-
+        var question = FindQuestion(facts, isQuiet);
         var search = new IncidentSearch(facts);
         var causes = FindCauses(facts, search, isQuiet);
         if (causes.Count == 0 && !log.Program.HasCluster)
@@ -130,6 +128,7 @@ public sealed record ClusterDiagnosis
             [
                 .. DataLosses.Describe(facts), .. open, .. rest, .. search.Notes(causes), .. DiagnosisNotes.Of(log),
                 .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
+                .. LastLines.FindNotes(facts, causes, state.Absent),
             ],
             Causes =
             [
@@ -137,6 +136,7 @@ public sealed record ClusterDiagnosis
                     .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
             Others = [.. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))],
+            Coverage = LogCoverage.Describe(facts),
             State = WithRemarks(facts, causes, state),
             Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
             Outages = facts.AllOutages,
@@ -174,6 +174,13 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
+
+    private static string? FindQuestion(LogFacts facts, bool isQuiet)
+    {
+        var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
+        return question is null && facts.Log.SetAside.Count > 0
+            ? "The usable logs show no fault, but a log that was set aside may show one." : question;
+    }
 
     private static List<LikelyCause> FindCauses(LogFacts facts, IncidentSearch search, bool isQuiet)
     {
