@@ -80,6 +80,8 @@ internal sealed class FigureCaptionJudge
 
     private static int IntOf(string text) => int.Parse(text, NumberStyles.Number, CultureInfo.InvariantCulture);
 
+    private static double RatioOf(Mass mass) => mass.SumValue / mass.WeightValue;
+
     private void Add(string words, Func<string[], bool> holds) => _claims.Add((new Regex(words), holds));
 
     private bool IsShare(string[] parts, int count) => IntOf(parts[0]) == count && IntOf(parts[1]) == _seen.Up.Count;
@@ -115,12 +117,14 @@ internal sealed class FigureCaptionJudge
     {
         Add("The share that it held is lost", _ => Past.Any(timed => timed.Command is KillNode));
         Add("The exchanges have changed the sum", _ => Balance.Unexplained != default);
-        Add("A running node is no part of this epoch",
+        Add("A running node missed the start of this computation",
             _ => States.Exists(state => state.Start.Weight == 0 || state.Epoch < _run.Cluster.Aggregate?.Epoch));
-        Add("This epoch includes a node that has stopped", _ => Balance.Start.WeightValue > States.Count
+        Add("A stopped node took part in this computation", _ => Balance.Start.WeightValue > States.Count
             && Past.Any(timed => timed.Command is KillNode or RestartNode or LeaveNode));
         Add("Lost messages took their shares with them",
             _ => Balance.Lost != default && _run.Cluster.Counters.Lost > 0);
+        Add("Sum and weight fell alike, and only their ratio counts", _ => Balance.Lost.Weight > 0
+            && Math.Abs(RatioOf(Balance.Lost) / RatioOf(Balance.Start) - 1) < 0.025);
         Add("Duplicated messages were counted twice", _ => Balance.Duplicated != default);
     }
 

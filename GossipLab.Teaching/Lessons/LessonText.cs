@@ -76,7 +76,7 @@ internal static class LessonText
 
     public static string PresenterPlace(int step, int steps) => $"Step {step} of {steps}";
 
-    public static string Within(string tolerance) => $"Correct: within {tolerance} of this run.";
+    public static string Within(string tolerance) => $"Correct: matches this run within {tolerance}.";
 
     public static string WrongOrder(string first, string second) =>
         $"Not this time: \"{first}\" comes before \"{second}\".";
@@ -92,7 +92,7 @@ internal static class LessonText
     public static string OtherRuns(int count, int all, string answer) => $"{count} of {all} other runs gave {answer}";
 
     public static string OtherRunsNear(int count, int all, string tolerance) =>
-        $"{count} of {all} other runs came within {tolerance} of your answer";
+        $"{count} of {all} other runs matched your answer within {tolerance}";
 
     public static string Between(string low, string high) => low == high ? low : $"{low} to {high}";
 

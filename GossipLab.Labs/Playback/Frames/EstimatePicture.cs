@@ -21,6 +21,9 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
     // The chart begins with room for this many rounds, and doubles it.
     private const int MinRounds = 10;
 
+    // A rule that changes the sum by less has only rounded.
+    private const double MaxRounding = 1e-6;
+
     // The errors, as shares of the truth, above which the color takes its first, second and third step.
     private static readonly double[] Steps = [AggregateCensus.Tolerance, 0.05, 0.25];
 
@@ -108,9 +111,11 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
     {
         return balance.Unexplained.SumValue switch
         {
-            < 0 and var amount => $"the exchanges destroyed {SizeOf(amount)}",
-            > 0 and var amount => $"the exchanges created {SizeOf(amount)}",
+            < -MaxRounding and var amount => $"the exchanges destroyed {SizeOf(amount)}",
+            > MaxRounding and var amount => $"the exchanges created {SizeOf(amount)}",
             _ when balance.Lost.SumValue < 0 => "it grew: negative amounts were lost",
+            _ when balance.Lost.Weight > 0 =>
+                $"weight lost too: {SizeOf(balance.Lost.WeightValue)} of {TextOf(balance.Start.WeightValue)}",
             _ => "",
         };
 

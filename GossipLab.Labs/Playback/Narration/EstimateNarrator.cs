@@ -24,6 +24,9 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
     // Estimates that have not changed for this many rounds will not come closer.
     private const int MaxStillRounds = 3;
 
+    // Two lost shares are alike if they differ by at most this part of one.
+    private const double MaxShareDifference = 0.02;
+
     // After this time of the run, an event is no longer told in the present tense.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(3);
 
@@ -157,9 +160,28 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         }
 
         var truth = TextOf(estimates.Truth);
-        var reason = estimates.Agreed is { } agreed && agreed != truth ? DescribeBooks() : "";
+        var reason = estimates.Agreed switch
+        {
+            null => "",
+            var agreed when agreed == truth => DescribeHarmlessLoss(),
+            _ => DescribeBooks(),
+        };
         var detail = $"The truth is {truth}. {reason}".TrimEnd();
         return new(new(LeadOf(estimates), Tone.Plain, detail), detail);
+    }
+
+    // Without this, a bar that shows a loss would contradict estimates that are right.
+    private string DescribeHarmlessLoss()
+    {
+        if (run.Balance is not { Lost.WeightValue: > 0, Start.SumValue: > 0 } balance)
+        {
+            return "";
+        }
+
+        var ofSum = balance.Lost.SumValue / balance.Start.SumValue;
+        var ofWeight = balance.Lost.WeightValue / balance.Start.WeightValue;
+        var isAlike = Math.Abs(ofSum - ofWeight) <= MaxShareDifference * ofWeight;
+        return isAlike ? "Sum and weight fell alike, and only their ratio counts." : "";
     }
 
     // Each of these makes the sum or the weight differ from that of the running nodes. The first one is named.
@@ -176,8 +198,8 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         return balance switch
         {
             _ when balance.Unexplained != default => "The exchanges have changed the sum.",
-            _ when counted < states.Count => "A running node is no part of this epoch.",
-            { Start.WeightValue: var weight } when weight > counted => "This epoch includes a node that has stopped.",
+            _ when counted < states.Count => "A running node missed the start of this computation.",
+            { Start.WeightValue: var weight } when weight > counted => "A stopped node took part in this computation.",
             _ when balance.Lost != default => "Lost messages took their shares with them.",
             _ when balance.Duplicated != default => "Duplicated messages were counted twice.",
             _ => "",

@@ -5,8 +5,8 @@ goal: See a shortcut for small messages delay a large one.
 chapter: Views, broadcasts and averages
 builds_on: chapter 1 and lesson 13
 why: >-
-  In Lodestar (issue 6596), a block sent to 46 peers arrived about 3 s later and was lost. Its developers suspected
-  flood publishing, as did Lighthouse's (pull request 4383), and both changed their clients.
+  In the Ethereum network, a large message sent to 46 peers at once arrived about 3 s later and was lost. The
+  developers of Lodestar, a program for its nodes, suspected flood publishing (issue 6596).
 minutes: 5
 see: mesh-large-message
 takeaway: All peers share the sender's uplink. A large message is faster if a few get it first, and pass it on.
@@ -23,8 +23,8 @@ from: now >= 1.95
 steps:
   - title: A small message
     text: >-
-      Each of 25 nodes has 24 peers, and passes messages on to a few of them, its mesh. With flood publishing, the
-      author sends to all its peers. n0 publishes 256 bytes.
+      Each of 25 nodes has 24 peers, but passes messages on only to a few, its mesh. The picture shows that mesh. With
+      flood publishing, n0 sends its own 256 bytes beyond it, to all 24 peers.
     change: { payload: { messageBytes: 256 } }
     show:
       count:

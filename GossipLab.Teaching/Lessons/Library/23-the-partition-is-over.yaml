@@ -4,8 +4,8 @@ title: The partition is over, the split is not
 goal: See two halves of an overlay stay apart on a network that works again.
 chapter: Views, broadcasts and averages
 why: >-
-  A node with a partial view cannot tell that half of the cluster is missing. Issue 152 of iroh-gossip (2026) is about
-  such a split.
+  A node with a partial view cannot tell that half of the cluster is missing. A report on the gossip library iroh-gossip
+  is about such a split (issue 152, 2026).
 minutes: 5
 see: split-stays
 takeaway: Partial views repair themselves on each side of a partition. One join across unites the sides.

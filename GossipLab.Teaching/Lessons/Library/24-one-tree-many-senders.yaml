@@ -4,11 +4,11 @@ title: One tree, many senders
 goal: See a busy broadcast tree fail to heal after one crash.
 chapter: Views, broadcasts and averages
 why: >-
-  Corrosion's Plumtree (pull request 492, 2026) departs from the paper because of many senders. Riak's keeps a tree for
-  each sender.
+  Plumtree sends messages along a tree. The database Corrosion changed its rules because of many senders (pull request
+  492, 2026). The database Riak keeps a tree for each sender.
 minutes: 6
 see: plumtree-heals
-takeaway: A shared tree heals if messages come one at a time. Messages that overlap keep cutting it.
+takeaway: Messages that overlap keep cutting a broken shared tree. A tree for each sender gets fast again.
 scenario:
   name: one-tree-many-senders
   seed: 1
@@ -39,7 +39,7 @@ steps:
         - { atMs: 4000, do: apply-load, rate: 30, durationMs: 500, keys: 0, writers: 4 }
     show:
       count:
-        Messages: broadcasts
+        Messages published so far: broadcasts
     until: now >= 4.4 && reached(20) == 20 && delivered(6, 20) == 1
     at_most: 20
     ask:
@@ -62,7 +62,7 @@ steps:
       that link into the tree.
     show:
       count:
-        Messages: broadcasts
+        Messages published so far: broadcasts
     until: now >= 6.9 && reached(95) == 19 && delivered(72, 95) == 1
     at_most: 20
     ask:
@@ -95,26 +95,13 @@ steps:
             - { atMs: 3300, do: set-value, node: 3, value: 1 }
             - { atMs: 4000, do: apply-load, rate: 1, durationMs: 5000, keys: 0, writers: 4 }
             - { atMs: 4200, do: kill-node, node: 12 }
-      - says: A shared tree heals
-        when: requests(9, 10) == 0
-        percent: 90
-        until: reached(10) == 19
-        change:
-          commands:
-            - { atMs: 2000, do: set-value, node: 12, value: 1 }
-            - { atMs: 2400, do: set-value, node: 0, value: 1 }
-            - { atMs: 2700, do: set-value, node: 1, value: 1 }
-            - { atMs: 3000, do: set-value, node: 2, value: 1 }
-            - { atMs: 3300, do: set-value, node: 3, value: 1 }
-            - { atMs: 4000, do: apply-load, rate: 1, durationMs: 5000, keys: 0, writers: 4 }
-            - { atMs: 4200, do: kill-node, node: 12 }
   - title: A tree for each sender
     text: >-
       The same load, and the same crash. But now each sender has a tree of its own, and a message prunes only that tree.
     change: { payload: { treePerSender: true } }
     show:
       count:
-        Messages: broadcasts
+        Messages published so far: broadcasts
     until: now >= 6.9 && reached(95) == 19 && delivered(72, 95) == 1
     at_most: 20
     ask:
@@ -129,3 +116,5 @@ steps:
     claims:
       - says: The median of the last 24 ... for no timer
         when: delivery_time(72, 95) < 0.25 && copies(72, 95) < 1.2
+      - says: A tree for each sender gets
+        when: delivery_time(72, 95) < 0.25

@@ -1,14 +1,14 @@
 slug: all-agree-and-all-are-wrong
 number: 25
 title: All agree, and all are wrong
-goal: See nodes count themselves by averaging, and agree on a wrong number.
+goal: See nodes find an average, count themselves with it, and agree on a wrong number.
 chapter: Views, broadcasts and averages
 why: >-
   Gossip can also compute. This lesson follows "Dependability in Aggregation by Averaging" (Jesus, Baquero and Almeida,
   2009).
-minutes: 6
+minutes: 7
 see: wrong-count
-takeaway: Averaging is right only while the sum stays the same. That all nodes agree does not show it.
+takeaway: Twelve numbers keep their mean only if they keep their sum. Nodes that agree can be wrong.
 scenario:
   name: all-agree-and-all-are-wrong
   seed: 16
@@ -17,10 +17,35 @@ scenario:
   payload: { kind: average, aggregate: count, averaging: both-take-mean, epochRounds: 0 }
   network: { latency: { kind: uniform, baseMs: 100, spreadMs: 200 } }
 steps:
+  - title: A plain average
+    text: >-
+      Each of 12 nodes has a number from 0 to 100. Every second, each node and a random peer both take the mean of their
+      two numbers. Messages arrive at once.
+    change: { payload: { aggregate: average }, network: { latency: { baseMs: 0, spreadMs: 0 } } }
+    show:
+      count:
+        Highest minus lowest: rounded(10 * estimate_spread * truth) / 10
+    until: estimators == 12 && estimate_spread < 0.0001
+    at_most: 60
+    ask:
+      kind: choice
+      text: No node ever sees all 12 numbers. Where do they end?
+      options:
+        - { text: all at the mean of the 12, when: estimate_spread < 0.001 && estimate_error < 0.001 }
+        - { text: all at some other number, when: estimate_spread < 0.001 && estimate_error >= 0.001 }
+        - { text: they stay apart, when: estimate_spread >= 0.001 }
+    explain: >-
+      All reach the true mean. An exchange brings two numbers together and keeps their sum. So the sum of all stays
+      {rounded(12 * truth)}, and each node ends with {rounded(12 * truth)} / 12 = {rounded(10 * truth) / 10}.
+    claims:
+      - says: All reach the true mean
+        when: estimate_error < 0.0001
+      - says: An exchange brings ... each node ends with
+        when: abs(sum_created) < 0.000001 && sum_lost == 0 && abs(mean_estimate - truth) < 0.01
   - title: Count by averaging
     text: >-
-      One node starts with 1, the others with 0. Every second, each node and a random peer both take the mean of their
-      numbers. A node's count is 1 divided by its number. Messages take 100 to 300 ms.
+      The same rule can count. One node starts with 1, the others with 0, so the mean is 1/12. Each node shows its
+      count: 1 divided by its number. Messages now take 100 to 300 ms.
     show:
       count:
         Nodes with a count: estimators
@@ -45,7 +70,7 @@ steps:
       - says: Without latency
         when: estimate_error < 0.002
         change: { network: { latency: { baseMs: 0, spreadMs: 0 } } }
-      - says: That all nodes agree
+      - says: Nodes that agree can be wrong
         when: estimate_error > 0.02
         percent: 70
   - title: Return the difference
@@ -68,7 +93,7 @@ steps:
     claims:
       - says: On 12. ... stays 1
         when: abs(mean_estimate - 12) < 0.05 && sum_created == 0
-      - says: Averaging is right only while
+      - says: Twelve numbers keep their mean
         when: sum_created == 0 && sum_lost == 0 && estimate_error < 0.002
   - title: Lose a few messages
     text: >-

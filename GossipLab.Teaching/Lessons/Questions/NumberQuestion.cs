@@ -40,7 +40,7 @@ public sealed class NumberQuestion : LessonQuestion
     public override string Format(LessonAnswer answer, LessonAttempt attempt)
     {
         ArgumentNullException.ThrowIfNull(answer);
-        return $"{Phrase.FormatNumber(answer.Value)} {(answer.Value == 1 ? Unit.TrimEnd('s') : Unit)}".TrimEnd();
+        return WithUnit(answer.Value);
     }
 
     /// <inheritdoc/>
@@ -69,7 +69,7 @@ public sealed class NumberQuestion : LessonQuestion
         var tolerance = attempt.Tolerance;
         if (attempt.Answer is { } answer && Math.Abs(given - answer.Value) <= tolerance)
         {
-            return new LessonVerdict("right", LessonText.Within(Phrase.FormatNumber(tolerance)));
+            return new LessonVerdict("right", LessonText.Within(WithUnit(tolerance)));
         }
 
         if (!attempt.Band.IsSignificant)
@@ -79,8 +79,8 @@ public sealed class NumberQuestion : LessonQuestion
 
         var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
         var others = tolerance > 0
-            ? LessonText.OtherRunsNear(count, attempt.Band.Answers.Count, Phrase.FormatNumber(tolerance))
-            : LessonText.OtherRuns(count, attempt.Band.Answers.Count, Phrase.FormatNumber(given));
+            ? LessonText.OtherRunsNear(count, attempt.Band.Answers.Count, WithUnit(tolerance))
+            : LessonText.OtherRuns(count, attempt.Band.Answers.Count, WithUnit(given));
         var share = (double)count / attempt.Band.Answers.Count;
         if (share >= MinRightShare)
         {
@@ -91,6 +91,13 @@ public sealed class NumberQuestion : LessonQuestion
         return share >= MinCloseShare
             ? new LessonVerdict("close", LessonText.Possible(isLow, others))
             : base.JudgeDifference(prediction, attempt);
+    }
+
+    // A symbol has no plural.
+    private string WithUnit(double number)
+    {
+        var unit = number == 1 && Unit != "ms" ? Unit.TrimEnd('s') : Unit;
+        return $"{Phrase.FormatNumber(number)} {unit}".TrimEnd();
     }
 }
 

@@ -44,9 +44,9 @@ public sealed class LessonQuestionTests
 
     [Theory]
     [InlineData(1, 5, "right",
-        "Good estimate: this run differed, but 35 of 40 other runs came within 1 of your answer.")]
-    [InlineData(1, 9, "close", "Too high for this run; 5 of 40 other runs came within 1 of your answer.")]
-    [InlineData(1, 10, "close", "Too high for this run; 5 of 40 other runs came within 1 of your answer.")]
+        "Good estimate: this run differed, but 35 of 40 other runs matched your answer within 1 round.")]
+    [InlineData(1, 9, "close", "Too high for this run; 5 of 40 other runs matched your answer within 1 round.")]
+    [InlineData(1, 10, "close", "Too high for this run; 5 of 40 other runs matched your answer within 1 round.")]
     [InlineData(1, 11, "surprised", "Not this time. Look at what happened.")]
     [InlineData(1, 4, "surprised", "Not this time. Look at what happened.")]
     [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]
@@ -59,6 +59,11 @@ public sealed class LessonQuestionTests
 
         Assert.Equal(new LessonVerdict(mark, text), attempt.Verdict);
     }
+
+    [Fact]
+    public void A_tolerance_is_told_with_its_unit() => Assert.Equal(
+        "Correct: matches this run within 150 ms.",
+        Answered("one-tree-many-senders", 1, new LessonAnswer(600)).Verdict.Text);
 
     [Fact]
     public void An_answer_that_more_runs_support_never_gets_a_worse_verdict()

@@ -12,6 +12,8 @@ export const StepBits = StepMask << StepShift;
 const Shares = [0, 0.28, 0.55, 1];
 /** A smaller mark has no text, and is a triangle as a whole. CSS px. */
 const MinRadiusOfDisc = 10;
+/** The text moves away from the triangle by this share of the radius. */
+const ShiftOfText = { [Fill.TooHigh]: 0.14, [Fill.TooLow]: -0.1 };
 
 const stepOf = fill => (fill >> StepShift) & StepMask;
 
@@ -85,7 +87,8 @@ export function drawEstimateText(ctx, palette, { x, y, r, text, fill }) {
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = inkOf(palette, fill);
-  ctx.fillText(text, x, y + size * 0.05, r * 1.7);
+  const shift = ShiftOfText[fill & FillMask] ?? 0;
+  ctx.fillText(text, x, y + size * 0.05 + shift * r, r * 1.7);
 }
 
 /**

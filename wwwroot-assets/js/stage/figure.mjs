@@ -21,7 +21,8 @@
  * @property {string} title
  * @property {number} due          what the parts add up to under a correct rule
  * @property {[text: string, amount: number][]} parts held, in flight and lost; an amount can be negative
- * @property {string} change       what the rule has created or destroyed, or why a loss made the sum grow, or ''
+ * @property {string} change       what the rule has created or destroyed, why a loss made the sum grow, the
+ *   weight that was lost, or ''
  *
  * @typedef {{ title: string, note: string, width: number, counts: number[] }} Histogram
  */
@@ -36,7 +37,11 @@ const MinWidthBeside = 640;
 const MinRadiusOfEstimate = 16;
 /** The room of a disc that is just large enough for a text, with its name, CSS px. */
 const Cell = { width: 27, height: 42 };
-/** The chart takes the room that rows of such discs leave, up to this height, CSS px. */
+/** The room of a disc whose estimate is easy to read, with its name, CSS px. */
+const LargeCell = { width: 43, height: 50 };
+/** The chart gives way to rows of such discs down to this height, CSS px. */
+const MinHeightBesideLargeRows = 145;
+/** The chart takes the room that rows of small discs leave, up to this height, CSS px. */
 const MaxHeightBesideRows = 200;
 /** A disc that nobody lists keeps this share of the radius. */
 const MinRadiusShare = 0.45;
@@ -130,18 +135,36 @@ export class Figure {
 }
 
 /**
- * Returns rows in place of a ring whose discs are too small for the digits of an estimate.
+ * Returns rows in place of a ring whose discs are too small for the digits of an estimate. The digits come before
+ * room for badges.
  * @param {import('./layouts.mjs').Layout} usual
  * @param {() => import('./layouts.mjs').Layout} inRows
  */
 export function withRoomForEstimates(usual, inRows) {
   if (usual.r >= MinRadiusOfEstimate) return usual;
   const rows = inRows();
-  return rows.r > usual.r ? rows : usual;
+  const r = Math.max(rows.r, Math.min(MinRadiusOfEstimate, rows.maxR ?? 0));
+  return r > usual.r ? { ...rows, r } : usual;
 }
 
 /** Returns the radius of the disc of a node. @param {import('./picture.mjs').Picture} picture @param {number} index */
 export const radiusOf = ({ layout, cluster }, index) => layout.r * cluster.figure.radiusShareOf(index);
+
+/**
+ * Returns the height of a chart below the nodes.
+ * @param {import('./layouts.mjs').Size} size
+ * @param {number} count the number of nodes
+ */
+function heightOfChart({ width, height }, count) {
+  const spareBeside = cell => {
+    const rows = Math.ceil(count / Math.floor((width - 2 * Margin) / cell.width));
+    return height - rows * cell.height - 2 * Margin;
+  };
+  const least = Math.min(height * 0.62, Math.max(160, Math.min(280, height * 0.5)));
+  const usual = Math.max(least, Math.min(MaxHeightBesideRows, spareBeside(Cell)));
+  const besideLarge = spareBeside(LargeCell);
+  return besideLarge >= MinHeightBesideLargeRows ? Math.min(usual, besideLarge) : usual;
+}
 
 /**
  * Divides the stage between the nodes and the panel of a figure.
@@ -162,10 +185,7 @@ export function divideForFigure(size, kind, count) {
     const panel = { left: width - across - Margin, top: (height - down) / 2, width: across, height: down };
     return { room: { ...size, width: panel.left - Margin }, panel };
   }
-  const ofChart = Math.min(height * 0.62, Math.max(160, Math.min(280, height * 0.5)));
-  const rows = Math.ceil(count / Math.floor((width - 2 * Margin) / Cell.width));
-  const spare = Math.min(MaxHeightBesideRows, height - rows * Cell.height - 2 * Margin);
-  const down = isChart ? Math.max(ofChart, spare) : Math.min(74, height / 4);
+  const down = isChart ? heightOfChart(size, count) : Math.min(74, height / 4);
   const panel = { left: Margin, top: height - down - 2, width: width - 2 * Margin, height: down };
   return { room: { ...size, height: panel.top - 2 }, panel };
 }

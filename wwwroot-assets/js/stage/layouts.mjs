@@ -11,6 +11,7 @@
  * @property {number} width
  * @property {number} height
  * @property {number} [columns] of squares
+ * @property {number} [maxR]    of squares: the radius that leaves no room for badges
  * @property {import('./partition-field.mjs').Field[]} [partitionLines] the partitions that are drawn as lines
  * @property {import('./partition-field.mjs').Field[]} [partitionAreas] the groups that are drawn as hatched areas
  * @property {boolean} [isRow] whether the nodes stand in one row, without messages, as in a race
@@ -179,6 +180,7 @@ function squares(n, size, order, columns) {
   const withRing = Math.max(MaxTightRadius, tight / 1.16);
   const largest = Math.max(2, Math.min(40, across * 0.38, tight, withRing));
   const roomy = radiusWithBadge(across, down);
+  layout.maxR = largest;
   layout.r = roomy >= Math.max(MinRadiusOfRing, largest * MinShareOfKept) ? Math.min(largest, roomy) : largest;
   return layout;
 }

@@ -6,6 +6,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
 using GossipLab.Teaching.Lessons;
@@ -44,12 +45,38 @@ public sealed class FigureFrameTests
     [Fact]
     public void The_bar_says_why_a_loss_has_made_the_sum_grow()
     {
-        var scenario = new LessonCatalog().Find("all-agree-and-all-are-wrong")!.Steps[2].Scenario with { Seed = 4 };
+        var scenario = new LessonCatalog().Find("all-agree-and-all-are-wrong")!.Steps[3].Scenario with { Seed = 4 };
 
         var balance = PartOf(RunOf(scenario, 30_000), "balance");
 
         Assert.Equal("lost −0.317", (string?)balance["parts"]![2]![0]);
         Assert.Equal("it grew: negative amounts were lost", (string?)balance["change"]);
+    }
+
+    [Fact]
+    public void The_bar_does_not_blame_the_exchanges_for_rounding()
+    {
+        var run = RunOf(new LessonCatalog().Find("all-agree-and-all-are-wrong")!.Steps[0].Scenario, 30_000);
+
+        Assert.NotEqual(default, run.Cluster.Balance()!.Value.Unexplained);
+        Assert.Equal("", (string?)PartOf(run, "balance")["change"]);
+    }
+
+    [Fact]
+    public void A_loss_that_leaves_the_estimates_right_is_explained_by_the_weight()
+    {
+        var restart = new RestartNode(new(1), KeepDisk: true);
+        TimedCommand[] commands = [new(Ms(22_000), new KillNode(new(1))), new(Ms(24_000), restart)];
+        var run = RunOf(KeyVisits.With("push-sum") with { Commands = [.. commands] }, 29_000);
+        var captions = new CaptionWriter();
+
+        captions.Update(run.Narrator, TimeSpan.Zero, isPaused: true);
+
+        Assert.Matches(@"^weight lost too: [\d.]+ of 16$", (string?)PartOf(run, "balance")["change"]);
+        Assert.Equal(
+            "All 16 nodes agree on 53.5. The truth is 53.5. Sum and weight fell alike, and only their ratio counts.",
+            captions.Sentence.Text);
+        Assert.Null(new CaptionJudge(run).FindFalse(captions.Sentence.Text));
     }
 
     [Fact]
