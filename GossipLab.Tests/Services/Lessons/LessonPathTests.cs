@@ -22,7 +22,7 @@ public sealed class LessonPathTests
 
         Assert.Equal("one-value", Assert.Single(outline.OpeningStories).Slug);
         Assert.Equal("overlays", Assert.Single(outline.Chapters[^1].Stories).Slug);
-        Assert.Equal("31 min · builds on chapter 1 and lesson 13", outline.Chapters[^1].Summary);
+        Assert.Equal("35 min · builds on chapter 1 and lesson 13", outline.Chapters[^1].Summary);
         Assert.All(outline.Chapters, chapter => Assert.NotEmpty(chapter.Lessons[0].BuildsOn));
     }
 

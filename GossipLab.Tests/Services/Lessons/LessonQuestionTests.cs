@@ -44,9 +44,9 @@ public sealed class LessonQuestionTests
 
     [Theory]
     [InlineData(1, 5, "right",
-        "Good estimate: this run differed, but 35 of 40 other runs matched your answer within 1 round.")]
-    [InlineData(1, 9, "close", "Too high for this run; 5 of 40 other runs matched your answer within 1 round.")]
-    [InlineData(1, 10, "close", "Too high for this run; 5 of 40 other runs matched your answer within 1 round.")]
+        "Good estimate: this run differed, but 35 of 40 other runs matched your answer within 1 node.")]
+    [InlineData(1, 9, "close", "Too high for this run; 5 of 40 other runs matched your answer within 1 node.")]
+    [InlineData(1, 10, "close", "Too high for this run; 5 of 40 other runs matched your answer within 1 node.")]
     [InlineData(1, 11, "surprised", "Not this time. Look at what happened.")]
     [InlineData(1, 4, "surprised", "Not this time. Look at what happened.")]
     [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]

@@ -180,9 +180,8 @@ function squares(n, size, order, columns) {
   const withRing = Math.max(MaxTightRadius, tight / 1.16);
   const largest = Math.max(2, Math.min(40, across * 0.38, tight, withRing));
   const roomy = radiusWithBadge(across, down);
-  layout.maxR = largest;
   layout.r = roomy >= Math.max(MinRadiusOfRing, largest * MinShareOfKept) ? Math.min(largest, roomy) : largest;
-  return layout;
+  return { ...layout, maxR: largest };
 }
 
 /** Returns the largest radius that leaves room for a badge with a name, above a disc or beside it. */
