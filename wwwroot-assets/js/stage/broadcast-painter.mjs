@@ -73,7 +73,11 @@ function drawRowNames(ctx, { layout, palette, cluster, board }) {
   }
   ctx.font = `italic 400 ${size}px ${palette.font}`;
   const { rowNote } = cluster.broadcast.summary;
-  if (rowNote !== '' && bands[0]?.row === 0) writeAt(rowNote, isWide ? 62 : 42, (bands[0].top + bands[0].bottom) / 2);
+  if (rowNote === '' || bands[0]?.row !== 0) return;
+  const start = isWide ? 62 : 42;
+  const sender = cluster.broadcast.nodes.findIndex(node => node?.row === 0);
+  const hasRoom = start + ctx.measureText(rowNote).width < layout.x[sender] - layout.r;
+  writeAt(rowNote, hasRoom ? start : -8, (bands[0].top + bands[0].bottom) / 2);
 }
 
 function drawCounters(ctx, picture) {
