@@ -125,6 +125,9 @@ internal sealed class FigureCaptionJudge
             _ => Balance.Lost != default && _run.Cluster.Counters.Lost > 0);
         Add("Sum and weight fell alike, and only their ratio counts", _ => Balance.Lost.Weight > 0
             && Math.Abs(RatioOf(Balance.Lost) / RatioOf(Balance.Start) - 1) < 0.025);
+        Add("Little weight is left, so a change counts many times",
+            _ => Balance.Lost.WeightValue > 0.9 * Balance.Start.WeightValue);
+        Add("Its share was only in memory", _ => Past.Any(timed => timed.Command is RestartNode));
         Add("Duplicated messages were counted twice", _ => Balance.Duplicated != default);
     }
 
@@ -133,6 +136,7 @@ internal sealed class FigureCaptionJudge
         // A killed node's peers may notice at once, and a paused node's connections stay open.
         Add("Nobody is told about a crash|To the others this looks like a crash|It tells the others", _ => false);
         Add($"{Count} nodes? had it in (?:its view|their views)", _ => true);
+        Add($", and {Count} nodes? alone", parts => Isolated.Count == IntOf(parts[0]));
         Add($"There are {Count} groups(?: of (?:{Count}(?:, | and ))+{Count} nodes)?", parts =>
             GroupSizes.Count == IntOf(parts[0])
             && (parts.Length == 1 || GroupSizes.SequenceEqual(parts[1..].Select(IntOf))));

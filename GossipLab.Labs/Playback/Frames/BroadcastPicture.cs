@@ -135,6 +135,7 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
         var view = View();
         var have = $"{Quantity.Of(Shown.Informed)} of {Quantity.Of(Shown.Census.Running)}";
         var rowNote = NoteOf(rows);
+        var hasLastHop = view.LastHop > 0 && (rowNote.Length == 0 || Shown.IsComplete);
         var fullest = run.Cluster.BusyUplinks.OrderByDescending(QueuedBytesOf).FirstOrDefault(NodeId.None);
         return new JsonObject
         {
@@ -142,9 +143,10 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
                 view.Message == 0
                     ? CounterOf(null, "have it") : CounterOf(have, $"have {BroadcastSentences.NameOf(view.Message)}"),
                 CounterOf(view.CopiesEach is { } copies ? Quantity.Copies(copies) : null, "copies each"),
-                CounterOf(view.LastHop > 0 && rowNote.Length == 0 ? Quantity.Of(view.LastHop) : null, "last hop"),
+                CounterOf(hasLastHop ? Quantity.Of(view.LastHop) : null, "last hop"),
                 CounterOf(view.TimeUntilAll is { } time ? Quantity.Of(time) : null, "until all")),
             ["rowNote"] = rowNote,
+            ["hasRowNames"] = Nodes.All(node => IsInRowOfHop(node, rows)),
             ["request"] = Shown.RequestName,
             ["hasAllLinks"] = HasAllLinks,
             ["uplinkNode"] = fullest.Index,
@@ -160,6 +162,9 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
         var message when message != Shown.Number => $"rows of {BroadcastSentences.NameOf(message)}",
         _ => rows.Deliveries == Shown.Spread?.Deliveries ? "" : "earlier rows",
     };
+
+    private bool IsInRowOfHop(NodeId node, HopRows rows) =>
+        Shown.ReceiptOf(node) is not { } receipt || receipt.Hop == rows.PlaceOf(node).Row;
 
     private long QueuedBytesOf(NodeId node) =>
         run.Cluster.UplinkOf(node).Sum(transfer => (long)transfer.Bytes - transfer.SentBytes);

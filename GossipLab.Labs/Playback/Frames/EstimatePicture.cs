@@ -114,9 +114,12 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
             < -MaxRounding and var amount => $"the exchanges destroyed {SizeOf(amount)}",
             > MaxRounding and var amount => $"the exchanges created {SizeOf(amount)}",
             _ when balance.Lost.SumValue < 0 => "it grew: negative amounts were lost",
-            _ when balance.Lost.Weight > 0 =>
-                $"weight lost too: {SizeOf(balance.Lost.WeightValue)} of {TextOf(balance.Start.WeightValue)}",
-            _ => "",
+            _ when balance.Lost.Weight <= 0 => "",
+            _ when balance.Lost.Weight >= balance.Start.Weight => "all weight is lost too",
+            _ when 2 * balance.Lost.WeightValue > balance.Start.WeightValue =>
+                $"weight left: {SizeOf(balance.Start.WeightValue - balance.Lost.WeightValue)} of "
+                + TextOf(balance.Start.WeightValue),
+            _ => $"weight lost too: {SizeOf(balance.Lost.WeightValue)} of {TextOf(balance.Start.WeightValue)}",
         };
 
         static string SizeOf(double amount) => TextOf(Math.Abs(amount)) is not "0" and var text ? text : "a trace";

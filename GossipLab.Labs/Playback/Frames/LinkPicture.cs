@@ -112,7 +112,7 @@ internal sealed class LinkPicture(LabRun run) : IStageFigure
         }
     }
 
-    // A node without a group stays beside the node before it, unless it is stopped and a group still lists it.
+    // Nodes without a link share a place. A stopped one stays with a group that lists it, or beside the node before it.
     private int[] PlacesOf(LinkSummary links)
     {
         var places = links.GroupOf.ToArray();
@@ -122,6 +122,11 @@ internal sealed class LinkPicture(LabRun run) : IStageFigure
             {
                 places[link.Peer.Index] = places[node.Index];
             }
+        }
+
+        foreach (var node in links.Isolated)
+        {
+            places[node.Index] = links.GroupSizes.Count;
         }
 
         var before = 0;

@@ -149,6 +149,9 @@ public sealed class BroadcastNarrator
         _described = default;
         switch (State.Phase)
         {
+            case BroadcastPhase.Lost when Shown.IsDone:
+                Say(at, RemarkRank.Essential, isFleeting: false);
+                break;
             case BroadcastPhase.CutOff when !_wasCutOff:
                 _wasCutOff = true;
                 Say(at, RemarkRank.Notable, isFleeting: false);

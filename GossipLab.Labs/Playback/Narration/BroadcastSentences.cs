@@ -9,6 +9,7 @@ namespace GossipLab.Labs.Playback.Narration;
 internal enum BroadcastPhase
 {
     Other,
+    Lost,
     CutOff,
     Asking,
     Complete,
@@ -41,10 +42,10 @@ internal static class BroadcastSentences
 
         if (shown.Informed == 0)
         {
-            return Plain($"No running node has {NameOf(shown.Number)}.");
+            return new(BroadcastPhase.Lost, new($"No running node has {NameOf(shown.Number)}.", Tone.Plain));
         }
 
-        return shown.IsComplete ? OfComplete(shown, spread, wasCutOff) : OfIncomplete(shown, spread, facts);
+        return shown.IsComplete ? OfComplete(shown, spread, wasCutOff) : OfIncomplete(shown, spread, facts, wasCutOff);
     }
 
     // After a line break, the number would seem to begin a list.
@@ -91,14 +92,15 @@ internal static class BroadcastSentences
         return new(BroadcastPhase.Tree, new(lead, Tone.Value, tree));
     }
 
-    private static BroadcastState OfIncomplete(ShownBroadcast shown, BroadcastSpread spread, IClusterFacts facts)
+    private static BroadcastState OfIncomplete(
+        ShownBroadcast shown, BroadcastSpread spread, IClusterFacts facts, bool wasCutOff)
     {
         var others = NodesOf(shown).Where(node => shown.Cluster.Condition(node).IsUp && !shown.Has(node)).ToList();
         if (shown.IsDone && others.TrueForAll(node => shown.Census.StartedAfter(spread, node)))
         {
             var late = others is [var only] ? $"{only} has" : "The others have";
-            var detail = $"{late} started since, without earlier messages.";
-            return new(BroadcastPhase.Other, new(CountOf(shown), Tone.Value, detail));
+            var start = $"{late} started since, without earlier messages.";
+            return new(BroadcastPhase.Other, new(CountOf(shown), Tone.Value, start));
         }
 
         if (StrongLinks.CountReachable(shown, spread.Message.Author) == shown.Informed)
@@ -120,7 +122,8 @@ internal static class BroadcastSentences
         var hasCounter = shown.Census.NodeCount <= FrameBuilder.MaxWithFlights;
         var lead = shown.IsDone || !hasCounter
             ? CountOf(shown) : $"Message\u00A0{Quantity.Of(shown.Number)} is on its way.";
-        return new(BroadcastPhase.Other, new(lead, Tone.Value, ReasonOf(shown, spread, facts, others)));
+        var detail = ObstacleOf(shown, spread, facts, others) ?? ProgressOf(shown, spread, wasCutOff);
+        return new(BroadcastPhase.Other, new(lead, Tone.Value, detail));
     }
 
     private static IEnumerable<NodeId> NodesOf(ShownBroadcast shown) =>
@@ -155,7 +158,7 @@ internal static class BroadcastSentences
             : $"{asker} asks {peer} for the message.";
     }
 
-    private static string ReasonOf(
+    private static string? ObstacleOf(
         ShownBroadcast shown, BroadcastSpread spread, IClusterFacts facts, List<NodeId> others)
     {
         var cluster = shown.Cluster;
@@ -165,9 +168,11 @@ internal static class BroadcastSentences
             return "Only paused nodes lack it.";
         }
 
-        if (others.TrueForAll(node => facts.AreSeparated(author, node)))
+        var separated = others.Count(node => facts.AreSeparated(author, node));
+        if (separated > 0)
         {
-            return $"A partition separates the rest from {author}.";
+            var whom = separated == others.Count ? "the rest" : "some nodes";
+            return $"A partition separates {whom} from {author}.";
         }
 
         var queued = cluster.UplinkOf(author).Count(transfer => shown.IsCopy(transfer.Message));
@@ -176,12 +181,19 @@ internal static class BroadcastSentences
             return $"{Quantity.Of(queued)} copies share the uplink of {author}.";
         }
 
-        if (shown.Number < shown.Census.Messages.Count)
+        return shown.Number < shown.Census.Messages.Count ? OneAtATime : null;
+    }
+
+    // In a whole mesh nodes ask too, but the copy that is on its way comes first.
+    private static string ProgressOf(ShownBroadcast shown, BroadcastSpread spread, bool wasCutOff)
+    {
+        if (shown.IsDone)
         {
-            return OneAtATime;
+            return "";
         }
 
-        return shown.IsDone ? "" : RequestsOf(shown, spread) ?? PruningOf(shown);
+        var needsRequests = wasCutOff || NodesOf(shown).Any(spread.CameOnRequest);
+        return needsRequests && RequestsOf(shown, spread) is { } requests ? requests : PruningOf(shown);
     }
 
     private static string PruningOf(ShownBroadcast shown) =>
@@ -193,6 +205,6 @@ internal static class BroadcastSentences
         {
             [] => null,
             [var only] => $"{only} has asked {spread.WaitOf(only)?.Peer} for it.",
-            _ => "Several nodes have had to ask for it.",
+            _ => "Several nodes have asked for it.",
         };
 }

@@ -85,6 +85,7 @@ internal sealed class CommandNarrator(IClusterFacts facts)
     {
         KillNode when facts.Aggregate?.StateOf(node) is { Held: var held } && held != default =>
             "The share that it held is lost.",
+        RestartNode when facts.Aggregate is not null => "Its share was only in memory.",
         KillNode when facts.CountListing(node) is { } count =>
             $"{Quantity.Of(count, "node had it in its view", "nodes had it in their views")}.",
         PauseNode or LeaveNode when facts.CountListing(node) is not null => "",

@@ -27,6 +27,9 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
     // Two lost shares are alike if they differ by at most this part of one.
     private const double MaxShareDifference = 0.02;
 
+    // The loss of this share of the weight is told.
+    private const double MostOfWeight = 0.9;
+
     // After this time of the run, an event is no longer told in the present tense.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(3);
 
@@ -162,13 +165,18 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         var truth = TextOf(estimates.Truth);
         var reason = estimates.Agreed switch
         {
-            null => "",
+            null => DescribeLostWeight(),
             var agreed when agreed == truth => DescribeHarmlessLoss(),
             _ => DescribeBooks(),
         };
         var detail = $"The truth is {truth}. {reason}".TrimEnd();
         return new(new(LeadOf(estimates), Tone.Plain, detail), detail);
     }
+
+    // An estimate is a sum divided by a weight.
+    private string DescribeLostWeight() =>
+        run.Balance is { } balance && balance.Lost.WeightValue > MostOfWeight * balance.Start.WeightValue
+            ? "Little weight is left, so a change counts many times." : "";
 
     // Without this, a bar that shows a loss would contradict estimates that are right.
     private string DescribeHarmlessLoss()

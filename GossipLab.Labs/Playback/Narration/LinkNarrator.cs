@@ -153,11 +153,13 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
         var running = Quantity.Of(links.Running);
         var apart = run.PartitionSides.Any() ? "No" : "There is no partition, but no";
         var views = Quantity.Of(links.StaleEntries, "node still lists", "nodes still list");
+        var unlinked = links.Isolated.Count == 0 ? "" : $", and {Quantity.Of(links.Isolated.Count, "node")} alone";
         return links switch
         {
             { Running: 0 } => Plain("none", "No node runs."),
             { IsSplit: true, GroupSizes: var sizes } => Plain("split",
-                $"There are {Quantity.Of(sizes.Count)} groups{SizesOf(sizes)}.", $"{apart} link connects them."),
+                $"There are {Quantity.Of(sizes.Count)} groups{SizesOf(sizes)}{unlinked}.",
+                $"{apart} link connects them."),
             { StalePeers: [var peer] } => Plain("stale", $"{views} {peer}, which has stopped."),
             { StalePeers.Count: > 1 and var count } =>
                 Plain("stale", $"{Quantity.Of(count)} nodes that have stopped are still listed."),

@@ -60,7 +60,8 @@ function drawRowNames(ctx, { layout, palette, cluster, board }) {
   ctx.fillStyle = palette.css('text2');
   ctx.textAlign = 'left';
   let lastY = -Infinity;
-  for (const [place, { row, top, bottom }] of bands.entries()) {
+  const { rowNote, hasRowNames } = cluster.broadcast.summary;
+  for (const [place, { row, top, bottom }] of bands.filter(band => hasRowNames || band.row === 0).entries()) {
     const y = (top + bottom) / 2;
     const hasTwoLines = !isWide && row > 0 && (place === 1 || y - lastY > 3 * size);
     if (y - lastY < MinNameDistance) continue;
@@ -72,7 +73,6 @@ function drawRowNames(ctx, { layout, palette, cluster, board }) {
     if (hasTwoLines) writeAt('hop', 2, y - 6);
   }
   ctx.font = `italic 400 ${size}px ${palette.font}`;
-  const { rowNote } = cluster.broadcast.summary;
   if (rowNote === '' || bands[0]?.row !== 0) return;
   const start = isWide ? 62 : 42;
   const sender = cluster.broadcast.nodes.findIndex(node => node?.row === 0);

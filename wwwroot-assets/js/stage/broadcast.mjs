@@ -15,6 +15,7 @@
  * @typedef {object} BroadcastSummary
  * @property {{ figure: string, name: string }[]} counters
  * @property {string} rowNote      what the rows are, unless they are the hops of the message
+ * @property {boolean} hasRowNames false while a node that has the message stands in the row of another hop
  * @property {string} request      the name of a request
  * @property {boolean} hasAllLinks false if only the edges of the nodes are sent
  * @property {number} uplinkNode   the node with the fullest uplink, or -1
@@ -85,6 +86,7 @@ function toSummary(raw) {
     counters: list(raw?.counters).map(list).map(([figure, name]) => ({ figure: String(figure), name: String(name) })),
     rowNote: String(raw?.rowNote ?? ''), request: String(raw?.request ?? ''), hasAllLinks: raw?.hasAllLinks !== false,
     uplinkNode: numberOf(raw?.uplinkNode, -1), uplinkText: String(raw?.uplinkText ?? ''),
+    hasRowNames: raw?.hasRowNames !== false,
   };
 }
 

@@ -5,7 +5,7 @@
 import { Fate, Trait } from './frame-format.mjs';
 import { clamp01, easeOut, Lasts } from './motion.mjs';
 import { drawLink, linkBetween, pointOn, shareBeforePartition } from './links.mjs';
-import { markOf, traceMark } from './message-marks.mjs';
+import { dashOfWay, markOf, traceMark } from './message-marks.mjs';
 
 const Margin = 5;
 
@@ -41,13 +41,13 @@ export function drawEndings(ctx, picture, legend) {
 
 const colorOf = (palette, flight) => palette.messageColors[flight.color] ?? 'text2';
 
-function drawTrace(ctx, { layout, palette }, { flight, lasts }, { link, share, age, faint }) {
+function drawTrace(ctx, { layout, palette, cluster }, { flight, lasts }, { link, share, age, faint }) {
   ctx.globalAlpha *= 0.55 * faint * (1 - age / lasts);
   const color = palette.css(colorOf(palette, flight));
   ctx.strokeStyle = color;
   ctx.fillStyle = color;
   const width = Math.max(1, Math.min(1.8, layout.r * 0.1));
-  drawLink(ctx, link, { width, head: Math.min(7, layout.r * 0.5), until: share });
+  drawLink(ctx, link, { width, head: Math.min(7, layout.r * 0.5), dash: dashOfWay(cluster.scene), until: share });
 }
 
 function drawLanding(ctx, { palette, isReduced }, { flight, at, age, size }) {

@@ -7,7 +7,7 @@ import { Color, Fate, Trait } from './frame-format.mjs';
 import { shareAt } from './flights.mjs';
 import { drawPill, measurePill } from './labels.mjs';
 import { drawLink, isPartitioned, linkBetween, pointOn, shareBeforePartition } from './links.mjs';
-import { drawMark, labelOf, markOf } from './message-marks.mjs';
+import { dashOfWay, drawMark, labelOf, markOf } from './message-marks.mjs';
 
 /**
  * @typedef {object} FlightMark  A message at its place in this picture.
@@ -176,7 +176,8 @@ function drawWay(ctx, picture, { flight, link, box }) {
   const until = shareBeforePartition(layout, flight, link, 1);
   const weight = widthOf(flight);
   if (isStrong && weight) drawLink(ctx, link, { width: weight, head: head + weight, until });
-  else drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head, until } : { width: 1, until });
+  else if (isStrong) drawLink(ctx, link, { width, dash: [3, 5], head, until });
+  else drawLink(ctx, link, { width: 1, dash: dashOfWay(picture.cluster.scene), until });
 }
 
 /** Without a line behind it, a symbol would look like a loose arrowhead. */

@@ -1,4 +1,5 @@
 /** The symbols and the labels of messages. Each family of kinds has its own shape, which the legend repeats. */
+import { FigureKind } from './figure.mjs';
 import { Color, Kind, Trait } from './frame-format.mjs';
 import { nameOf } from './scene-names.mjs';
 
@@ -140,3 +141,9 @@ function fillMark(ctx, shape, at, { size, color }) {
   ctx.fillStyle = color;
   ctx.fill();
 }
+
+/**
+ * Returns the dashes of the way of a message. Among the links of partial views, a solid line would be taken for one.
+ * @param {import('./scene.mjs').Scene} scene
+ */
+export const dashOfWay = scene => (scene.figure >= FigureKind.Links ? [1.5, 4] : []);

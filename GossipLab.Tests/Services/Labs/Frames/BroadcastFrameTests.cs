@@ -48,6 +48,18 @@ public sealed class BroadcastFrameTests
         Assert.InRange(RunOf(broken, 4_900).Cluster.Spread.Informed, 1, 0.95 * nodes);
     }
 
+    [Theory]
+    [InlineData(2_086, false)]
+    [InlineData(3_050, true)]
+    [InlineData(5_130, false)]
+    [InlineData(5_900, true)]
+    public void Rows_are_named_by_hop_only_while_that_is_true_of_each_node_with_the_message(int timeMs, bool isNamed)
+    {
+        IStageSource run = RunOf(Tree, timeMs);
+
+        Assert.Equal(isNamed, (bool?)JsonNode.Parse(run.DescribeBroadcast()!.Summary[0])!["hasRowNames"]);
+    }
+
     [Fact]
     public void The_arrows_of_a_repair_are_marked()
     {

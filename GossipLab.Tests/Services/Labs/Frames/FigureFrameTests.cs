@@ -63,6 +63,29 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void A_weight_that_is_nearly_gone_is_not_rounded_to_all_of_it()
+    {
+        var halves = new CreatePartition("half", [.. Enumerable.Range(0, 8).Select(index => new NodeId(index))]);
+        var run = RunOf(KeyVisits.With("push-sum") with { Commands = [new(Ms(0), halves)] }, 19_500);
+
+        Assert.Matches(@"^weight left: 0\.\d+ of 16$", (string?)PartOf(run, "balance")["change"]);
+    }
+
+    [Fact]
+    public void A_node_without_a_link_stands_in_no_group_and_is_counted()
+    {
+        var early = new TimedCommand(Ms(100), new PauseNode(new NodeId(3), null));
+        var run = RunOf(KeyVisits.With("hyparview") with { Commands = [early] }, 650);
+        var links = run.Narration.Links!;
+
+        var places = PartOf(run, "places").AsArray().Select(place => (int)place!).ToList();
+
+        Assert.True(links is { IsSplit: true, Isolated.Count: > 0 });
+        Assert.Equal(links.GroupSizes, links.GroupSizes.Select((_, group) => places.Count(place => place == group)));
+        Assert.Contains(" alone.", run.Narrator.Describe().Sentence.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_loss_that_leaves_the_estimates_right_is_explained_by_the_weight()
     {
         var restart = new RestartNode(new(1), KeepDisk: true);

@@ -75,6 +75,17 @@ public sealed class BroadcastCaptionTests
         Assert.InRange(TimesOf(Tree, untilMs: 5_000).Count(time => time > 4_650), 20, 50);
 
     [Fact]
+    public void A_message_that_dies_with_its_author_is_said_to_be_gone()
+    {
+        var large = KeyVisits.With("mesh-large-message");
+        var scenario = large with { Commands = [.. large.Commands, new(Ms(3_100), new KillNode(new(0)))] };
+
+        var captions = KeyCaptionTests.Play(new LabPlayer(new Scene(scenario) { End = Ms(12_000) }, new LabStart()));
+
+        Assert.Equal("No running node has message\u00A01.", captions.Last().Text);
+    }
+
+    [Fact]
     public void Of_a_load_one_message_is_shown_every_two_seconds()
     {
         var load = new ApplyLoad(100, TimeSpan.FromSeconds(5), Keys: 0, Writers: 5);
