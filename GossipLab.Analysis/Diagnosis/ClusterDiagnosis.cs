@@ -108,6 +108,7 @@ public sealed record ClusterDiagnosis
         var gap = Consistency.FindGap(facts, state, causes);
         causes = WithAftermath(facts, causes, state);
         unexplained.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. unexplained]));
+        unexplained.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. unexplained]));
         question ??= gap ?? UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];

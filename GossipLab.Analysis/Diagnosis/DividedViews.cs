@@ -40,7 +40,7 @@ internal static class DividedViews
     public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];
 
-    /// <summary>Says which of the failed members ran after the verdict, and whether they miss their accusers.</summary>
+    /// <summary>Says which of the failed members ran after their verdicts, and whether they miss the accusers.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<AbsentMember> absent)
     {
         if (!facts.Log.Program.ReportsProbes)
@@ -56,7 +56,8 @@ internal static class DividedViews
             yield break;
         }
 
-        yield return $"{facts.NamesOf(running)} still ran after the verdict{LastLines.AsOf(facts, running)}.";
+        var limit = LastLines.AsOf(facts, running);
+        yield return $"{facts.NamesOf(running)} still ran after being listed as failed{limit}.";
         if (outages.Exists(outage => running.Contains(outage.Member) && IsMutual(facts, outage)))
         {
             yield return "Members that ran have missed each other, which points to the network (such as a partition) "

@@ -98,13 +98,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var flagged = Recoveries.FindStillFlagged(facts, absent);
         absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
         absent.AddRange(flagged);
+        var listed = LastEvidence.FindListed(facts, absent);
+        absent.AddRange(listed);
+        absent.AddRange(LastEvidence.FindSuspected(facts, absent));
         int[] awake =
         [
             .. absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
                 .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
         ];
         var sentences = AbsenceSentences.Describe(facts, absent, one => MayRun(facts, causes, one))
-            .DefaultIfEmpty(DescribeNobody(facts));
+            .Concat(LastEvidence.DescribeUnnamed(facts, absent)).DefaultIfEmpty(DescribeNobody(facts));
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
@@ -121,6 +124,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
         text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));
         text = string.Join(' ', LastLines.DescribeReturns(facts, absent).Prepend(text));
+        text = string.Join(' ', LastEvidence.DescribeDoubts(facts, absent, listed).Prepend(text));
         if (awake.Length > 0)
         {
             text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";

@@ -172,7 +172,7 @@ internal static class InterruptionSearch
             {
                 gaps[^1] = gaps[^1] with { Last = found.At, IsOngoing = facts.End - found.At <= MaxPause };
             }
-            else if (!(found.At - elected <= SameEnd)) // A leader that wakes up writes its lines in any order.
+            else if (!(found.At - elected <= SameEnd) && !IsOfWaking(facts, found))
             {
                 var isOngoing = facts.End - found.At <= MaxPause;
                 gaps.Add(new Report(found, found.At, Until: null, isOngoing) { LastFound = elected });
@@ -182,6 +182,12 @@ internal static class InterruptionSearch
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
             .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) });
     }
+
+    // A server that wakes up misses the leader until the next heartbeat, and a leader writes its lines in any order.
+    private static bool IsOfWaking(LogFacts facts, LogEvent miss) => facts.OutagesOf(miss.Author).Any(outage =>
+        outage is { IsFailed: true, IsOpen: false } && (outage.End - miss.At).Duration() <= SameEnd
+        && facts.Log.Members[miss.Author].Silences.Any(silence =>
+            silence.From <= outage.From && (miss.At - silence.To).Duration() <= Moment));
 
     // A member that the others accept again is told of their leader, and writes no line about that.
     private static bool HasReturned(LogFacts facts, Report gap) => facts.About(gap.First.Author, gap.Last, facts.End)

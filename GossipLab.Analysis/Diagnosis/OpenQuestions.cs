@@ -185,8 +185,8 @@ internal static class OpenQuestions
             return OfFormerMember(facts);
         }
 
-        return $"{facts.AuthorOf(first.Last)} cannot reach {facts.AddressOf(first.Last)}: "
-            + $"{FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
+        return $"{facts.AuthorOf(first.Last)} did not reach {facts.AddressOf(first.Last)} at "
+            + $"{LogTime.Write(first.Last.At)}: {FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
                 ? "It was reached before, so it is down or cut off. "
                 : "That is normal while members start; if it lasts, check the address and the port. ");
     }

@@ -74,9 +74,10 @@ internal static class RefusingPrimaries
         };
     }
 
-    // The line has only the host, so no other node may be known there. After a restart, the host can be another.
-    private static string? FindAddress(LogFacts facts, int member)
+    /// <summary>Returns the address of a member by the host in its own log; null if that is not certain.</summary>
+    public static string? FindAddress(LogFacts facts, int member)
     {
+        // The line has only the host, so no other node may be known there. After a restart, the host can be another.
         if (facts.Log.OwnHosts.LastOf(found => found.Author == member) is not { } own
             || facts.Next(member, LogEventKind.Started, own.At) is not null)
         {

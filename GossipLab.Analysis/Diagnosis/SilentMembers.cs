@@ -86,6 +86,12 @@ internal static class SilentMembers
             .SelectMany(cause => cause.Members),
     ];
 
+    /// <summary>Returns whether a primary refuses connections from an outage on, also after its inferred end.</summary>
+    public static bool MayStillRefuse(LogFacts facts, LogOutage outage) => facts
+        .Within(outage.End + Settling, outage.End + 2 * Settling)
+        .Where(found => found.Kind == LogEventKind.PrimaryRefused).Any(refusal => facts
+            .By(refusal.Author, outage.From, outage.End).Any(found => found.Kind == LogEventKind.PrimaryRefused));
+
     // Of all logs, only one has lines after that time. If its author were cut off, the others would accuse it.
     private static bool IsLeftAlone(LogFacts facts, int member, TimeSpan since) =>
         facts.Log.Members[member].Last < since && facts.End - since > Settling
@@ -186,7 +192,7 @@ internal static class SilentMembers
     // A majority can be back without this member, and needs a timeout to say so.
     private static bool IsStillUnheard(LogFacts facts, int member, TimeSpan last) => facts.AllOutages.Any(outage =>
         outage.Member == member && outage.First.Kind == LogEventKind.Unheard && last < outage.From
-        && facts.End - outage.End < MajorityLosses.Together
+        && (facts.End - outage.End < MajorityLosses.Together || MayStillRefuse(facts, outage))
         && !facts.About(member, outage.From, facts.End).Any(found => found.Kind == LogEventKind.Failed));
 
     // Every node reports a verdict that is new to it, the end of one that it knows, and the loss of the majority.

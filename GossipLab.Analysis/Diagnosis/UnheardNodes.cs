@@ -126,7 +126,7 @@ internal sealed class UnheardNodes(ClusterLog log)
     {
         var next = _written.Of(member, lostAt, back.At + Together).FirstOrNull();
         var isDeclared = _outages[member].Any(outage => outage.From > lostAt && (outage.Contains(back.At)
-            || (outage.From > back.At && outage.From - back.At < Together && !(next?.At < outage.From))));
+            || (outage.From > back.At && IsInTime(outage) && !(next?.At < outage.From))));
         if (isDeclared)
         {
             return null;
@@ -141,7 +141,19 @@ internal sealed class UnheardNodes(ClusterLog log)
         }
 
         return next is { Kind: LogEventKind.Started } start && start.At > back.At ? start : back;
+
+        // A verdict can take longer. Then the member has no line up to it.
+        bool IsInTime(LogOutage outage) => outage.From - back.At < Together
+            || (!_written.Of(member, lostAt, outage.From).Any()
+                && (outage.From - back.At < 2 * Together || IsRefusedThroughout(back.At, outage.From)));
     }
+
+    private bool IsRefusedThroughout(TimeSpan from, TimeSpan to) => Enumerable.Range(0, log.MemberCount).Any(replica =>
+        IsRefusedAt(replica, from) && IsRefusedAt(replica, to)
+        && !_written.Of(replica, from, to).Any(found => found.Kind == LogEventKind.Synchronized));
+
+    private bool IsRefusedAt(int replica, TimeSpan at) =>
+        _written.Of(replica, at - 2 * Moment, at).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
     // A failure that a node learns of after the majority is back is no sign that it ran before.
     private IEnumerable<LogEvent> Written(int member, TimeSpan from, TimeSpan to) => _written.Of(member, from, to)

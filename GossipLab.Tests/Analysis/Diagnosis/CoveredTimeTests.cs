@@ -25,7 +25,7 @@ public sealed class CoveredTimeTests
 
     [Theory]
     [InlineData("consul-tails-of-two-sides", "Members that ran have missed each other")]
-    [InlineData("consul-tails-of-a-restart-in-isolation", "c5 still ran after the verdict")]
+    [InlineData("consul-tails-of-a-restart-in-isolation", "c5 still ran after being listed as failed")]
     [InlineData("redis-two-primaries-killed-after-a-cut", "since 04:29:27 at the latest")]
     public void The_state_has_what_else_the_lines_show(string log, string text) =>
         Assert.Contains(text, Of(log).State?.Text);

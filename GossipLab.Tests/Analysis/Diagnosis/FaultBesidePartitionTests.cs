@@ -51,8 +51,8 @@ public sealed class FaultBesidePartitionTests
         Assert.DoesNotContain(Of("valkey-starts-without-majority").State!.Absent, one => one.Kind == Absence.Down);
 
     [Theory]
-    [InlineData("consul-starts-cut-off", "n6 is listed as failed (noticed at 11:45:03). n6 still ran after the verdict "
-        + "as of its last line at 11:45:23.")]
+    [InlineData("consul-starts-cut-off", "n6 is listed as failed (noticed at 11:45:03). n6 still ran after being "
+        + "listed as failed as of its last line at 11:45:23.")]
     [InlineData("consul-left-and-starts-alone", "n1 was started again, but has not rejoined (since 11:41:49).")]
     public void A_start_is_no_return_until_the_others_report_one(string log, string state) =>
         Assert.EndsWith(state, Of(log).State?.Text);

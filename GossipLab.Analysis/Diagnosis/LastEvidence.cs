@@ -1,0 +1,219 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Keeps an invariant for all rules: whatever the last lines about it speak against is named in the state at the end.
+/// A cause can add a reservation to a verdict, a suspicion or a refused connection, but cannot take it back.
+/// </summary>
+internal static class LastEvidence
+{
+    private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // A replica that is refused tries again every second.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
+
+    // With a majority, a suspicion that lasts becomes a verdict within this time.
+    private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(60);
+
+    /// <summary>Returns the other members that a member which takes part still lists as failed.</summary>
+    public static List<AbsentMember> FindListed(LogFacts facts, List<AbsentMember> absent)
+    {
+        var named = absent.Select(one => one.Member).ToHashSet();
+        return
+        [
+            .. FindVerdicts(facts, named).Where(outage => !outage.Listers.All(named.Contains))
+                .DistinctBy(outage => outage.Member)
+                .Select(outage => new AbsentMember(
+                    outage.Member, Absence.ListedAsFailed, Onsets.OfAbsence(facts, outage))),
+        ];
+    }
+
+    /// <summary>Returns the other members that a member which takes part has suspected in the last seconds.</summary>
+    public static List<AbsentMember> FindSuspected(LogFacts facts, List<AbsentMember> absent)
+    {
+        var named = absent.Select(one => one.Member).ToHashSet();
+        return
+        [
+            .. facts.AllOutages.Where(outage => outage is { IsFailed: false, ReturnedAt: null })
+                .Where(outage => !outage.First.IsSecondPool && !named.Contains(outage.Member))
+                .Where(outage => !outage.Accusers.All(named.Contains) && SilentMembers.MayBeSuspected(facts, outage))
+                .DistinctBy(outage => outage.Member)
+                .Select(outage => new AbsentMember(outage.Member, Absence.Suspected, Onsets.OfAbsence(facts, outage))),
+        ];
+    }
+
+    /// <summary>Returns parts of a sentence for the addresses that refuse, and the suspicions that may last.</summary>
+    public static IEnumerable<string> DescribeUnnamed(LogFacts facts, List<AbsentMember> absent)
+    {
+        var refusals = FindRefusals(facts, absent).ToList();
+        var isAnyUnlocated = absent.Exists(one => AddressOf(facts, one.Member) is null);
+        foreach (var refusal in refusals)
+        {
+            var what = facts.End - refusal.Last <= MaxPause ? "seems to be down: it refuses connections"
+                : $"may be down: it refused connections up to the last attempt at {LogTime.Write(refusal.Last)}";
+            var same = isAnyUnlocated && refusal.Owner is null ? ", which can be a node named before," : "";
+            yield return $"{NameOf(facts, refusal)}{same} {what} ({refusal.Since})";
+        }
+
+        var suspicions = FindSuspicions(facts, absent);
+        suspicions.RemoveAll(found => refusals.Exists(refusal => refusal.Owner == found.Subject));
+        if (suspicions.Count > 0)
+        {
+            var names = facts.NamesOf(suspicions.ConvertAll(found => found.Subject));
+            var at = LogTime.Write(suspicions.Min(found => found.At), suspicions.Max(found => found.At));
+            var was = suspicions.Count == 1 ? "was" : "were";
+            yield return $"{names} {was} called \"possibly failing\" {at}, which can last or end without a line";
+        }
+    }
+
+    /// <summary>Returns the reservations for verdicts that a fault of their authors can explain.</summary>
+    public static IEnumerable<string> DescribeDoubts(
+        LogFacts facts, List<AbsentMember> absent, List<AbsentMember> listed)
+    {
+        if (listed.Count > 0)
+        {
+            var names = facts.NamesOf([.. listed.Select(one => one.Member).Order()]);
+            yield return $"The failure of {names} can be a result of another fault, but no line takes it back.";
+        }
+
+        var unseen = FindVerdicts(facts, [.. absent.Select(one => one.Member)])
+            .Where(outage => !facts.Log.Members[outage.Member].HasFile).ToList();
+        if (unseen.Count > 0)
+        {
+            var names = facts.NamesOf([.. unseen.Select(outage => outage.Member).Distinct().Order()]);
+            var listers = facts.NamesOf([.. unseen.SelectMany(outage => outage.Listers).Distinct().Order()]);
+            yield return $"{listers} also took {names} for failed. That can be a result of the same fault, but no "
+                + "line takes it back.";
+        }
+    }
+
+    /// <summary>Returns an incident for each address that still refuses, if all others read as over.</summary>
+    public static List<LikelyCause> FindIncidents(LogFacts facts, EndState state, List<LikelyCause> incidents)
+    {
+        if (incidents.Count == 0 || incidents.Exists(one => one.Period.Status == IncidentStatus.Ongoing))
+        {
+            return [];
+        }
+
+        var lasting = FindRefusals(facts, state.Absent).Where(refusal => facts.End - refusal.Last <= MaxPause);
+        return [.. lasting.Select(refusal => Describe(facts, refusal))];
+    }
+
+    private static IEnumerable<LogOutage> FindVerdicts(LogFacts facts, HashSet<int> named) => facts.AllOutages
+        .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && !named.Contains(outage.Member))
+        .Where(outage => outage.Member < facts.MemberCount && !facts.Log.Members[outage.Member].IsRenamed)
+        .Where(outage => outage.Listers.Any(lister => MajorityLosses.ListsAsFailed(
+            facts.About(outage.Member).Where(found => found.Author == lister && !found.IsSecondPool), outage.Member)))
+        .Where(outage => !StaleVerdicts.IsStale(facts, outage));
+
+    // A member that is cut off suspects all others. No line is written when a suspicion ends.
+    private static List<LogEvent> FindSuspicions(LogFacts facts, List<AbsentMember> absent)
+    {
+        var named = absent.Select(one => one.Member).ToHashSet();
+        return
+        [
+            .. facts.Log.Events.Where(found => found.Kind == LogEventKind.PossiblyFailing)
+                .Where(found => !named.Contains(found.Subject) && !named.Contains(found.Author))
+                .Reverse().DistinctBy(found => found.Subject).Where(found => MayLast(facts, found))
+                .OrderBy(found => found.Subject),
+        ];
+    }
+
+    private static bool MayLast(LogFacts facts, LogEvent suspicion)
+    {
+        if (facts.Log.Members[suspicion.Subject].Last > suspicion.At - Moment
+            || facts.About(suspicion.Subject, suspicion.At, facts.End).Any(found => found.Kind == LogEventKind.Joined))
+        {
+            return false;
+        }
+
+        var later = facts.By(suspicion.Author, suspicion.At, facts.End);
+        var dialed = later.LastOf(found => found.Kind == LogEventKind.Following);
+        if (dialed is { } attempt && facts.AddressOf(attempt) == AddressOf(facts, suspicion.Subject)
+            && facts.Next(attempt.Author, LogEventKind.Synchronized, attempt.At) is not null)
+        {
+            return false;
+        }
+
+        var served = later.LastOf(found => found.Kind == LogEventKind.Available) ?? suspicion;
+        return facts.End - served.At <= MaxSuspicion
+            || MajorityLosses.WasUnavailable(facts.By(suspicion.Author), TimeSpan.MaxValue);
+    }
+
+    private static IEnumerable<Refusal> FindRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) => facts
+        .Authors.Select(replica => FindRefusal(facts, replica)).OfType<Refusal>()
+        .Where(refusal => !absent.Any(one => one.Member == refusal.Owner && one.Kind is Absence.Down or Absence.Left))
+        .OrderByDescending(refusal => refusal.Last).DistinctBy(refusal => refusal.Address).Take(MaxTold);
+
+    private static Refusal? FindRefusal(LogFacts facts, int replica)
+    {
+        Refusal? refusal = null;
+        string? dialed = null;
+        foreach (var found in facts.By(replica))
+        {
+            if (found.Kind == LogEventKind.Following)
+            {
+                dialed = facts.AddressOf(found);
+            }
+            else if (found.Kind == LogEventKind.PrimaryRefused && dialed is not null)
+            {
+                var goesOn = refusal?.Address == dialed && found.At - refusal.Last <= MaxPause;
+                refusal = new Refusal(dialed, goesOn ? refusal!.First : found, found.At);
+            }
+            else if (found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Reset)
+            {
+                refusal = null;
+            }
+        }
+
+        if (refusal is null || refusal.Address != dialed || facts.Log.Members[replica].Last - refusal.Last > Moment
+            || facts.Log.PrimaryReplies.Any(found => found.Author == replica && found.At > refusal.Last))
+        {
+            return null;
+        }
+
+        // A process that starts or writes later can be the one at that address.
+        var owner = FindOwner(facts, refusal.Address);
+        var mayBeBack = owner is { } member
+            ? facts.Log.Members[member].Last > refusal.Last
+            : facts.Within(refusal.Last - Moment / 2, facts.End).Any(found => found.Kind == LogEventKind.Started);
+        return mayBeBack ? null : refusal with { Owner = owner };
+    }
+
+    private static int? FindOwner(LogFacts facts, string address)
+    {
+        var owners = Enumerable.Range(0, facts.MemberCount).Where(member => AddressOf(facts, member) == address);
+        return owners.ToList() is [var only] ? only : null;
+    }
+
+    private static string NameOf(LogFacts facts, Refusal refusal)
+    {
+        var primary = $"the primary of {facts.NameOf(refusal.First.Author)} at {refusal.Address}";
+        return refusal.Owner is { } owner ? $"{primary} ({facts.NameOf(owner).Split(' ')[0]})" : primary;
+    }
+
+    // A node without a log has its address in its name, if the lines about it have one.
+    private static string? AddressOf(LogFacts facts, int member) => facts.NameOf(member).Split('(', ')') switch
+    {
+        [_, var address, ""] => address,
+        _ => RefusingPrimaries.FindAddress(facts, member),
+    };
+
+    private static LikelyCause Describe(LogFacts facts, Refusal refusal) => new(FaultKind.Unknown, [])
+    {
+        Title = $"Connections to {NameOf(facts, refusal)} are refused: no process listens there, unless a firewall "
+            + "rejects them.",
+        Advice = $"Look whether the process at {refusal.Address} runs, and at the last lines of its log.",
+        From = refusal.First.At,
+        To = refusal.Last,
+        Period = new IncidentPeriod(refusal.First.At, Until: null),
+        For = [facts.Cite("Its replica tries every second.", found => found == refusal.First)],
+    };
+
+    private sealed record Refusal(string Address, LogEvent First, TimeSpan Last)
+    {
+        public int? Owner { get; init; }
+
+        public StatedTime Since => new(First.At, TimeBasis.Latest);
+    }
+}
