@@ -40,7 +40,7 @@ internal static class DividedViews
     public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];
 
-    /// <summary>Says which of the failed members ran after their verdicts, and whether they miss the accusers.</summary>
+    /// <summary>Says which of the failed members ran after the verdict, and whether they miss their accusers.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<AbsentMember> absent)
     {
         if (!facts.Log.Program.ReportsProbes)

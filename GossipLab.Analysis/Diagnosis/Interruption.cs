@@ -183,7 +183,7 @@ internal static class InterruptionSearch
             .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) });
     }
 
-    // A server that wakes up misses the leader until the next heartbeat, and a leader writes its lines in any order.
+    // A server that wakes up misses the leader for a moment, and a leader writes its lines in any order.
     private static bool IsOfWaking(LogFacts facts, LogEvent miss) => facts.OutagesOf(miss.Author).Any(outage =>
         outage is { IsFailed: true, IsOpen: false } && (outage.End - miss.At).Duration() <= SameEnd
         && facts.Log.Members[miss.Author].Silences.Any(silence =>

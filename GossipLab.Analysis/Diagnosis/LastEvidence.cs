@@ -28,7 +28,7 @@ internal static class LastEvidence
         ];
     }
 
-    /// <summary>Returns the other members that a member which takes part has suspected in the last seconds.</summary>
+    /// <summary>Returns the other members without a log that one which takes part has just suspected.</summary>
     public static List<AbsentMember> FindSuspected(LogFacts facts, List<AbsentMember> absent)
     {
         var named = absent.Select(one => one.Member).ToHashSet();
@@ -36,6 +36,7 @@ internal static class LastEvidence
         [
             .. facts.AllOutages.Where(outage => outage is { IsFailed: false, ReturnedAt: null })
                 .Where(outage => !outage.First.IsSecondPool && !named.Contains(outage.Member))
+                .Where(outage => !facts.Log.Members[outage.Member].HasFile)
                 .Where(outage => !outage.Accusers.All(named.Contains) && SilentMembers.MayBeSuspected(facts, outage))
                 .DistinctBy(outage => outage.Member)
                 .Select(outage => new AbsentMember(outage.Member, Absence.Suspected, Onsets.OfAbsence(facts, outage))),
@@ -95,7 +96,9 @@ internal static class LastEvidence
             return [];
         }
 
-        var lasting = FindRefusals(facts, state.Absent).Where(refusal => facts.End - refusal.Last <= MaxPause);
+        // Every restart refuses a connection or two.
+        var lasting = FindRefusals(facts, state.Absent)
+            .Where(refusal => refusal.Last - refusal.First.At >= Moment && facts.End - refusal.Last <= MaxPause);
         return [.. lasting.Select(refusal => Describe(facts, refusal))];
     }
 
