@@ -56,7 +56,8 @@ internal static class DividedViews
             yield break;
         }
 
-        yield return $"{facts.NamesOf(running)} still ran after the verdict{LastLines.AsOf(facts, running)}.";
+        var limit = LastLines.AsOf(facts, running);
+        yield return $"{facts.NamesOf(running)} still ran after being listed as failed{limit}.";
         if (outages.Exists(outage => running.Contains(outage.Member) && IsMutual(facts, outage)))
         {
             yield return "Members that ran have missed each other, which points to the network (such as a partition) "
