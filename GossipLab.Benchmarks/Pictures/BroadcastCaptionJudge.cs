@@ -119,7 +119,7 @@ internal sealed class BroadcastCaptionJudge
             _ => Spread.Copies > Spread.Deliveries && Cluster.Scenario.Payload == PlumtreeProtocol.Definition);
         Add($"Of them, {Count} got it on request", said => All.Count(GotOnRequest) == (int)said[0]);
         Add("Several nodes have asked for it", _ => All.Count(node => Spread.WaitOf(node)?.HasAsked == true) > 1);
-        Add("Their requests have repaired the tree",
+        Add("Requests have repaired the tree",
             _ => Others.Count == 0 && CountTrees() == 1 && Holders.Exists(GotOnRequest));
         Add($"{Node} asks {Node} for the message, and for a link in the tree", said => Others.Contains(IdOf(said[0]))
             && HasAsked(IdOf(said[0]), IdOf(said[1])) && Sends(IdOf(said[0]), IdOf(said[1])));
@@ -130,7 +130,8 @@ internal sealed class BroadcastCaptionJudge
             said => Others is [var only] && only == IdOf(said[0]) && StartedSince(only));
         Add("The others have started since, without earlier messages", _ => Others.TrueForAll(StartedSince));
         Add("Only paused nodes lack it", _ => Others.TrueForAll(node => Cluster.Condition(node).IsPaused));
-        Add($"A partition separates the rest from {Node}", said => Others.TrueForAll(node => IsApart(node, said[0])));
+        Add($"A partition separates (?:the rest|that part) from {Node}",
+            said => Others.TrueForAll(node => IsApart(node, said[0])));
         Add($"A partition separates some nodes from {Node}", said => Others.Exists(node => IsApart(node, said[0])));
         Add($"{Count} copies share the uplink of {Node}", said => (int)said[0]
             == Cluster.UplinkOf(IdOf(said[1])).Count(one => one.Message.Body == new BroadcastCopy(Spread.Message)));

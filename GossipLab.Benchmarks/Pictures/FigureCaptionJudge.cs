@@ -128,6 +128,7 @@ internal sealed class FigureCaptionJudge
         Add("Little weight is left, so a change counts many times",
             _ => Balance.Lost.WeightValue > 0.9 * Balance.Start.WeightValue);
         Add("Its share was only in memory", _ => Past.Any(timed => timed.Command is RestartNode));
+        Add("The network is partitioned", _ => _run.Cluster.Network.Partitions.Count > 0);
         Add("Duplicated messages were counted twice", _ => Balance.Duplicated != default);
     }
 

@@ -241,6 +241,11 @@ internal sealed class BroadcastExplainer(
         {
             Form = CauseForm.Effect, Key = "lack", Text = $"{node} has not got {Name}", At = inquiry.At, Node = node,
         }, null);
+        if (census.StartedAfter(spread, node))
+        {
+            _summary.Add($"{node} started only after the message had been published");
+        }
+
         AddStall(root, node, spread.Message.At, inquiry.At);
         if (spread.WaitOf(node) is { } wait)
         {

@@ -25,13 +25,18 @@ internal static class EstimateExplainer
         graph.AddLeaf(root, CauseForm.Start,
             Invariant($"epoch {census.Epoch} began at {CausePhrases.Time(census.EpochBeganAt)}"));
         var kills = graph.MachineFaultHistory.Periods
-            .Where(period => period.Kind == MachineFaultKind.Down && period.From >= census.EpochBeganAt).ToList();
+            .Where(period => period.Kind == MachineFaultKind.Down && period.Until > census.EpochBeganAt).ToList();
         foreach (var kill in kills.Take(MaxKills))
         {
             graph.AddCommand(root, kill.Command);
         }
 
-        if (kills.Count > 0)
+        if (kills.Exists(kill => kill.From < census.EpochBeganAt))
+        {
+            summary.Add("what is sent to a node that is down is lost");
+        }
+
+        if (kills.Exists(kill => kill.From >= census.EpochBeganAt))
         {
             summary.Add("a killed node takes along what it holds, and what it has passed on stays in the result");
         }

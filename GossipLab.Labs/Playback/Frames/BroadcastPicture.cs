@@ -135,7 +135,7 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
         var view = View();
         var have = $"{Quantity.Of(Shown.Informed)} of {Quantity.Of(Shown.Census.Running)}";
         var rowNote = NoteOf(rows);
-        var hasLastHop = view.LastHop > 0 && (rowNote.Length == 0 || Shown.IsComplete);
+        var hasLastHop = view.LastHop > 0 && rowNote.Length == 0;
         var fullest = run.Cluster.BusyUplinks.OrderByDescending(QueuedBytesOf).FirstOrDefault(NodeId.None);
         return new JsonObject
         {

@@ -87,7 +87,7 @@ internal static class BroadcastSentences
         }
 
         var tree = wasCutOff && NodesOf(shown).Any(node => IsRepaired(shown, spread, node))
-            ? "Their requests have repaired the tree."
+            ? "Requests have repaired the tree."
             : $"{requests ?? cost} The {shown.Links.Styles[0].Name}s form a tree.";
         return new(BroadcastPhase.Tree, new(lead, Tone.Value, tree));
     }
@@ -115,7 +115,10 @@ internal static class BroadcastSentences
             var reason = shown.Waiting.Any()
                 ? "Those with a ring have heard of the message, and wait for it."
                 : $"No {shown.Links.Styles[0].Name} leads there from a node that has {NameOf(shown.Number)}.";
-            return new(BroadcastPhase.CutOff, new(cut, Tone.Suspect, reason));
+            var author = spread.Message.Author;
+            var isPartitioned = others.TrueForAll(node => facts.AreSeparated(author, node));
+            var cause = isPartitioned ? PartitionOf(author, "that part") : reason;
+            return new(BroadcastPhase.CutOff, new(cut, Tone.Suspect, cause));
         }
 
         // A number in the caption would lag behind the counter on the stage, which changes with each frame.
@@ -171,8 +174,7 @@ internal static class BroadcastSentences
         var separated = others.Count(node => facts.AreSeparated(author, node));
         if (separated > 0)
         {
-            var whom = separated == others.Count ? "the rest" : "some nodes";
-            return $"A partition separates {whom} from {author}.";
+            return PartitionOf(author, separated == others.Count ? "the rest" : "some nodes");
         }
 
         var queued = cluster.UplinkOf(author).Count(transfer => shown.IsCopy(transfer.Message));
@@ -195,6 +197,8 @@ internal static class BroadcastSentences
         var needsRequests = wasCutOff || NodesOf(shown).Any(spread.CameOnRequest);
         return needsRequests && RequestsOf(shown, spread) is { } requests ? requests : PruningOf(shown);
     }
+
+    private static string PartitionOf(NodeId author, string whom) => $"A partition separates {whom} from {author}.";
 
     private static string PruningOf(ShownBroadcast shown) =>
         shown.HasPruned && shown.Links.Styles.FirstOrDefault(style => style.IsFaint) is { } faint

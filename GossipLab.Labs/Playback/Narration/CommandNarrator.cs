@@ -9,6 +9,9 @@ namespace GossipLab.Labs.Playback.Narration;
 /// <summary>Tells the commands that write no data. Several kills or starts at once share a sentence.</summary>
 internal sealed class CommandNarrator(IClusterFacts facts)
 {
+    // A join that changes nothing has no remark that would replace it.
+    private static readonly TimeSpan MaxAgeOfJoin = TimeSpan.FromSeconds(3);
+
     private (Type? Kind, int Remark, int Count) _repeated;
 
     public CommandNarrator Copy() => (CommandNarrator)MemberwiseClone();
@@ -47,6 +50,11 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         if (command is LeaveNode && !facts.HasGenerations)
         {
             sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
+        }
+
+        if (command is JoinNode)
+        {
+            condition = condition.And(later => later.Now - at <= MaxAgeOfJoin);
         }
 
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };

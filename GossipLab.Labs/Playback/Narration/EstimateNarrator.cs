@@ -165,7 +165,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         var truth = TextOf(estimates.Truth);
         var reason = estimates.Agreed switch
         {
-            null => DescribeLostWeight(),
+            null => DescribeDissent(estimates),
             var agreed when agreed == truth => DescribeHarmlessLoss(),
             _ => DescribeBooks(),
         };
@@ -174,9 +174,16 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
     }
 
     // An estimate is a sum divided by a weight.
-    private string DescribeLostWeight() =>
-        run.Balance is { } balance && balance.Lost.WeightValue > MostOfWeight * balance.Start.WeightValue
-            ? "Little weight is left, so a change counts many times." : "";
+    private string DescribeDissent(EstimateSummary estimates)
+    {
+        var isLight = run.Balance is { } balance && balance.Lost.WeightValue > MostOfWeight * balance.Start.WeightValue;
+        if (isLight && estimates.Highest - estimates.Lowest > Math.Abs(estimates.Truth.GetValueOrDefault()))
+        {
+            return "Little weight is left, so a change counts many times.";
+        }
+
+        return run.PartitionSides.Any() ? "The network is partitioned." : "";
+    }
 
     // Without this, a bar that shows a loss would contradict estimates that are right.
     private string DescribeHarmlessLoss()

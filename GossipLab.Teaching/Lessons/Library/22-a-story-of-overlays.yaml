@@ -117,7 +117,7 @@ chapters:
         why: { node: 20, button: "Why was n20 late?" }
         result: It took {rounded(1000 * delivery_time(3, 3))} ms instead of {rounded(1000 * delivery_time(2, 2))}.
       - title: The tree has healed
-        text: The grafted links stay in the tree.
+        text: Grafts that brought a duplicate were pruned again. The others stay in the tree.
         button: Send again
         atMs: 6000
         do: [ { do: set-value, node: 0, value: 4 } ]
@@ -135,7 +135,7 @@ chapters:
         do: [ { do: set-value, node: 24, value: 1 }, { do: set-value, node: 0, value: 2 } ]
         until: delivered(1, 2) == 1
         hold: 0.1
-        result: The arrows show n0's message. That of n24 has pruned the dotted ones.
+        result: The arrows show n0's message. That of n24 has pruned the links of the dotted arrows.
       - title: A tree in pieces
         text: A tree of 26 nodes needs 25 eager links. No node has failed.
         button: Send from n0
@@ -231,7 +231,7 @@ chapters:
         text: >-
           Once a second, a node tells peers outside its mesh the ids of new messages (IHAVE). They ask for those that
           they lack (IWANT).
-        button: Kill the mesh of n7, and send
+        button: Kill the four mesh peers of n7, and send
         atMs: 5500
         do:
           - { do: kill-node, node: 6 }
@@ -241,4 +241,4 @@ chapters:
           - { do: set-value, node: 0, value: 4 }
         until: reached(4) == 17 && requests(4, 4) > 0
         hold: 0.1
-        result: n7 had to ask, and got it after {rounded(1000 * delay_of(n7, 4))} ms.
+        result: Without a mesh, n7 had to ask. It took {rounded(1000 * delay_of(n7, 4))} ms.

@@ -20,7 +20,7 @@ steps:
   - title: A plain average
     text: >-
       Each of 12 nodes has a number from 0 to 100. Every second, each node and a random peer both take the mean of their
-      two numbers. Messages arrive at once.
+      two numbers. Messages arrive without delay.
     change: { payload: { aggregate: average }, network: { latency: { baseMs: 0, spreadMs: 0 } } }
     show:
       count:

@@ -1,5 +1,6 @@
 import { BroadcastState, Edge } from '/js/stage/broadcast.mjs';
 import { planLinks } from '/js/stage/broadcast-links.mjs';
+import { MinRadiusWithText } from '/js/stage/disc.mjs';
 import { layOutHops } from '/js/stage/hop-layout.mjs';
 import { linkBetween, pointOn } from '/js/stage/links.mjs';
 import { equal, isTrue } from './check.mjs';
@@ -42,6 +43,14 @@ export function The_sides_of_a_partition_stand_beside_each_other_in_each_row() {
 
 export function The_discs_of_26_nodes_have_room_for_their_names_on_a_phone() {
   isTrue(layOutHops(treeOf(26), 26, Phone, false).r >= 10, 'the discs are too small');
+}
+
+export function A_repaired_tree_keeps_the_names_in_its_discs_on_the_low_stage_of_a_story() {
+  const state = new BroadcastState();
+  const chain = [0, 1, 2, 3, 4, 5].map(row => [row, [row, row - 1]]);
+  state.apply({ nodes: [...chain, [6, [-1, -1]]] }, 7, 0);
+
+  isTrue(layOutHops(state.nodes, 7, { width: 390, height: 256 }, false).r >= MinRadiusWithText, 'the discs are small');
 }
 
 export function No_link_within_a_row_or_to_the_next_passes_behind_a_disc() {

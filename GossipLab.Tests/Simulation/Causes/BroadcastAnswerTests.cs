@@ -50,6 +50,14 @@ public sealed class BroadcastAnswerTests
     }
 
     [Fact]
+    public void A_node_that_is_down_since_an_earlier_epoch_is_named_as_a_cause_of_an_estimate()
+    {
+        var (_, graph) = Ask(BuiltIn("push-sum").Then(5, new KillNode(N(12))), 2, 45);
+
+        Assert.Contains(graph.Nodes, cause => cause.Text == "command at 5.0 s: kill n12");
+    }
+
+    [Fact]
     public void The_command_that_sends_a_message_gives_it_no_second_number() => Assert.Contains(
         Ask(Healing, 7, 7).Graph.Nodes, cause => cause.Text == "command at 6.0 s: send a message from n0");
 

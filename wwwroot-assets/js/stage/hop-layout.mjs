@@ -3,6 +3,7 @@
  * nodes than fit side by side has several lines.
  * @typedef {{ row: number, top: number, bottom: number }} Band  the room of a row; the row -1 has all other nodes
  */
+import { MinRadiusWithText } from './disc.mjs';
 import { empty } from './layouts.mjs';
 import { RowRoutes } from './row-routes.mjs';
 
@@ -15,6 +16,8 @@ const RadiusShare = 0.4;
 /** The least room for the arrows between two rows, and the distance between the lines of a row, in radii. */
 const MinGap = 1.5;
 const MinGapInCloud = 4;
+/** The arrows may be this short if only then the names fit into the discs, CSS px. */
+const MinGapForNames = 10;
 const LineStep = 2.1;
 /** The room above the nodes without a hop, as a share of that between other rows. */
 const GapWithoutArrows = 0.5;
@@ -52,10 +55,12 @@ export function layOutHops(nodes, count, size, isCloud, side = []) {
   const gapAbove = place => (rows[place]?.row < 0 ? GapWithoutArrows : 1);
   const allGaps = rows.slice(1).reduce((sum, _, place) => sum + gapAbove(place + 1), 0);
   const gaps = Math.max(1, allGaps);
-  const minGap = isCloud ? MinGapInCloud : MinGap;
-  const fits = r => roomOf(r) >= gaps * Math.max(minGap * r, Math.min(14, height / gaps / 3));
+  const fits = (r, minGap) => roomOf(r) >= gaps * Math.max(minGap * r, Math.min(14, height / gaps / 3));
 
-  const largest = largestRadius(isCloud ? MaxRadiusInCloud : MaxRadius, fits);
+  const roomy = isCloud
+    ? largestRadius(MaxRadiusInCloud, r => fits(r, MinGapInCloud)) : largestRadius(MaxRadius, r => fits(r, MinGap));
+  const mayHaveNames = !isCloud && roomOf(MinRadiusWithText) >= gaps * MinGapForNames;
+  const largest = mayHaveNames ? Math.max(roomy, MinRadiusWithText) : roomy;
   const longest = Math.max(1, ...rows.map(({ members }) => members.length));
   const inOneLine = (width * RadiusShare) / longest - 1e-6;
   // Single lines show a tree best, as long as the names fit into the discs.

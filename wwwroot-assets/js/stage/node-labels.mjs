@@ -13,6 +13,8 @@ import { nameOf } from './scene-names.mjs';
 const MaxRoomy = 10;
 /** Up to this number, every disc has room at its side. */
 const MaxSparse = 6;
+/** The room at the left of the rows of a broadcast, CSS px. */
+const WidthOfRowNames = 20;
 const FirstIncarnation = 1;
 
 /**
@@ -73,9 +75,13 @@ function placeNames(ctx, picture, board) {
     /** @type {[number, number][]} */
     const directions = layout.name === 'ring' && layout.x.length <= MaxRoomy
       ? [upright, [lx, ly]] : [[lx, ly], upright, [-lx, -ly]];
+
+    // Above and below a disc of a tree run its arrows, and a name there would hide one.
+    if (layout.name === 'hops' && !haltOf(cluster.badges[index])) directions.splice(1, 1);
     const radius = layout.name === 'squares' && !layout.isRow ? clearInSquares(layout) : clearOf(layout);
     const boxes = directions.map(direction => beside(centerOf(layout, index), direction, radius, size));
-    names[index] = board.place(layout.name === 'squares' ? boxes.slice(0, 1) : boxes);
+    const clear = boxes.filter(box => !layout.bands || box.x - box.width / 2 >= WidthOfRowNames);
+    names[index] = board.place(layout.name === 'squares' ? boxes.slice(0, 1) : clear);
   }
   return names;
 }

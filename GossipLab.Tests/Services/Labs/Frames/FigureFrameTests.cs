@@ -86,6 +86,15 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void A_join_that_changes_nothing_is_not_announced_for_ever()
+    {
+        var join = new TimedCommand(Ms(5_000), new JoinNode(new NodeId(8), new NodeId(16)));
+        var run = RunOf(KeyVisits.With("hyparview") with { Commands = [join] }, 9_000);
+
+        Assert.DoesNotContain("join", run.Narrator.Remark?.Sentence.Text ?? "", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_loss_that_leaves_the_estimates_right_is_explained_by_the_weight()
     {
         var restart = new RestartNode(new(1), KeepDisk: true);

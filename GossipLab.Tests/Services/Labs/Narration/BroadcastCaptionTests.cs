@@ -47,7 +47,7 @@ public sealed class BroadcastCaptionTests
     [InlineData("The eager links form a tree.")]
     [InlineData("They got 4.0 copies each.")]
     [InlineData("n1 asks n0 for the message.")]
-    [InlineData("Their requests have repaired the tree.")]
+    [InlineData("Requests have repaired the tree.")]
     [InlineData("n20 has asked n7 for it.")]
     [InlineData("The others have started since, without earlier messages.")]
     [InlineData("n1 sends message 3.")]
