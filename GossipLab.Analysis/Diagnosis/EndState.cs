@@ -106,8 +106,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
                 .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
         ];
-        var sentences = AbsenceSentences.Describe(facts, absent, one => MayRun(facts, causes, one))
-            .Concat(LastEvidence.DescribeUnnamed(facts, absent)).DefaultIfEmpty(DescribeNobody(facts));
+        var sentences = DescribeAbsent(facts, causes, absent).DefaultIfEmpty(DescribeNobody(facts));
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
@@ -151,6 +150,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         && facts.Log.Members[outage.Member].IsRenamed
         && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
             found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
+
+    // Those that run come last.
+    private static IEnumerable<string> DescribeAbsent(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
+    {
+        var running = absent.FindAll(one => one.Kind == Absence.StillFlagged);
+        return AbsenceSentences.Describe(facts, [.. absent.Except(running)], one => MayRun(facts, causes, one))
+            .Concat(LastEvidence.DescribeUnnamed(facts, absent))
+            .Concat(AbsenceSentences.Describe(facts, running, _ => false));
+    }
 
     private static List<string> FindRemarks(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent, int[] refusing)

@@ -414,6 +414,8 @@ internal static class InterruptionSearch
         var start = $"{facts.NamesOf(all.Members)} knew no server{first} at {LogTime.Write(all.From)}";
         return all switch
         {
+            { Until: { } until } when LogTime.Write(until) == LogTime.Write(all.From) =>
+                $"{start}, for less than a second. Requests that need a server failed there meanwhile.",
             { Until: { } until } => $"{start}, and found one at {LogTime.Write(until)}. Requests that need a server "
                 + "failed there meanwhile.",
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"

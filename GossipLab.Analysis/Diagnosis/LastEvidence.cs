@@ -102,6 +102,14 @@ internal static class LastEvidence
         return [.. lasting.Select(refusal => Describe(facts, refusal))];
     }
 
+    /// <summary>Returns the authors that may have ended, as an address that is or can be theirs refuses.</summary>
+    public static IEnumerable<int> FindRefusing(LogFacts facts) =>
+        from refusal in FindRefusals(facts, [])
+        from author in facts.Authors
+        where refusal.Owner == author || (refusal.Owner is null && AddressOf(facts, author) is null
+            && facts.Log.Members[author].Last < refusal.First.At)
+        select author;
+
     private static IEnumerable<LogOutage> FindVerdicts(LogFacts facts, HashSet<int> named) => facts.AllOutages
         .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && !named.Contains(outage.Member))
         .Where(outage => outage.Member < facts.MemberCount && !facts.Log.Members[outage.Member].IsRenamed)

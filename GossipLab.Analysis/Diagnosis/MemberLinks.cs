@@ -142,10 +142,11 @@ internal sealed partial class MemberLinks(
             .Select(found => (found.Author, found.Subject)).Distinct()
             .Select(one => (one.Author, names[one.Subject])).ToHashSet();
         var byHost = _announced.ToLookup(one => LogAddress.Host(one.Address), one => one.Name);
+        var shared = CommonFolderOf(logs);
         foreach (var log in logs.Where(log => log.OwnNames.Count == 0))
         {
             bool CanBe(string name) => !accused.Contains((log.Index, name)); // No member accuses itself.
-            authors[log.Index] = FromFileName(log, CanBe) ?? FromList(log, CanBe)
+            authors[log.Index] = FromFileName(log, log.Path[shared.Length..], CanBe) ?? FromList(log, CanBe)
                 ?? (byHost[log.OwnHost ?? log.Name].Select(MemberOf).Distinct().Take(2).ToList() is [var only]
                     && CanBe(only) ? only : null);
         }
@@ -203,8 +204,21 @@ internal sealed partial class MemberLinks(
         return member;
     }
 
-    // A file n1.log, or one whose path contains a single known name, is the log of that member.
-    private string? FromFileName(LogSource log, Func<string, bool> canBe)
+    // A folder that holds several logs, and all of them, tells nothing about the author of any one.
+    private static string CommonFolderOf(List<LogSource> logs)
+    {
+        var paths = logs.Select(log => log.Path).Distinct().ToList();
+        if (paths.Count < 2)
+        {
+            return "";
+        }
+
+        var common = paths[0][..paths.Min(path => path.AsSpan().CommonPrefixLength(paths[0]))];
+        return common[..(common.LastIndexOfAny(['/', '\\']) + 1)];
+    }
+
+    // A file n1.log, or one whose own part of the path contains a single known name, is the log of that member.
+    private string? FromFileName(LogSource log, string ownPath, Func<string, bool> canBe)
     {
         if (_known.Contains(log.Name) && canBe(log.Name))
         {
@@ -217,7 +231,7 @@ internal sealed partial class MemberLinks(
             return log.Name;
         }
 
-        return Contained(log.Name) ?? Contained(log.Path);
+        return Contained(log.Name) ?? Contained(ownPath);
 
         string? Contained(string text)
         {

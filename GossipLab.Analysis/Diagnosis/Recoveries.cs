@@ -48,11 +48,15 @@ internal static class Recoveries
         // A node that was removed hears of nothing.
         var present = facts.Authors.Except(absent.Select(one => one.Member))
             .Where(member => LoneRefusals.FindLasting(facts, member) is null).ToList();
+
+        // A node that has ended cannot clear its flag when the others do.
+        var running = present.Except(LastEvidence.FindRefusing(facts)).ToList();
         return
         [
             .. from outage in facts.AllOutages.Reverse().DistinctBy(one => one.Member).Take(MaxOutages)
+               let witnesses = outage.IsOpen ? present : running
                where !missing.Contains(outage.Member) && IsJustBack(facts, outage)
-                   && present.Exists(other => HoldsFlag(facts, other, outage.Member))
+                   && witnesses.Exists(other => HoldsFlag(facts, other, outage.Member))
                orderby outage.Member
                select new AbsentMember(outage.Member, Absence.StillFlagged, Onsets.OfAbsence(facts, outage)),
         ];

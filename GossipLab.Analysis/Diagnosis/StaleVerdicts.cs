@@ -2,14 +2,48 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// A member that has ended cannot take back its verdict. So that verdict tells nothing about the end of the logs if the
-/// accused has started again or has heard from others since.
+/// accused has started again or has heard from others since, or if a member that writes to the end does not share it.
 /// </summary>
 internal static class StaleVerdicts
 {
     private const int MaxListers = 12;
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(15);
 
-    /// <summary>Returns whether only members that are gone list one as failed whose own log goes on.</summary>
-    public static bool IsStale(LogFacts facts, LogOutage outage)
+    /// <summary>Returns whether only members that are gone list one as failed, and later lines leave a doubt.</summary>
+    public static bool IsStale(LogFacts facts, LogOutage outage) =>
+        HasRunLater(facts, outage) || HasLostItsWitnesses(facts, outage);
+
+    /// <summary>Says of which members the state at the end is not known for that reason.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts, IReadOnlyList<AbsentMember> absent)
+    {
+        var stale = facts.AllOutages.Where(outage => absent.All(one => one.Member != outage.Member))
+            .Where(outage => IsStale(facts, outage));
+        foreach (var same in stale.GroupBy(outage => HasRunLater(facts, outage)))
+        {
+            int[] listers = [.. same.SelectMany(outage => outage.Listers).Distinct().Order()];
+            var names = facts.NamesOf([.. same.Select(outage => outage.Member).Distinct().Order()]);
+            if (same.Key)
+            {
+                yield return $"{names} ran after the last line of {facts.NamesOf(listers)}, so the earlier verdict "
+                    + "there does not tell what the others believe now.";
+                continue;
+            }
+
+            var last = listers.Max(lister => facts.Log.Members[lister].Last.GetValueOrDefault());
+            yield return $"{facts.NamesOf(listers)} had listed {names} as failed, but wrote nothing after "
+                + $"{LogTime.Write(last)}, so that verdict does not tell the state at the end.";
+        }
+    }
+
+    /// <summary>Returns an incident without a cause as "last seen" if only such verdicts keep it open.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause incident)
+    {
+        var open = incident.Outages.Where(outage => outage.IsOpen).ToList();
+        return open.Count > 0 && open.TrueForAll(outage => IsStale(facts, outage))
+            ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;
+    }
+
+    private static bool HasRunLater(LogFacts facts, LogOutage outage)
     {
         if (outage is not { IsOpen: true, Listers.Count: <= MaxListers } || facts.Log.Members[outage.Member].IsRenamed
             || outage.Listers.Max(lister => facts.Log.Members[lister].Last) is not { } last)
@@ -29,27 +63,18 @@ internal static class StaleVerdicts
             && outage.Listers.All(lister => IsGone(facts, lister));
     }
 
-    /// <summary>Says of which members the state at the end is not known for that reason.</summary>
-    public static IEnumerable<string> Describe(LogFacts facts, IReadOnlyList<AbsentMember> absent)
-    {
-        var stale = facts.AllOutages.Where(outage => absent.All(one => one.Member != outage.Member))
-            .Where(outage => IsStale(facts, outage)).ToList();
-        if (stale.Count > 0)
-        {
-            int[] members = [.. stale.Select(outage => outage.Member).Distinct().Order()];
-            int[] listers = [.. stale.SelectMany(outage => outage.Listers).Distinct().Order()];
-            yield return $"{facts.NamesOf(members)} ran after the last line of {facts.NamesOf(listers)}, so the "
-                + "earlier verdict there does not tell what the others believe now.";
-        }
-    }
+    // A member that really is down is also missed by those that go on.
+    private static bool HasLostItsWitnesses(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
+        && outage is { IsOpen: true, First.IsSecondPool: false, Listers.Count: <= MaxListers }
+        && outage.Listers.Union(outage.Accusers).All(witness => IsLost(facts, witness))
+        && LastLines.IsWatched(facts, outage.Member, outage.From);
 
-    /// <summary>Returns an incident without a cause as "last seen" if only such verdicts keep it open.</summary>
-    public static LikelyCause Amend(LogFacts facts, LikelyCause incident)
-    {
-        var open = incident.Outages.Where(outage => outage.IsOpen).ToList();
-        return open.Count > 0 && open.TrueForAll(outage => IsStale(facts, outage))
-            ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;
-    }
+    private static bool IsLost(LogFacts facts, int witness) => EndsEarly(facts, witness) && (IsGone(facts, witness)
+        || facts.OutagesOf(witness).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }
+            && !outage.Listers.All(lister => EndsEarly(facts, lister))));
+
+    private static bool EndsEarly(LogFacts facts, int member) =>
+        facts.End - facts.Log.Members[member].Last > MaxSilence;
 
     // Without probes, a verdict needs the word of a majority.
     private static bool IsSignOfLife(LogFacts facts, LogEvent found) => found.Kind switch

@@ -23,5 +23,39 @@ public sealed class LastEvidenceTests
     public void A_majority_that_returns_without_a_member_shows_no_freeze() => Assert.DoesNotContain(
         Of("valkey-late-verdict-after-lost-majority").Incidents, one => one.Kind == FaultKind.FrozenProcess);
 
+    [Theory]
+    [InlineData("valkey-holder-of-flag-killed")]
+    [InlineData("valkey-holder-of-flag-killed-tails")]
+    public void A_flag_that_only_an_ended_node_holds_does_not_count(string log)
+    {
+        var diagnosis = Of(log);
+
+        Assert.Empty(diagnosis.State!.Absent);
+        var lasting = Assert.Single(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
+        Assert.Contains("10.204.0.2:6379", lasting.Title);
+    }
+
+    [Fact]
+    public void A_verdict_of_a_lost_witness_does_not_tell_the_state_at_the_end()
+    {
+        var diagnosis = Of("consul-only-witness-killed");
+
+        var absent = Assert.Single(diagnosis.State!.Absent);
+        Assert.Equal("c2", diagnosis.Log.Members[absent.Member].Name);
+        Assert.Contains("c2 had listed s2 as failed, but wrote nothing after 05:26:06", diagnosis.State.Text);
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.StartsWith("s2 was", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_folder_of_all_logs_names_no_author()
+    {
+        var text = Read("sequences/consul-tails-of-unlisted-clients");
+
+        var diagnosis = Diagnose(text.Replace("==> ", "==> outage-c2/", StringComparison.Ordinal));
+
+        Assert.Empty(diagnosis.Log.SetAside);
+        Assert.Equal(6, diagnosis.Log.Members.Count(member => member.HasFile));
+    }
+
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }
