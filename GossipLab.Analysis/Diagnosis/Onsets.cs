@@ -26,7 +26,7 @@ internal static class Onsets
     {
         if (!facts.Log.Program.ReportsProbes)
         {
-            return outage.From;
+            return isFreeze ? outage.From : RefusingPrimaries.FindOnset(facts, outage) ?? outage.From;
         }
 
         // A process that writes its last lines still runs.
@@ -173,6 +173,11 @@ internal static class Onsets
             FaultKind.Unknown => own.Min(outage => OfAbsence(facts, outage).At),
             _ => from,
         };
+        if (cause.Kind == FaultKind.StoppedProcess && !facts.Log.Program.ReportsProbes && onset < from)
+        {
+            return onset;
+        }
+
         var isLater = onset > own.Min(outage => outage.From) && onset > from;
         return isLater && !(onset > cause.Period.Until) ? onset : from;
     }

@@ -52,6 +52,11 @@ internal static class OpenQuestions
         var accused = facts.Problems.Where(found => found.Subject < facts.MemberCount && found.Subject != found.Author)
             .CountBy(found => found.Subject).OrderByDescending(one => one.Value).ThenBy(one => one.Key)
             .Select(one => one.Key).ToList();
+        if (accused is [var first, ..] && HasRecovered(facts, first))
+        {
+            accused = [.. accused.OrderByDescending(member => StaysFailed(facts, member))];
+        }
+
         if (Apart(facts) is null && DescribePossibleWork(facts, accused) is { } work)
         {
             return work;
@@ -79,6 +84,13 @@ internal static class OpenQuestions
     public static string Unencrypted(LogFacts facts, int[] senders) =>
         $"{facts.NamesOf(senders)} is no known member and sends unencrypted data. If it should be a member, give it "
         + "the encryption key. If it is a health check or a scanner, this is harmless.";
+
+    private static bool HasRecovered(LogFacts facts, int member) =>
+        facts.OutagesOf(member).LastOrDefault() is { IsFailed: true, IsOpen: false };
+
+    private static bool StaysFailed(LogFacts facts, int member) => facts.OutagesOf(member).Any(outage =>
+        outage is { IsOpen: true, First.IsSecondPool: false } && Onsets.HasCredibleWitness(facts, outage)
+        && !StaleVerdicts.IsStale(facts, outage));
 
     // No line tells whether somebody meant it. So the answer calls it neither a problem nor harmless.
     private static string? DescribePossibleWork(LogFacts facts, List<int> accused)

@@ -34,6 +34,19 @@ internal static class RefusingPrimaries
         return refusals;
     }
 
+    /// <summary>Returns since when a member had refused without a pause when it was missed for good, if so.</summary>
+    public static TimeSpan? FindOnset(LogFacts facts, LogOutage outage)
+    {
+        if (!outage.IsOpen)
+        {
+            return null;
+        }
+
+        var before = FindRefusals(facts, outage.Member).Where(found => found.At < outage.From);
+        return LogFacts.Split(before, MaxPause) is [.., var run] && outage.From - run[^1].At <= MaxPause
+            ? run[0].At : null;
+    }
+
     /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>
     public static List<LikelyCause> FindStopped(LogFacts facts, List<LikelyCause> causes)
     {

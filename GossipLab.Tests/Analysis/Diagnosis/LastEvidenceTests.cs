@@ -57,5 +57,13 @@ public sealed class LastEvidenceTests
         Assert.Equal(6, diagnosis.Log.Members.Count(member => member.HasFile));
     }
 
+    [Fact]
+    public void The_end_of_a_primary_is_dated_by_the_refusals_of_its_replica() =>
+        Assert.Matches(@"n1 is down \([a-z ]+ 05:26:57", Of("redis-primary-killed-beside-freeze").State?.Text);
+
+    [Fact]
+    public void A_summary_without_a_cause_names_the_member_that_is_still_failed() =>
+        Assert.Contains("Node 79e1f5d6 was flagged", Of("redis-tails-with-recovered-nodes").Summary);
+
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }
