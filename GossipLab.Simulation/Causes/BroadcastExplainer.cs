@@ -181,11 +181,13 @@ internal sealed class BroadcastExplainer(
         }
     }
 
+    private IEnumerable<MachineFaultPeriod> StallsOf(NodeId node, Instant from, Instant until) =>
+        graph.MachineFaultHistory.Periods.Where(period => period.Node == node
+            && period.Kind != MachineFaultKind.Left && period.From <= until && period.Until > from && from < until);
+
     private void AddStall(CauseNode effect, NodeId node, Instant from, Instant until)
     {
-        var faults = graph.MachineFaultHistory.Periods.Where(period => period.Node == node
-            && period.Kind != MachineFaultKind.Left && period.From <= until && period.Until > from && from < until);
-        foreach (var period in faults.TakeLast(MaxReasons))
+        foreach (var period in StallsOf(node, from, until).TakeLast(MaxReasons))
         {
             var state = period.Kind switch
             {
@@ -227,10 +229,10 @@ internal sealed class BroadcastExplainer(
         }, null);
         var got = spread.ReceiptOf(node).GetValueOrDefault().At;
         _summary.Add($"it had it at {CausePhrases.Time(got)}, but a broadcast keeps nothing on disk");
-        AddStall(root, node, got, inquiry.At);
         if (_record.Commands.LastOrDefault(entry => entry.Command is RestartNode restart && restart.Node == node)
             is { } start)
         {
+            AddStall(root, node, start.Stamp.At - TimeSpan.FromMicroseconds(1), start.Stamp.At);
             graph.AddCommand(root, start);
         }
     }
@@ -243,10 +245,12 @@ internal sealed class BroadcastExplainer(
         }, null);
         if (census.StartedAfter(spread, node))
         {
-            _summary.Add($"{node} started only after the message had been published");
+            _summary.Add($"{node} last started after the message had been published");
         }
 
-        AddStall(root, node, spread.Message.At, inquiry.At);
+        // If the node was away while the message spread, a later fault is no cause.
+        var wasAway = StallsOf(node, spread.Message.At, spread.LastDeliveryAt).Any();
+        AddStall(root, node, spread.Message.At, wasAway ? spread.LastDeliveryAt : inquiry.At);
         if (spread.WaitOf(node) is { } wait)
         {
             _summary.Add(wait.HasAsked ? $"it asked {wait.Peer} for it at {CausePhrases.Time(wait.Since)}"

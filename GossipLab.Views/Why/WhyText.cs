@@ -75,8 +75,8 @@ internal static class WhyText
 
     public static string Since(string line) => $"Since then: {line}.";
 
-    public static string Tried(string tried, string all, string flips) =>
-        $"{tried} of {all} changes tried, one at a time; {flips} of them prevent it.";
+    public static string Tried(string tried, string all, string flips, string effect) =>
+        $"{tried} of {all} changes tried, one at a time; {flips} {effect}.";
 
     public static string Never(CauseQuestion question, MemberState? belief) => belief switch
     {
@@ -145,7 +145,8 @@ internal static class WhyText
     /// <summary>Returns how many changes were tried.</summary>
     public static string StatusOf(WhyRun run) => run.Candidates == 0 ? NothingToTry
         : Tried(Numbers.Of(run.Results.Count), Numbers.Of(run.Candidates),
-            Numbers.Of(run.Results.Count(result => result.Prevents)));
+            Numbers.Of(run.Results.Count(result => result.Prevents)),
+            run.Question.Kind == CauseQuestionKind.Delivery ? "changed the way of the message" : "prevented it");
 
     /// <summary>Returns a change and its effect.</summary>
     public static string SentenceOf(WhyRun run, Counterfactual result)

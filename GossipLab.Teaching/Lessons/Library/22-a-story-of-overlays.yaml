@@ -241,4 +241,4 @@ chapters:
           - { do: set-value, node: 0, value: 4 }
         until: reached(4) == 17 && requests(4, 4) > 0
         hold: 0.1
-        result: Without a mesh, n7 had to ask. It took {rounded(1000 * delay_of(n7, 4))} ms.
+        result: n7 lost its four mesh peers, and had to ask. It took {rounded(1000 * delay_of(n7, 4))} ms.

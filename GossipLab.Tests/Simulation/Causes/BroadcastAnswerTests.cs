@@ -58,6 +58,16 @@ public sealed class BroadcastAnswerTests
     }
 
     [Fact]
+    public void A_second_crash_long_after_the_message_is_no_cause_of_its_lack()
+    {
+        var scenario = Healing.Then(7, new RestartNode(N(12), KeepDisk: true)).Then(8, new KillNode(N(12)));
+
+        var commands = Ask(scenario, 12, 9).Graph.Nodes.Where(cause => cause.Form == CauseForm.Command);
+
+        Assert.Equal(["command at 4.0 s: kill n12"], commands.Select(cause => cause.Text));
+    }
+
+    [Fact]
     public void The_command_that_sends_a_message_gives_it_no_second_number() => Assert.Contains(
         Ask(Healing, 7, 7).Graph.Nodes, cause => cause.Text == "command at 6.0 s: send a message from n0");
 
