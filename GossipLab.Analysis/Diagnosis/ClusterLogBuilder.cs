@@ -170,6 +170,7 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
+        log = OwnLines.WithExitsAsStops(log);
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));

@@ -322,4 +322,7 @@ public enum LogEventKind
 
     /// <summary>A request of the author got no connection to the subject, a server, in time.</summary>
     RequestTimeout,
+
+    /// <summary>The author's process has completed a shutdown.</summary>
+    Exited,
 }

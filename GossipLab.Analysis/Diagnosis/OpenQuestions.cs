@@ -251,7 +251,8 @@ internal static class OpenQuestions
         if (isSuspected)
         {
             var last = about.FindLast(found => found.Kind == LogEventKind.Suspicion);
-            var hasPassed = facts.Log.Members[last.Author].Last - last.At > UsualSuspicion;
+            var hasPassed = facts.Log.Members[last.Author].Last - last.At > UsualSuspicion
+                && !HasVerdict(facts, member, about.Find(found => found.Kind == LogEventKind.Suspicion).At);
             return hasPassed ? $"{name} was suspected. No verdict followed, as after a quick restart or a short "
                 + "pause. " : $"{name} was suspected. ";
         }
@@ -271,6 +272,12 @@ internal static class OpenQuestions
                 + $"{facts.NameOf(facts.OnlyAuthor)} or the way between them is at fault. "
             : "";
     }
+
+    // A log can lack the verdict itself, and still show what follows from it.
+    private static bool HasVerdict(LogFacts facts, int member, TimeSpan since) =>
+        facts.About(member).Concat(facts.Echoes.Where(found => found.Subject == member))
+            .Any(found => found.At >= since
+                && (found.IsFailure || found.IsReconnect || found.Kind is LogEventKind.Left or LogEventKind.Removed));
 
     // A single accuser can have the fault just as well.
     private static string OfRefuting(LogFacts facts, int member, List<LogEvent> about)

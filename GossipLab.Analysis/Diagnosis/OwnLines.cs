@@ -69,6 +69,36 @@ internal static class OwnLines
         .By(stop.Author, stop.At - MaxShutdown, stop.At).Reverse().TakeWhile(one => one.Kind != LogEventKind.Started)
         .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
 
+    /// <summary>Takes the last line of a shutdown for the shutdown if the log lacks its first, or drops it.</summary>
+    public static ClusterLog WithExitsAsStops(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.Exited))
+        {
+            return log;
+        }
+
+        var isStopping = new bool[log.Members.Count];
+        var events = new List<LogEvent>(log.Events.Count);
+        foreach (var found in log.Events)
+        {
+            if (IsStartOrStop(found))
+            {
+                isStopping[found.Author] = found.Kind == LogEventKind.Stopped;
+            }
+
+            if (found.Kind != LogEventKind.Exited)
+            {
+                events.Add(found);
+            }
+            else if (!isStopping[found.Author])
+            {
+                events.Add(found with { Kind = LogEventKind.Stopped });
+            }
+        }
+
+        return log with { Events = events.ToArray() };
+    }
+
     /// <summary>Returns a shutdown that came when the member was already missed, so that it is not the cause.</summary>
     public static LogEvent? FindLateShutdown(LogFacts facts, LogOutage outage)
     {

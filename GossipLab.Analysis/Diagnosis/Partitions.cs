@@ -295,23 +295,50 @@ internal static class Partitions
             .Select(outage => outage.Member).Except(missed.Append(alone));
     }
 
-    // A member without a log that no line names can be on either side: it may just not have been probed yet.
-    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, HashSet<int> placed, TimeSpan from)
+    // The smaller side cannot have learned of these through the larger one: they join before the two meet again.
+    private static int[] FindCompanions(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems)
     {
+        var side = smaller.ToHashSet();
+        var across = problems.FindAll(found => (found.IsFailure || found.Kind == LogEventKind.Suspicion)
+            && side.Contains(found.Author) != side.Contains(found.Subject));
+        if (across.Count == 0)
+        {
+            return [];
+        }
+
+        var opponents = MembersOf(across).Except(side).ToHashSet();
+        var joins = facts.Within(across[0].At, facts.End)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }).ToList();
+        var metAt = joins.FirstOf(found => (side.Contains(found.Author) && opponents.Contains(found.Subject))
+            || (opponents.Contains(found.Author) && side.Contains(found.Subject)))?.At ?? TimeSpan.MaxValue;
+        var early = joins.Where(found => side.Contains(found.Author)
+            && found.At < metAt - TimeSpan.FromSeconds(SecondsToRefute));
+        return [.. larger.Intersect(early.Select(found => found.Subject))];
+    }
+
+    // A member without a log that no line names can be on either side: it may just not have been probed yet.
+    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems, TimeSpan from)
+    {
+        var placed = MembersOf(problems);
+        var companions = FindCompanions(facts, smaller, larger, problems);
         var unnamed = smaller.Concat(larger).Except(placed).Where(member => !facts.Log.Members[member].HasLog);
-        int[] unknown = [.. unnamed.Union(FindLostTogether(facts, smaller, from)).Order()];
-        if (smaller.Length == 1 && unknown.Length == 0)
+        int[] unknown = [.. unnamed.Union(FindLostTogether(facts, smaller, from)).Except(companions).Order()];
+        if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0)
         {
             return $"{facts.NameOf(smaller[0])} was cut off from all others.";
         }
 
         var one = NamesOf([.. smaller.Except(unknown)]);
-        var other = NamesOf([.. larger.Except(unknown)]);
+        var other = NamesOf([.. larger.Except(unknown).Except(companions)]);
         var rest = unknown.Length == 0 ? "" : $" No line tells the side of {facts.NamesOf(unknown)}.";
-        return $"The network was divided: {one} on one side, {other} on the other.{rest}";
+        var joined = companions.Length == 0 ? "" : $" {facts.NamesOf(companions)} joined the side of {one} meanwhile.";
+        return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}";
 
         string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
     }
+
+    private static HashSet<int> MembersOf(List<LogEvent> events) =>
+        [.. events.SelectMany(found => new[] { found.Author, found.Subject })];
 
     private static LikelyCause Describe(
         LogFacts facts, HashSet<int> lost, FailuresWithinSides gone, TimeSpan from, TimeSpan to)
@@ -319,18 +346,17 @@ internal static class Partitions
         int[] side = [.. lost.Order()];
 
         // No line tells the side of a member that was down all the time.
-        var placed = facts.Problems.Where(found => found.At >= from && found.At <= to)
-            .SelectMany(found => new[] { found.Author, found.Subject }).ToHashSet();
+        var problems = facts.Problems.FindAll(found => found.At >= from && found.At <= to);
         var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
-            .Except(placed).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
+            .Except(MembersOf(problems)).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
         var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
         var (smaller, larger) = isSmaller ? (side, others) : (others, side);
         var inSmaller = smaller.ToHashSet();
         return new LikelyCause(FaultKind.Partition, smaller)
         {
-            Title = NameSides(facts, smaller, larger, placed, from),
+            Title = NameSides(facts, smaller, larger, problems, from),
             Advice = Advice,
 
             // TCP connections show whether a machine can be reached. Without them, only the figures can.

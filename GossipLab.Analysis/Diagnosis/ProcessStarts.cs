@@ -86,7 +86,7 @@ internal sealed class ProcessStarts
             return false;
         }
 
-        // Only the first line of a shutdown is known as one, and the time until the start can be long.
+        // Most lines of a shutdown are not known as such, and the time until the start can be long.
         var member = _facts.Log.Members[found.Author];
         var lastLine = member.Silences.TakeWhile(silence => silence.To <= found.At)
             .Where(silence => found.At - silence.To <= StartDuration).Select(silence => silence.From)

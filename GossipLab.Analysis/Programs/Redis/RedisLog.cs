@@ -99,6 +99,7 @@ internal static class RedisLog
         [
             OfAuthor(" is starting oO0O", LogEventKind.Started),
             OfAuthor("User requested shutdown", LogEventKind.Stopped),
+            OfAuthor(" is now ready to exit", LogEventKind.Exited),
             .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with { Read = ReadCrash }),
             OfAuthor("Slow script detected: ", LogEventKind.SlowScript),
             OfAuthor("script killed by user", LogEventKind.ScriptKilled),

@@ -65,5 +65,34 @@ public sealed class LastEvidenceTests
     public void A_summary_without_a_cause_names_the_member_that_is_still_failed() =>
         Assert.Contains("Node 79e1f5d6 was flagged", Of("redis-tails-with-recovered-nodes").Summary);
 
+    [Theory]
+    [InlineData("consul-client-joins-cut-off-server")]
+    [InlineData("consul-client-joins-cut-off-server-healed")]
+    public void A_member_that_another_joins_is_not_cut_off_from_all(string log) => Assert.Equal(
+        "The network was divided: s1 on one side, c4, c5, s2 and s3 on the other. c6 joined the side of s1 meanwhile.",
+        Assert.Single(Of(log).Incidents, one => one.Kind == FaultKind.Partition).Title);
+
+    [Fact]
+    public void A_removal_shows_that_a_verdict_followed()
+    {
+        var diagnosis = Of("consul-tails-with-removal");
+
+        Assert.Contains("s1 was taken for failed and removed", diagnosis.State?.Text);
+        Assert.Contains("s1 was suspected.", diagnosis.Summary);
+        Assert.DoesNotContain("No verdict followed", diagnosis.Summary);
+    }
+
+    [Theory]
+    [InlineData("valkey-tails-of-rolling-restart")]
+    [InlineData("redis-tails-of-rolling-restart")]
+    public void The_last_line_of_a_shutdown_rules_out_a_crash(string log)
+    {
+        var diagnosis = Of(log);
+
+        Assert.DoesNotContain("crash", diagnosis.Summary);
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains(diagnosis.Notes, note => note.Contains("after a shutdown", StringComparison.Ordinal));
+    }
+
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }
