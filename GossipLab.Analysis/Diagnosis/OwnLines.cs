@@ -69,7 +69,8 @@ internal static class OwnLines
         .By(stop.Author, stop.At - MaxShutdown, stop.At).Reverse().TakeWhile(one => one.Kind != LogEventKind.Started)
         .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
 
-    /// <summary>Takes the last line of a shutdown for the shutdown if the log lacks its first, or drops it.</summary>
+    /// <summary>Takes the last line of a shutdown for its first, if the log lacks that and a start follows.</summary>
+    /// <remarks>Other such lines are dropped: a filter for warnings keeps them, but not the next start.</remarks>
     public static ClusterLog WithExitsAsStops(ClusterLog log)
     {
         if (!log.Events.Any(found => found.Kind == LogEventKind.Exited))
@@ -77,26 +78,24 @@ internal static class OwnLines
             return log;
         }
 
-        var isStopping = new bool[log.Members.Count];
-        var events = new List<LogEvent>(log.Events.Count);
-        foreach (var found in log.Events)
+        var previous = new int?[log.Members.Count];
+        LogEvent[] events = [.. log.Events];
+        foreach (var (index, found) in log.Events.Index())
         {
-            if (IsStartOrStop(found))
+            var before = previous[found.Author];
+            if (found.Kind == LogEventKind.Started && before is { } exit && events[exit].Kind == LogEventKind.Exited)
             {
-                isStopping[found.Author] = found.Kind == LogEventKind.Stopped;
+                events[exit] = events[exit] with { Kind = LogEventKind.Stopped };
             }
 
-            if (found.Kind != LogEventKind.Exited)
+            var isStopping = before is { } stop && events[stop].Kind == LogEventKind.Stopped;
+            if (IsStartOrStop(found) || (found.Kind == LogEventKind.Exited && !isStopping))
             {
-                events.Add(found);
-            }
-            else if (!isStopping[found.Author])
-            {
-                events.Add(found with { Kind = LogEventKind.Stopped });
+                previous[found.Author] = index;
             }
         }
 
-        return log with { Events = events.ToArray() };
+        return log with { Events = Array.FindAll(events, found => found.Kind != LogEventKind.Exited) };
     }
 
     /// <summary>Returns a shutdown that came when the member was already missed, so that it is not the cause.</summary>
