@@ -69,6 +69,35 @@ internal static class OwnLines
         .By(stop.Author, stop.At - MaxShutdown, stop.At).Reverse().TakeWhile(one => one.Kind != LogEventKind.Started)
         .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
 
+    /// <summary>Takes the last line of a shutdown for its first, if the log lacks that and a start follows.</summary>
+    /// <remarks>Other such lines are dropped: a filter for warnings keeps them, but not the next start.</remarks>
+    public static ClusterLog WithExitsAsStops(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.Exited))
+        {
+            return log;
+        }
+
+        var previous = new int?[log.Members.Count];
+        LogEvent[] events = [.. log.Events];
+        foreach (var (index, found) in log.Events.Index())
+        {
+            var before = previous[found.Author];
+            if (found.Kind == LogEventKind.Started && before is { } exit && events[exit].Kind == LogEventKind.Exited)
+            {
+                events[exit] = events[exit] with { Kind = LogEventKind.Stopped };
+            }
+
+            var isStopping = before is { } stop && events[stop].Kind == LogEventKind.Stopped;
+            if (IsStartOrStop(found) || (found.Kind == LogEventKind.Exited && !isStopping))
+            {
+                previous[found.Author] = index;
+            }
+        }
+
+        return log with { Events = Array.FindAll(events, found => found.Kind != LogEventKind.Exited) };
+    }
+
     /// <summary>Returns a shutdown that came when the member was already missed, so that it is not the cause.</summary>
     public static LogEvent? FindLateShutdown(LogFacts facts, LogOutage outage)
     {
