@@ -1,5 +1,7 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Aggregates;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using static System.FormattableString;
 
 namespace GossipLab.Simulation.Causes;
@@ -41,13 +43,38 @@ internal static class EstimateExplainer
             summary.Add("a killed node takes along what it holds, and what it has passed on stays in the result");
         }
 
+        var partitions = FindStandingPartitions(inquiry);
+        foreach (var partition in partitions)
+        {
+            graph.AddCommand(root, partition);
+        }
+
+        if (partitions.Count > 0)
+        {
+            summary.Insert(0, "a partition separates the nodes, and what is sent across it is lost");
+        }
+
+        if (census.StateOf(node)?.Epoch < census.Epoch)
+        {
+            summary.Insert(0, Invariant($"{node} has not yet entered epoch {census.Epoch}, which the figures are of"));
+        }
+
+        var faults = kills.Take(MaxKills).Select(kill => kill.Command).Concat(partitions);
         return graph.Graph() with
         {
             Summary = summary,
-            Trials = [.. kills.Take(MaxKills).Select(kill => RunChange.Without(kill.Command))],
+            Trials = [.. faults.Select(RunChange.Without)],
             Related = [],
         };
     }
+
+    private static List<TraceEntry> FindStandingPartitions(Inquiry inquiry) =>
+    [
+        .. inquiry.Cluster.Network.Partitions
+            .Select(standing => inquiry.Record.Commands.LastOrDefault(
+                entry => entry.Command is CreatePartition made && made.Name == standing.Name))
+            .OfType<TraceEntry>(),
+    ];
 
     private static string TextOf(NodeId node, AggregateCensus census) => census.EstimateOf(node) switch
     {
@@ -74,7 +101,7 @@ internal static class EstimateExplainer
 
         if (census.Accuracy is { Spread: > AggregateCensus.Tolerance })
         {
-            yield return Invariant($"the nodes do not agree yet: their estimates are {census.Estimates.Min():0.##} ")
+            yield return Invariant($"the nodes do not agree: their estimates are {census.Estimates.Min():0.##} ")
                 + Invariant($"to {census.Estimates.Max():0.##}");
         }
     }

@@ -68,6 +68,16 @@ public sealed class BroadcastAnswerTests
     }
 
     [Fact]
+    public void A_partition_is_named_as_a_cause_of_an_estimate()
+    {
+        var halves = new CreatePartition("half", [.. Enumerable.Range(0, 8).Select(N)]);
+
+        var (_, graph) = Ask(BuiltIn("push-sum").Then(2, halves), 2, 20);
+
+        Assert.Contains(graph.Nodes, cause => cause.Text.Contains("partition half"));
+    }
+
+    [Fact]
     public void The_command_that_sends_a_message_gives_it_no_second_number() => Assert.Contains(
         Ask(Healing, 7, 7).Graph.Nodes, cause => cause.Text == "command at 6.0 s: send a message from n0");
 
