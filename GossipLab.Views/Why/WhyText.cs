@@ -143,10 +143,17 @@ internal static class WhyText
     };
 
     /// <summary>Returns how many changes were tried.</summary>
-    public static string StatusOf(WhyRun run) => run.Candidates == 0 ? NothingToTry
-        : Tried(Numbers.Of(run.Results.Count), Numbers.Of(run.Candidates),
-            Numbers.Of(run.Results.Count(result => result.Prevents)),
-            run.Question.Kind == CauseQuestionKind.Delivery ? "changed the way of the message" : "prevented it");
+    public static string StatusOf(WhyRun run)
+    {
+        if (run.Candidates == 0)
+        {
+            return NothingToTry;
+        }
+
+        var flips = Numbers.Of(run.Results.Count(result => result.Prevents));
+        var effect = run.Question.Kind == CauseQuestionKind.Delivery ? "changed the message's way" : "prevented it";
+        return Tried(Numbers.Of(run.Results.Count), Numbers.Of(run.Candidates), flips, effect);
+    }
 
     /// <summary>Returns a change and its effect.</summary>
     public static string SentenceOf(WhyRun run, Counterfactual result)
