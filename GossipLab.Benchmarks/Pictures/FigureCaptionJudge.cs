@@ -107,6 +107,8 @@ internal sealed class FigureCaptionJudge
         Add($"The truth is {Number}", parts => IsRounded(parts[0], _seen.Truth));
         Add($@"A client sets the own value of {Node} to (-?\d+)", parts => Recent.OfType<SetValue>().Any(
             set => set.Node.Index == IntOf(parts[0]) && set.Value.ToString(CultureInfo.InvariantCulture) == parts[1]));
+        Add("The node adds the difference to its sum", _ => Recent.OfType<SetValue>().Any(set =>
+            _run.Cluster.Aggregate?.StateOf(set.Node) is not { } state || state.Start.SumValue == state.Input));
         Add($@"Clients set {Count} values? in [\d.]+ \w+",
             parts => Recent.OfType<ApplyLoad>().Any(load => load.Writes == IntOf(parts[0])));
         Add($@"Epoch {Count} begins\. A node that enters it starts anew from its own value",

@@ -74,6 +74,9 @@ public sealed class AggregateCensus
     /// <summary>How many nodes are close to the truth. The start counts as the first write.</summary>
     internal SpreadProgress Progress => new(1 + _writes, CloseCount, Running, Running > 0 && CloseCount == Running);
 
+    /// <summary>The weight of the newest epoch that running nodes and messages have.</summary>
+    internal double WeightLeft => (_books.Start + _books.Duplicated - _books.Lost).WeightValue;
+
     /// <summary>Returns a node's part; null if it does not run.</summary>
     /// <param name="node">The node.</param>
     public AggregateState? StateOf(NodeId node) => _nodes[node.Index];

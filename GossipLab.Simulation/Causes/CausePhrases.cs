@@ -20,6 +20,14 @@ internal static class CausePhrases
     public static string Chance(double chance) => chance is > 0 and < 0.001
         ? FormattableString.Invariant($"{chance:0.0e0}") : FormattableString.Invariant($"{chance:0.###}");
 
+    /// <summary>Returns an estimate, a sum or a weight, which is written as 0 only if it is 0.</summary>
+    public static string Amount(double amount) => Math.Abs(amount) switch
+    {
+        >= 1 => FormattableString.Invariant($"{amount:#,0.##}"),
+        >= 0.001 or 0 => FormattableString.Invariant($"{amount:0.###}"),
+        _ => FormattableString.Invariant($"{amount:0.0e0}"),
+    };
+
     /// <summary>Returns the name of a message with its article.</summary>
     public static string Message(in Message message) => message.Kind switch
     {

@@ -153,7 +153,8 @@ public sealed class Inquiry
         (true, { Broadcasts: { } census }) when Question.Number > 0 && Question.Number <= census.Messages.Count =>
             new BroadcastExplainer(this, builder, census, census.Messages[(int)Question.Number - 1])
                 .Explain(Question.Node),
-        (false, { Aggregate: { } census }) => EstimateExplainer.Explain(this, builder, census),
+        (false, { Aggregate: { } census }) when _record.Epochs is { } epochs =>
+            new EstimateExplainer(this, builder, census).Explain(epochs),
         _ => null,
     };
 

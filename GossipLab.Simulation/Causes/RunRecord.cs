@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Aggregates;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
@@ -38,6 +39,7 @@ public sealed class RunRecord : IMessageObserver
         _topic = topic;
         _capacity = capacity;
         Misses = topic.Item is { } item ? new MissedVersions(item) : null;
+        Epochs = topic.IsAboutEstimates ? new EpochHistories() : null;
     }
 
     /// <summary>Recorded events, oldest first.</summary>
@@ -57,6 +59,9 @@ public sealed class RunRecord : IMessageObserver
     /// <summary>The chances that nodes had to get the item of the topic; null for other topics.</summary>
     internal MissedVersions? Misses { get; }
 
+    /// <summary>What has disturbed each epoch of an aggregate; null for other topics.</summary>
+    internal EpochHistories? Epochs { get; }
+
     /// <summary>The messages on their way that are recorded only if they have an effect, oldest first.</summary>
     internal IEnumerable<TraceEntry> Pending => _pending.Values.OrderBy(sent => sent.Stamp.Id);
 
@@ -71,6 +76,10 @@ public sealed class RunRecord : IMessageObserver
         var entry = new TraceEntry { Stamp = stamp, Kind = TraceKind.Command, Command = command };
         _commands.Add(entry);
         Keep(entry);
+        if (Cluster?.Aggregate is { } census)
+        {
+            Epochs?.OnCommand(entry, census);
+        }
     }
 
     /// <inheritdoc/>
@@ -138,11 +147,20 @@ public sealed class RunRecord : IMessageObserver
             NoteLoss(missed, stamp, flight, reason);
             Misses?.OnLost(census, missed);
         }
+        else if (message.Body is MassMessage mass && Epochs is not null)
+        {
+            // Nearly all messages are causes of an estimate, so only their losses are kept.
+            var lost = new MessageHistory(
+                new TraceEntry { Stamp = stamp, Kind = TraceKind.Sent, Flight = flight, Message = message });
+            NoteLoss(lost, stamp, flight, reason);
+            Epochs.OnLost(lost, mass);
+        }
     }
 
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
+        Epochs?.OnReported(stamp, what);
         if (_topic.Holds(stamp, what, _lastArrival))
         {
             KeepSource(stamp, what);

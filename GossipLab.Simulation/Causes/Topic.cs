@@ -28,6 +28,9 @@ public sealed class Topic
     /// <summary>Whether a payload's message is recorded once it has caused an event of the topic.</summary>
     internal bool FollowsPayload => AboutPayload is not null;
 
+    /// <summary>Whether the history of each epoch of an aggregate is kept.</summary>
+    internal bool IsAboutEstimates { get; private init; }
+
     // The question, if it is about an item, an exchange or another event of the payload.
     private CauseQuestion? AboutPayload { get; init; }
 
@@ -56,7 +59,7 @@ public sealed class Topic
             _ when question.Item is not null || question.Exchange is not null || question.IsAboutPayload =>
                 new([], isValue: false) { AboutPayload = question },
             _ when question.IsAboutBroadcast => new([], isValue: false) { Broadcast = question.Number },
-            CauseQuestionKind.Estimate => Value(),
+            CauseQuestionKind.Estimate => new([], isValue: true) { IsAboutEstimates = true },
             CauseQuestionKind.Belief or CauseQuestionKind.NotDead or CauseQuestionKind.NotCleared =>
                 Members(question.Subject),
             CauseQuestionKind.Value or CauseQuestionKind.NotInformed => Value(),

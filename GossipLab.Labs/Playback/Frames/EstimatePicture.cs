@@ -24,6 +24,10 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
     // A rule that changes the sum by less has only rounded.
     private const double MaxRounding = 1e-6;
 
+    // The chart is enlarged once the estimates have been within this share of the truth for this many rounds.
+    private const double MaxEnlargedError = 0.12;
+    private const int SettledRounds = 2;
+
     // The errors, as shares of the truth, above which the color takes its first, second and third step.
     private static readonly double[] Steps = [AggregateCensus.Tolerance, 0.05, 0.25];
 
@@ -53,8 +57,9 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         var now = recorder.Read(Census);
         WriteSamples();
         _parts["now"] = JsonOf(now);
-        _parts["chart"] = ChartOf(now).ToJsonString();
-        _parts["balance"] = BalanceOf(run.Cluster.Balance() ?? default).ToJsonString();
+        var balance = run.Cluster.Balance() ?? default;
+        _parts["chart"] = ChartOf(now, balance).ToJsonString();
+        _parts["balance"] = BalanceOf(balance).ToJsonString();
         var labeled = Enumerable.Range(0, Census.NodeCount <= FrameBuilder.MaxLabelled ? Census.NodeCount : 0);
         _parts["texts"] = ListOf(labeled, node => TextOf(Census.EstimateOf(new NodeId(node)))).ToJsonString();
         return _parts;
@@ -80,6 +85,29 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         high = Math.Max(0, high);
         var unit = Math.Pow(10, Math.Floor(Math.Log10(Math.Max(1, high - low)))) / 2;
         return (Math.Floor(low / unit) * unit, Math.Max(low + 1, Math.Ceiling(high / unit) * unit));
+    }
+
+    // A step of the truth by 5 %, or an error of that size, is a few pixels on an axis that begins at 0.
+    private static (double Low, double High)? EnlargedRangeOf(
+        List<EstimateSummary> shown, List<EstimateSummary> recent, MassBalance balance)
+    {
+        if (shown[^1].Truth is not { } truth || truth == 0)
+        {
+            return null;
+        }
+
+        var reach = MaxEnlargedError * Math.Abs(truth);
+        bool IsNear(double? number) => Math.Abs(number.GetValueOrDefault(truth) - truth) <= reach;
+        var isDisturbed = shown.Exists(summary => summary.Truth != truth) || balance.Lost != default
+            || balance.Duplicated != default || Math.Abs(balance.Unexplained.SumValue) > MaxRounding;
+        if (!isDisturbed || !shown.TrueForAll(summary => IsNear(summary.Truth))
+            || !recent.TrueForAll(summary => IsNear(summary.Lowest) && IsNear(summary.Highest)))
+        {
+            return null;
+        }
+
+        var unit = Math.Pow(10, Math.Floor(Math.Log10(reach)));
+        return (Math.Floor((truth - reach) / unit) * unit, Math.Ceiling((truth + reach) / unit) * unit);
     }
 
     private static string JsonOf(EstimateSample sample)
@@ -157,7 +185,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         }
     }
 
-    private JsonObject ChartOf(EstimateSample now)
+    private JsonObject ChartOf(EstimateSample now, MassBalance balance)
     {
         var from = recorder.Samples.FirstOrDefault()?.At ?? Instant.Zero;
         var rounds = MinRounds;
@@ -167,13 +195,17 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         }
 
         var to = new[] { from + rounds * recorder.Round, now.At }.Max();
-        var (low, high) = RangeOf([.. recorder.Samples.Select(sample => sample.Summary), now.Summary]);
+        var samples = recorder.Samples.Add(now);
+        var shown = samples.Select(sample => sample.Summary).ToList();
+        var recent = samples.Where(sample => now.At - sample.At <= SettledRounds * recorder.Round);
+        var enlarged = EnlargedRangeOf(shown, [.. recent.Select(sample => sample.Summary)], balance);
+        var (low, high) = enlarged ?? RangeOf(shown);
         var isSampled = now.Lines.Count < Census.NodeCount;
         var what = Census.Function == AggregateFunction.Count ? "Estimated count" : "Estimated average";
         var truth = now.Summary.Truth;
         return new JsonObject
         {
-            ["title"] = what,
+            ["title"] = enlarged is null ? what : $"{what}, zoomed in",
             ["note"] = isSampled ? $"{now.Lines.Count} nodes as lines, all as a band" : "one line for each node",
             ["hasBand"] = isSampled,
             ["times"] = new JsonArray(from.Milliseconds, to.Milliseconds),

@@ -63,8 +63,10 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         {
             case SetValue set:
                 _sent = 0;
+                var takesPart = run.Aggregate?.StateOf(set.Node)?.Start.Weight > 0;
                 var sentence = new StageSentence(
-                    Invariant($"A client sets the own value of {set.Node} to {set.Value}."), Tone.Plain);
+                    Invariant($"A client sets the own value of {set.Node} to {set.Value}."), Tone.Plain,
+                    takesPart ? "The node adds the difference to its sum." : "");
                 var isNews = RemarkCondition.Until(static later => later is SetValue).And(IsRecent(at));
                 log.Add(new Remark(at, RemarkRank.Command, sentence with { Node = set.Node }, isNews),
                     Invariant($"set {set.Value}"));

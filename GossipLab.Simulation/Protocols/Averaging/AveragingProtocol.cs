@@ -67,7 +67,7 @@ public static class AveragingProtocol
 
     /// <summary>Moves half of a node's sum and weight.</summary>
     public static MessageType Half { get; } =
-        new(FirstMessage, "half") { IsPeriodic = true, Mark = MessageMark.Arrow };
+        new(FirstMessage, "sum and weight") { IsPeriodic = true, Mark = MessageMark.Arrow };
 
     /// <summary>Shows the sender's value, and asks for an answer.</summary>
     public static MessageType Offer { get; } =

@@ -78,7 +78,8 @@ function drawChart(sheet, area, chart, samples) {
   ctx.rect(plot.left - 2, plot.top - 1, plot.width + ScaleWidth + 4, plot.height + 2);
   ctx.clip();
   if (chart.hasBand) drawBand(sheet, samples, xOf, yOf);
-  drawLines(sheet, chart, samples, { xOf, yOf, right: plot.left + plot.width });
+  drawLines(sheet, chart, samples, { xOf, yOf });
+  drawTruth(sheet, samples, { xOf, yOf, right: plot.left + plot.width });
   drawScale(sheet, plot, chart.steps, samples.at(-1)[Place.Truth], yOf);
   ctx.restore();
   drawAxes(sheet, plot, chart);
@@ -94,8 +95,8 @@ function drawBand({ ctx, palette }, samples, xOf, yOf) {
   ctx.fill();
 }
 
-/** A line has a gap where its node has no estimate. The dashed line goes on to the right edge. */
-function drawLines({ ctx, palette }, chart, samples, { xOf, yOf, right }) {
+/** A line has a gap where its node has no estimate. */
+function drawLines({ ctx, palette }, chart, samples, { xOf, yOf }) {
   const trace = place => {
     let isOpen = false;
     ctx.beginPath();
@@ -105,7 +106,6 @@ function drawLines({ ctx, palette }, chart, samples, { xOf, yOf, right }) {
       if (isKnown) ctx.lineTo(xOf(sample), yOf(sample[place]));
       isOpen = isKnown;
     }
-    return isOpen;
   };
   const stroke = (width, color) => {
     ctx.lineWidth = width;
@@ -122,10 +122,31 @@ function drawLines({ ctx, palette }, chart, samples, { xOf, yOf, right }) {
     trace(Place.FirstLine + chart.selected);
     stroke(2, palette.css('accent'));
   }
-  if (trace(Place.Truth)) ctx.lineTo(right, yOf(now[Place.Truth]));
-  ctx.setLineDash([5, 4]);
-  stroke(1.6, palette.css('text'));
-  ctx.setLineDash([]);
+}
+
+/** The truth is dashed, and goes on to the right edge. Each change is a solid step, which no gap of a dash hides. */
+function drawTruth({ ctx, palette }, samples, { xOf, yOf, right }) {
+  const levels = samples.filter((sample, place) => sample[Place.Truth] !== samples[place - 1]?.[Place.Truth]);
+  const [dashes, steps] = [[], []];
+  levels.forEach((sample, place) => {
+    if (!Number.isFinite(sample[Place.Truth])) return;
+    const next = levels[place + 1];
+    const y = yOf(sample[Place.Truth]);
+    const end = next ? xOf(next) : right;
+    dashes.push([xOf(sample), y, end, y]);
+    if (Number.isFinite(next?.[Place.Truth])) steps.push([end, y, end, yOf(next[Place.Truth])]);
+  });
+  ctx.lineWidth = 1.6;
+  ctx.strokeStyle = palette.css('text');
+  for (const [lines, pattern] of [[dashes, [5, 4]], [steps, []]]) {
+    ctx.beginPath();
+    for (const [fromX, fromY, toX, toY] of lines) {
+      ctx.moveTo(fromX, fromY);
+      ctx.lineTo(toX, toY);
+    }
+    ctx.setLineDash(pattern);
+    ctx.stroke();
+  }
 }
 
 /** Shows which color a disc has now at each height of the chart. */

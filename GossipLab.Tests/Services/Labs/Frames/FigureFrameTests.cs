@@ -112,6 +112,19 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void The_chart_zooms_in_on_a_small_step_of_the_truth_and_out_again_with_the_next_epoch()
+    {
+        var killed = KeyVisits.With("push-sum") with { Commands = [new(Ms(17_000), new KillNode(new NodeId(8)))] };
+        string RangeAt(Scenario scenario, int timeMs) =>
+            PartOf(RunOf(scenario, timeMs), "chart")["range"]!.ToJsonString();
+
+        Assert.Equal("[0,100]", RangeAt(KeyVisits.With("push-sum"), 25_000));
+        Assert.Equal("[44,57]", RangeAt(killed, 25_000));
+        Assert.Equal("Estimated average, zoomed in", (string?)PartOf(RunOf(killed, 25_000), "chart")["title"]);
+        Assert.Equal("[0,100]", RangeAt(killed, 32_000));
+    }
+
+    [Fact]
     public void The_chart_keeps_the_last_40_rounds()
     {
         var run = RunOf(KeyVisits.With("push-sum"), 100_000);

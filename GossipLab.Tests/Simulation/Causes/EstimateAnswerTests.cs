@@ -1,0 +1,134 @@
+using GossipLab.Analysis.Papers;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.TestKit;
+using static GossipLab.Analysis.Papers.OverlayScenario;
+using static GossipLab.Tests.TestKit.KeyRuns;
+using static GossipLab.Tests.TestKit.OverlayRuns;
+
+namespace GossipLab.Tests.Simulation.Causes;
+
+/// <summary>"Why?" for the estimate of an average names what has disturbed its epoch.</summary>
+public sealed class EstimateAnswerTests
+{
+    private static readonly Scenario PushSum = BuiltIn("push-sum");
+
+    private static readonly CreatePartition Halves = new("half", [.. Enumerable.Range(0, 8).Select(N)]);
+
+    [Fact]
+    public void An_undisturbed_estimate_is_a_sum_divided_by_a_weight()
+    {
+        var answer = Ask(PushSum, 2, 25);
+
+        Assert.Matches(
+            @"nothing of their sum is lost\. n2 divides its sum of [\d.]+ by its weight of [\d.]+$", answer.Summary);
+        Assert.Empty(answer.Commands);
+    }
+
+    [Fact]
+    public void Just_after_the_start_of_an_epoch_its_age_is_the_first_reason() =>
+        Assert.StartsWith("the nodes began from their own values only 1.86 s ago", Ask(PushSum, 2, 32).Summary);
+
+    [Fact]
+    public void A_set_is_named_and_a_run_without_it_confirms_that()
+    {
+        var answer = Ask(PushSum.Then(20, new SetValue(N(3), 1_000)), 3, 20.1);
+
+        Assert.Contains("at 20.0 s a client changed the value of n3", answer.Summary);
+        Assert.DoesNotContain("counts too much", answer.Summary);
+        Assert.Contains("set", Assert.Single(answer.Confirmed));
+    }
+
+    [Fact]
+    public void A_set_after_a_loss_of_weight_counts_too_much()
+    {
+        var scenario = PushSum.Then(1, Halves).Then(8, new HealNetwork()).Then(15, new SetValue(N(3), 1_000));
+
+        var answer = Ask(scenario, 2, 29);
+
+        Assert.Matches(@"the 16 nodes had a weight of only [\d.]+ then, so that difference counts too", answer.Summary);
+    }
+
+    [Fact]
+    public void A_partition_that_has_ended_is_named_until_the_next_epoch()
+    {
+        var scenario = PushSum.Then(1, Halves).Then(8, new HealNetwork());
+
+        Assert.Matches(@"this epoch has lost \d+ messages at a partition", Ask(scenario, 2, 29).Summary);
+        Assert.Contains("partition half", Assert.Single(Ask(scenario, 2, 29).Commands));
+        Assert.Empty(Ask(scenario, 2, 50).Commands);
+    }
+
+    [Fact]
+    public void The_loss_of_the_network_is_named_and_a_run_without_it_confirms_that()
+    {
+        var answer = Ask(Of(16, 1, "payload.kind=average network.loss=0.3"), 2, 29);
+
+        Assert.Matches(@"lost \d+ messages by chance in the network", answer.Summary);
+        Assert.Equal(["if the network had begun without loss"], answer.Confirmed);
+    }
+
+    [Fact]
+    public void A_node_that_is_behind_is_explained_by_its_own_epoch()
+    {
+        var answer = Ask(PushSum.Then(5, new KillNode(N(8))).Then(25, new PauseNode(N(2), null)), 2, 40);
+
+        Assert.StartsWith("n2 is still in epoch 0, while epoch 1 has begun elsewhere", answer.Summary);
+        Assert.Contains("the truth no longer counts n8", answer.Summary);
+        Assert.DoesNotContain("in all", answer.Summary);
+    }
+
+    [Fact]
+    public void A_node_that_started_late_is_named_with_its_command()
+    {
+        var answer = Ask(Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0))), 2, 29);
+
+        Assert.Contains("n16 started late, and puts its value only into a later epoch", answer.Summary);
+        Assert.Contains("a new node joins", Assert.Single(answer.Confirmed));
+    }
+
+    [Fact]
+    public void A_restarted_node_counts_for_the_truth_again()
+    {
+        var scenario = PushSum.Then(5, new KillNode(N(8))).Then(6, new RestartNode(N(8), KeepDisk: true));
+
+        var answer = Ask(scenario, 2, 29);
+
+        Assert.Contains("n8 stopped, and took along what it held", answer.Summary);
+        Assert.DoesNotContain("no longer counts", answer.Summary);
+    }
+
+    [Fact]
+    public void In_random_runs_every_estimate_has_an_answer_with_a_cause()
+    {
+        var average = ProtocolCatalog.Payloads.Single(payload => payload.Name == "average");
+
+        var answers = from seed in Enumerable.Range(1, 30)
+                      from node in Enumerable.Range(0, 2)
+                      select Play(OverlayRuns.Random((ulong)seed, average), node, 31).Explain();
+
+        Assert.All(answers, graph => Assert.NotEmpty(Assert.IsType<CauseGraph>(graph).Root.Causes));
+    }
+
+    private static Inquiry Play(Scenario scenario, int node, double seconds)
+    {
+        var inquiry = new Inquiry(scenario, CauseQuestion.OfEstimate(N(node)), KeyScenario.At(seconds));
+        inquiry.Play(() => true);
+        return inquiry;
+    }
+
+    private static Answer Ask(Scenario scenario, int node, double seconds)
+    {
+        var inquiry = Play(scenario, node, seconds);
+        var graph = Assert.IsType<CauseGraph>(inquiry.Explain());
+        var search = new CounterfactualSearch(inquiry, graph);
+        search.Continue(() => true);
+        return new Answer(
+            string.Join(". ", graph.Summary),
+            [.. graph.Nodes.Where(cause => cause.Form == CauseForm.Command).Select(cause => cause.Text)],
+            [.. search.Results.Where(result => result.Flips).Select(result => result.Change.Text)]);
+    }
+
+    private sealed record Answer(string Summary, List<string> Commands, List<string> Confirmed);
+}
