@@ -136,8 +136,16 @@ public sealed class SiteJourneys(BrowserFixture browser)
         await visit.Page.GotoAsync(server.AddressOf("/story/one-value/7"));
         await Expect(visit.Page.Locator("body")).ToHaveAttributeAsync("data-engine", "live");
 
+        // As on a slow device, each time limit that the two clicks start ends before the engine has answered.
         await visit.Page.EvaluateAsync(
-            "ids => ids.forEach(id => document.querySelector(`[data-testid=${id}]`).click())",
+            """
+            ids => {
+              const usual = setTimeout;
+              window.setTimeout = action => usual(action);
+              ids.forEach(id => document.querySelector(`[data-testid=${id}]`).click());
+              window.setTimeout = usual;
+            }
+            """,
             new[] { LessonTestIds.StoryAction, LessonTestIds.StoryNext });
 
         await Expect(visit.Page).ToHaveURLAsync(server.AddressOf("/story/one-value/8/?chose=7"));

@@ -189,7 +189,8 @@ public sealed class BroadcastNarrator
         var at = stamp.At;
         var sentence = new StageSentence($"{stamp.Node} sends {name}.", Tone.Value, detail) { Node = stamp.Node };
         var condition = RemarkCondition.ProcessStays(_run, stamp.Node)
-            .And(facts => facts.Now - at <= MaxAge && facts.Broadcast?.Shown.Number == number);
+            .And(facts => facts.Now - at <= MaxAge && facts.Broadcast?.Shown.Number == number)
+            .And(static facts => facts.Broadcast?.State.Phase is not (BroadcastPhase.Complete or BroadcastPhase.Tree));
         Log.Add(new Remark(at, RemarkRank.Command, sentence, condition), $"message {Quantity.Of(number)}");
     }
 

@@ -15,6 +15,9 @@ const AddressMs = 400;
 /** A link waits at most this long for an earlier request, such as a long jump. */
 const MaxAnswerMs = 1_500;
 
+/** These requests can change where the links of a page lead, so a link waits for them however slow the device is. */
+const Choices = new Set(["next", "select", "answer"]);
+
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 const nextFrame = () => new Promise((resolve) => setTimeout(resolve, 16));
 
@@ -35,7 +38,7 @@ class Site {
   #screen = new Screen({
     act: (request) => this.#act(request),
     go: (address) => this.#go(address),
-    whenAnswered: () => Promise.race([this.#answered, new Promise((resolve) => setTimeout(resolve, MaxAnswerMs))]),
+    whenAnswered: () => this.#whenAnswered(),
     onShown: () => this.#isLive && this.#engine.act({ action: "begin" }),
     onGap: () => this.#isLive && this.#engine.watch(!document.hidden),
   });
@@ -54,6 +57,7 @@ class Site {
   #addressTimer = 0;
   #openings = 0;
   #answered = Promise.resolve();
+  #chosen = Promise.resolve();
 
   /** @returns {HistoryEntry} */
   get #entry() {
@@ -130,6 +134,7 @@ class Site {
   #act(request) {
     if (this.#isLive) {
       this.#answered = this.#engine.act(request);
+      if (Choices.has(request.action)) this.#chosen = this.#answered;
       return this.#answered;
     }
     if (request.action === "toggle" && this.#preview?.isRun) return Promise.resolve(this.#preview.toggle());
@@ -137,6 +142,11 @@ class Site {
     if (this.#asked.some((asked) => asked.key === key)) return Promise.resolve();
     this.#screen.showLoading(undefined, true);
     return new Promise((resolve) => this.#asked.push({ key, run: async () => resolve(this.#engine.act(request)) }));
+  }
+
+  #whenAnswered() {
+    const limit = new Promise((resolve) => setTimeout(resolve, MaxAnswerMs));
+    return this.#screen.whileBusy(Promise.all([this.#chosen, Promise.race([this.#answered, limit])]));
   }
 
   #go(address) {

@@ -9,6 +9,10 @@ import { sideAt } from './partition-field.mjs';
 const MaxBend = 120;
 /** In a ring of up to this number of nodes, even a straight line passes the discs. */
 const MaxSparse = 6;
+/** In a ring of more nodes than this, neighbors that are nearer than MaxStub radii get a deeper bend. */
+const MinCrowded = 16;
+const MaxStub = 4;
+const DeeperBend = 2.4;
 /** The bends with which a link tries to pass other discs, in radii. */
 const ClearBends = [0, 1.5, -1.5, 2.8, -2.8, 3.4, -3.4, 4.2, -4.2, 6, -6];
 const Samples = Array.from({ length: 23 }, (_, index) => (index + 1) / 24);
@@ -161,6 +165,18 @@ function isClear({ x, y, r, width, height }, point, from, to) {
   const isInside = point.x > 2 && point.y > 2 && point.x < width - 2 && point.y < height - 2;
   return isInside && x.every((discX, index) =>
     index === from || index === to || Math.hypot(discX - point.x, y[index] - point.y) > r + 3);
+}
+
+/**
+ * Returns the bend of a lasting link between neighbors in a ring, which would be a stub; undefined for other links.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {number} from
+ * @param {number} to
+ */
+export function bendOfNeighbors(layout, from, to) {
+  const distance = Math.hypot(layout.x[to] - layout.x[from], layout.y[to] - layout.y[from]);
+  const isStub = layout.name === 'ring' && layout.x.length > MinCrowded && distance < MaxStub * layout.r;
+  return isStub ? usualBend(layout, from, to) * DeeperBend : undefined;
 }
 
 /** Returns how far the control point is to the left if nothing is in the way. */

@@ -5,7 +5,7 @@
  */
 import { radiusOf } from './figure.mjs';
 import { Badge } from './frame-format.mjs';
-import { drawLink, linkBetween } from './links.mjs';
+import { bendOfNeighbors, drawLink, linkBetween } from './links.mjs';
 
 /** By their names in the legend, in the order in which they are drawn. */
 const Looks = {
@@ -59,7 +59,8 @@ export function drawViewLinks(ctx, picture) {
   if (layout.isRow || layout.x.length < cluster.count) return;
   const lines = linesOf(cluster);
   const hasSelected = Number.isInteger(cluster.figure.style.selected);
-  const between = (from, to, end) => linkBetween(layout, from, to, radiusOf(picture, end) - layout.r);
+  const between = (from, to, end) =>
+    linkBetween(layout, from, to, radiusOf(picture, end) - layout.r, bendOfNeighbors(layout, from, to));
   for (const [mark, { color, share, width, dash }] of Object.entries(Looks)) {
     // An opaque blend, because a translucent line would show through its arrowhead.
     const blend = `rgb(${palette.over(color, hasSelected && mark === 'view-link' ? share * BesideSelected : share)})`;

@@ -37,6 +37,16 @@ public sealed class BroadcastCaptionTests
         select $"seed {seed}, {caption.At.Seconds} s: {caption.Text} [false: {caption.FalseWords}]");
 
     [Fact]
+    public void At_full_speed_a_message_that_all_have_is_no_longer_being_sent()
+    {
+        var scene = new Scene(Tree) { End = Ms(2_900), Pace = new Pace(PaceKind.Fixed, 1) };
+
+        var captions = KeyCaptionTests.Play(new LabPlayer(scene, new LabStart()));
+
+        Assert.StartsWith("All 26 nodes have", captions.First(caption => caption.At >= Ms(2_400)).Text);
+    }
+
+    [Fact]
     public void A_broadcast_that_is_paused_at_any_moment_shows_a_true_caption() =>
         Faults.AssertNone(Enumerable.Range(101, 12).SelectMany(FalsePausedCaptionsOf));
 
