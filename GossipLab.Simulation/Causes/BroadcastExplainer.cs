@@ -2,7 +2,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using static System.FormattableString;
 
@@ -10,7 +9,7 @@ namespace GossipLab.Simulation.Causes;
 
 /// <summary>
 /// Explains when a node got a message, or why it lacks it. It follows the first copies back to the author. Where a
-/// node had to ask, it looks for what kept the message from the links that carry whole messages.
+/// node had to ask, <see cref="BroadcastObstacles"/> looks for what kept the message away.
 /// </summary>
 /// <param name="inquiry">The repeated run.</param>
 /// <param name="graph">The graph to fill.</param>
@@ -19,13 +18,16 @@ namespace GossipLab.Simulation.Causes;
 internal sealed class BroadcastExplainer(
     Inquiry inquiry, CauseGraphBuilder graph, BroadcastCensus census, BroadcastSpread spread)
 {
-    private const int MaxReasons = 4;
     private const int MaxRelated = 3;
     private const int MaxEarlierMessages = 50;
 
     private readonly RunRecord _record = inquiry.Record;
-    private readonly List<string> _summary = [];
-    private readonly List<TraceEntry> _faults = [];
+    private readonly BroadcastFindings _findings = new(inquiry, graph);
+    private readonly List<(NodeId Sender, TimeSpan Wait)> _queues = [];
+
+    private BroadcastObstacles Obstacles => field ??= new(inquiry, graph, census, spread, _findings);
+
+    private BroadcastSummary Summary => _findings.Summary;
 
     private string Name => Invariant($"message {spread.Message.Number}");
 
@@ -34,15 +36,19 @@ internal sealed class BroadcastExplainer(
     {
         var name = Invariant($"message {question.Number}");
         if (census.Messages.ElementAtOrDefault((int)question.Number - 1) is not { } message
-            || message.ReceiptOf(question.Node) is null || IsAboutLoss(question, census, message))
+            || message.ReceiptOf(question.Node) is not { } receipt || IsAboutLoss(question, census, message))
         {
             return $"{question.Node} lacks {name}";
         }
 
-        return PathTo(message, question.Node).Exists(node => message.WaitOf(node) is { HasAsked: true })
-            ? $"{question.Node} gets {name} after a request on its way"
-            : $"{question.Node} gets {name} without a request on its way";
+        var delay = CausePhrases.Span(receipt.At - message.Message.At);
+        var way = NeededRequest(message, question.Node) ? "with" : "without";
+        return $"{question.Node} gets {name} after {delay}, {way} a request on its way";
     }
+
+    /// <summary>Returns whether a node on the way of a message to a node that has it has asked for it.</summary>
+    public static bool NeededRequest(BroadcastSpread message, NodeId node) =>
+        PathTo(message, node).Exists(one => message.WaitOf(one) is { HasAsked: true });
 
     /// <summary>Returns the answer for a node; null if its delivery is not recorded any more.</summary>
     public CauseGraph? Explain(NodeId node)
@@ -60,6 +66,7 @@ internal sealed class BroadcastExplainer(
         else if (FindFirst(node) is { } got)
         {
             ExplainPath(got);
+            SayQueues(got.Stamp.At - spread.Message.At);
         }
         else
         {
@@ -68,9 +75,9 @@ internal sealed class BroadcastExplainer(
 
         return graph.Graph() with
         {
-            Summary = [.. _summary.Distinct()],
+            Summary = Summary.ToList(),
             Path = path,
-            Trials = [.. _faults.Select(RunChange.Without)],
+            Trials = _findings.Trials,
             Related = RelatedTo(node),
         };
     }
@@ -92,9 +99,6 @@ internal sealed class BroadcastExplainer(
         return path;
     }
 
-    private static string Span(TimeSpan span) =>
-        CommandText.Span(TimeSpan.FromMilliseconds(Math.Round(span.TotalMilliseconds, MidpointRounding.AwayFromZero)));
-
     private static CauseNode NodeOf(TraceEntry entry) => ItemChains.NodeOf(entry, EventSentence.Of(entry));
 
     // The last message, and those before it that the node has missed or had to wait for.
@@ -102,7 +106,7 @@ internal sealed class BroadcastExplainer(
     [
         .. census.Messages.TakeLast(MaxEarlierMessages).Reverse()
             .Where(message => message == census.Last || message.ReceiptOf(node) is null
-                || PathTo(message, node).Exists(one => message.WaitOf(one) is { HasAsked: true }))
+                || NeededRequest(message, node))
             .Take(MaxRelated).Select(message => CauseQuestion.OfBroadcast(node, message)),
     ];
 
@@ -120,8 +124,8 @@ internal sealed class BroadcastExplainer(
         var message = spread.Message;
         if (spread.ReceiptOf(got.Stamp.Node) is { Hop: > 0 } receipt)
         {
-            _summary.Add(Invariant($"it came {Span(receipt.At - message.At)} after {message.Author} had published it, ")
-                + Invariant($"over {receipt.Hop} {(receipt.Hop == 1 ? "link" : "links")}"));
+            Summary.AddState($"it came {CausePhrases.Span(receipt.At - message.At)} after {message.Author} had "
+                + $"published it, over {ItemPhrases.Count(receipt.Hop, "link")}");
         }
 
         var effect = graph.Add(null, NodeOf(got), null);
@@ -158,11 +162,13 @@ internal sealed class BroadcastExplainer(
 
         if (trigger is { Command: HealNetwork or RemovePartition or CreatePartition })
         {
-            _summary.Add($"{flight.From} could send it to {flight.To} only when a partition or a cut had ended");
+            Summary.AddCause($"{flight.From} could send it to {flight.To} only when a partition or a cut had ended");
             graph.AddCommand(copy, trigger);
+            _findings.AddFault(copy, _record.Commands.LastOrDefault(entry => entry.Stamp.Id < trigger.Stamp.Id
+                && ClosedConnections.Separates(entry.Command, flight.From, flight.To)));
         }
 
-        AddStall(copy, flight.To, flight.DueAt, got.Stamp.At);
+        _findings.AddStall(copy, flight.To, flight.DueAt, got.Stamp.At);
         if (_record.FindMessage(way.Sent) is { Sent: { Message.Body: BroadcastIds } request })
         {
             AddRequest(ExchangeExplainer.AddMessage(graph, copy, request, way.Sent), request);
@@ -173,30 +179,33 @@ internal sealed class BroadcastExplainer(
 
     private void AddSendDelay(CauseNode copy, in Flight flight, TraceEntry trigger)
     {
-        var text = $"it needed {Span(flight.SentAt - trigger.Stamp.At)} to leave the uplink of {flight.From}";
-        graph.AddLeaf(copy, CauseForm.ActualState, text);
-        if (2 * (flight.SentAt - trigger.Stamp.At) > flight.DueAt - spread.Message.At)
-        {
-            _summary.Add(text);
-        }
+        var wait = flight.SentAt - trigger.Stamp.At;
+        var text = $"it needed {CausePhrases.Span(wait)} to leave the uplink of {flight.From}";
+        _findings.AddUplink(graph.AddLeaf(copy, CauseForm.ActualState, text), flight.From, trigger.Stamp.At);
+        _queues.Insert(0, (flight.From, wait));
     }
 
-    private IEnumerable<MachineFaultPeriod> StallsOf(NodeId node, Instant from, Instant until) =>
-        graph.MachineFaultHistory.Periods.Where(period => period.Node == node
-            && period.Kind != MachineFaultKind.Left && period.From <= until && period.Until > from && from < until);
-
-    private void AddStall(CauseNode effect, NodeId node, Instant from, Instant until)
+    // A wait that is a small part of the whole time is only in the graph.
+    private void SayQueues(TimeSpan whole)
     {
-        foreach (var period in StallsOf(node, from, until).TakeLast(MaxReasons))
+        var wait = TimeSpan.FromTicks(_queues.Sum(queue => queue.Wait.Ticks));
+        if (4 * wait <= whole)
         {
-            var state = period.Kind switch
-            {
-                MachineFaultKind.Down => "not running",
-                MachineFaultKind.Paused => "paused",
-                _ => "slow",
-            };
-            _summary.Add($"{node} was {state} from {CausePhrases.Time(period.From)}{CausePhrases.Until(period.Until)}");
-            AddFault(effect, period.Command);
+            return;
+        }
+
+        var senders = ItemPhrases.List(_queues.ConvertAll(queue => queue.Sender.ToString()));
+        var uplinks = _queues.Count == 1 ? "uplink" : "uplinks";
+        Summary.AddCause($"it needed {CausePhrases.Span(wait)} to leave the {uplinks} of {senders}");
+        var busiest = _queues.MaxBy(queue => queue.Wait).Sender;
+        var turn = FindFirst(busiest)?.Stamp.Cause;
+        var copies = _record.Messages.Values.Count(way => way.Sent.Message.Body is BroadcastCopy
+            && way.Sent.Flight.From == busiest && way.Sent.Stamp.Cause == turn);
+        var waiting = inquiry.Cluster.UplinkOf(busiest).Count(transfer => Obstacles.IsCopy(transfer.Message)
+            && transfer.QueuedAt == spread.ReceiptOf(busiest)?.At);
+        if (copies + waiting > 1)
+        {
+            Summary.AddRemark(Invariant($"{busiest} had queued {copies + waiting} copies of it at once"));
         }
     }
 
@@ -210,15 +219,16 @@ internal sealed class BroadcastExplainer(
             return;
         }
 
-        _summary.Add($"{asker} had to ask {request.Flight.To} for it, with {request.Message.Type?.NameWithArticle}");
+        Summary.AddRequest(request);
         var cause = graph.Add(message, NodeOf(asked), null);
         if (FindStep(asker, BroadcastStep.Awaited, asked.Stamp.Id) is { } heard)
         {
-            graph.AddLeaf(cause, CauseForm.Timer,
-                $"it had waited {Span(asked.Stamp.At - heard.Stamp.At)} since {heard.What.From} announced the message");
+            var wait = CausePhrases.Span(asked.Stamp.At - heard.Stamp.At);
+            graph.AddLeaf(
+                cause, CauseForm.Timer, $"it had waited {wait} since {heard.What.From} announced the message");
         }
 
-        AddAbsence(cause, asker, (asked.Stamp.At, asked.Stamp.Id));
+        Obstacles.AddAbsence(cause, asker, (asked.Stamp.At, asked.Stamp.Id));
     }
 
     private void ExplainLoss(NodeId node)
@@ -228,11 +238,11 @@ internal sealed class BroadcastExplainer(
             Form = CauseForm.Effect, Key = "loss", Text = $"{node} has lost {Name}", At = inquiry.At, Node = node,
         }, null);
         var got = spread.ReceiptOf(node).GetValueOrDefault().At;
-        _summary.Add($"it had it at {CausePhrases.Time(got)}, but a broadcast keeps nothing on disk");
+        Summary.AddState($"it had it at {CausePhrases.Time(got)}, but a broadcast keeps nothing on disk");
         if (_record.Commands.LastOrDefault(entry => entry.Command is RestartNode restart && restart.Node == node)
             is { } start)
         {
-            AddStall(root, node, start.Stamp.At - TimeSpan.FromMicroseconds(1), start.Stamp.At);
+            _findings.AddStall(root, node, start.Stamp.At - TimeSpan.FromMicroseconds(1), start.Stamp.At);
             graph.AddCommand(root, start);
         }
     }
@@ -245,176 +255,21 @@ internal sealed class BroadcastExplainer(
         }, null);
         if (census.StartedAfter(spread, node))
         {
-            _summary.Add($"{node} last started after the message had been published");
+            Summary.AddCause($"{node} last started after the message had been published");
         }
 
         // If the node was away while the message spread, a later fault is no cause.
-        var wasAway = StallsOf(node, spread.Message.At, spread.LastDeliveryAt).Any();
-        AddStall(root, node, spread.Message.At, wasAway ? spread.LastDeliveryAt : inquiry.At);
+        var wasAway = _findings.StallsOf(node, spread.Message.At, spread.LastDeliveryAt).Any();
+        _findings.AddStall(root, node, spread.Message.At, wasAway ? spread.LastDeliveryAt : inquiry.At);
         if (spread.WaitOf(node) is { } wait)
         {
-            _summary.Add(wait.HasAsked ? $"it asked {wait.Peer} for it at {CausePhrases.Time(wait.Since)}"
+            Summary.AddState(wait.HasAsked ? $"it asked {wait.Peer} for it at {CausePhrases.Time(wait.Since)}"
                 : $"{wait.Peer} has announced it, and {node} waits until {CausePhrases.Time(wait.Until)}");
         }
 
         if (inquiry.Cluster.Condition(node).IsUp)
         {
-            AddAbsence(root, node, (inquiry.At, long.MaxValue));
-        }
-    }
-
-    private void AddAbsence(CauseNode effect, NodeId node, (Instant At, long Event) moment)
-    {
-        var absence = graph.Add(effect, new CauseNode
-        {
-            Form = CauseForm.Absence,
-            Key = Invariant($"absence:{node}:{moment.Event}"),
-            Text = $"no peer had given {Name} to {node} by {CausePhrases.Time(moment.At)}",
-            At = moment.At,
-            Node = node,
-        }, null);
-        if (_record.DroppedCount > 0)
-        {
-            graph.AddMore(absence);
-            return;
-        }
-
-        var cutOff = new CutOffGroup(inquiry, spread, node, moment);
-        var isComing = AddStoppedCopies(absence, cutOff, moment);
-        foreach (var paused in cutOff.Nodes.Where(member => member != node).Order())
-        {
-            if (graph.MachineFaultHistory.Find(paused, MachineFaultKind.Paused, moment.At) is not null)
-            {
-                AddStall(absence, paused, spread.Message.At, moment.At);
-            }
-        }
-
-        if (!isComing)
-        {
-            AddEndedLinks(absence, cutOff, node);
-        }
-    }
-
-    // Returns whether a copy is on its way to the group, and nothing holds it up.
-    private bool AddStoppedCopies(CauseNode absence, CutOffGroup cutOff, (Instant At, long Event) moment)
-    {
-        var stopped =
-            from way in _record.Messages.Values
-            where way.Sent.Message.Body is BroadcastCopy && way.Sent.Stamp.Id < moment.Event
-            where cutOff.Nodes.Contains(way.Sent.Flight.To) && !(way.Arrived?.Stamp.Id < moment.Event)
-            orderby way.Sent.Stamp.Id
-            select way;
-        var isComing = false;
-        foreach (var way in stopped.Take(MaxReasons))
-        {
-            var flight = way.Sent.Flight;
-            var copy = $"the copy from {flight.From} to {flight.To}";
-            if (way.Lost is null && flight.DueAt >= moment.At)
-            {
-                isComing = true;
-                graph.AddLeaf(absence, CauseForm.ActualState, $"{copy} was still on its way");
-            }
-            else if (graph.FindObstacle(way, moment.Event, moment.At) is { } obstacle)
-            {
-                _summary.Add($"{copy} was {obstacle.Text}");
-                graph.AddLeaf(absence, CauseForm.ActualState, $"{copy} was {obstacle.Text}");
-                AddFault(absence, obstacle.Command);
-            }
-        }
-
-        var queued = inquiry.Cluster.BusyUplinks.Where(sender => moment.Event == long.MaxValue
-            && inquiry.Cluster.UplinkOf(sender).Any(transfer => IsCopyFor(cutOff, transfer.To, transfer.Message)));
-        foreach (var sender in queued.Take(MaxReasons))
-        {
-            isComing = true;
-            graph.AddLeaf(absence, CauseForm.ActualState, $"a copy waits in the uplink of {sender}");
-        }
-
-        // Such a copy was waiting in an uplink at that moment.
-        isComing |= _record.Between(moment.Event, long.MaxValue).Any(entry => entry.Kind == TraceKind.Sent
-            && IsCopyFor(cutOff, entry.Flight.To, entry.Message)
-            && _record.Find(entry.Stamp.Cause)?.Stamp.At < moment.At);
-        if (isComing)
-        {
-            _summary.Add($"by {CausePhrases.Time(moment.At)}, the message was still spreading toward {absence.Node}");
-        }
-
-        return isComing;
-    }
-
-    private bool IsCopyFor(CutOffGroup cutOff, NodeId receiver, in Message message) =>
-        message.Body is BroadcastCopy copy && copy.Message == spread.Message && cutOff.Nodes.Contains(receiver);
-
-    private void AddEndedLinks(CauseNode absence, CutOffGroup cutOff, NodeId node)
-    {
-        // The links were good enough for the last message that came without a request.
-        var good = census.Messages.Take(spread.Message.Number - 1).LastOrDefault(earlier =>
-            earlier.ReceiptOf(node) is { Hop: > 0 }
-            && !PathTo(earlier, node).Exists(one => earlier.WaitOf(one) is { HasAsked: true }));
-        var since = good?.ReceiptOf(node)?.At ?? Instant.Zero;
-        var ends = cutOff.EndedLinks(since)
-            .OrderByDescending(end => end.Stamp.Timer == TimerKind.ConnectionClosed).Take(MaxReasons).ToList();
-        var others = cutOff.Nodes.Count - 1;
-        if (ends.Count > 0)
-        {
-            _summary.Add(others switch
-            {
-                0 => $"{node} was cut off",
-                1 => $"{node} was cut off, on a branch with one other node",
-                _ => Invariant($"{node} was cut off, on a branch with {others} other nodes"),
-            });
-        }
-        else if (absence.Causes.Count == 0)
-        {
-            graph.AddLeaf(absence, CauseForm.ActualState,
-                $"when its peers got the message, none had a link for whole messages to {node}");
-        }
-
-        foreach (var end in ends)
-        {
-            AddEnd(graph.Add(absence, NodeOf(end), null), end);
-        }
-
-        // A fault can also end a link by way of the repairs that it starts. Only a run without it can tell.
-        _faults.AddRange(_record.Commands.Where(entry => entry.Stamp.At >= since && entry.Stamp.At <= absence.At
-            && entry.Command is KillNode or RestartNode or AddNode or CreatePartition or CutLink).TakeLast(MaxReasons));
-    }
-
-    private void AddEnd(CauseNode effect, TraceEntry end)
-    {
-        if (end.Stamp.Timer == TimerKind.PeerChanged && _record.Find(end.Stamp.Cause) is { } change)
-        {
-            var cause = graph.Add(effect, NodeOf(change), null);
-            if (FindRemovalByPeer(change) is { } first)
-            {
-                graph.Add(cause, NodeOf(first), null);
-            }
-        }
-        else if (end.Stamp.Timer == TimerKind.ConnectionClosed
-            && ClosedConnections.FindCause(_record, graph.MachineFaultHistory, end) is { Command: { } command } fault)
-        {
-            _summary.Add($"the link between {end.Stamp.Node} and {end.What.Subject} had ended after "
-                + $"\"{CommandText.Of(command)}\" at {CausePhrases.Time(fault.Stamp.At)}");
-            AddFault(effect, fault);
-        }
-    }
-
-    // A node that removes a peer after a message does so because the peer has removed it before.
-    private TraceEntry? FindRemovalByPeer(TraceEntry removal)
-    {
-        var last = _record.LastBefore(removal.Stamp.Id, entry => entry.Kind == TraceKind.Reported
-            && entry.What.Kind == NodeEventKind.LinkChanged && !ProtocolRule.IsOfPayload(entry.What.Rule)
-            && entry.Stamp.Node == removal.What.Subject && entry.What.Subject == removal.Stamp.Node);
-        var isAnswer = removal.Stamp.CauseKind == CauseKind.Message && !removal.What.From.IsValid;
-        return isAnswer && last is { What.Number: 0 } ? last : null;
-    }
-
-    private void AddFault(CauseNode effect, TraceEntry? command)
-    {
-        if (command is not null)
-        {
-            graph.AddCommand(effect, command);
-            _faults.Add(command);
+            Obstacles.AddAbsence(root, node, (inquiry.At, long.MaxValue));
         }
     }
 }

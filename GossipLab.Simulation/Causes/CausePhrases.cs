@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Causes;
 
@@ -9,6 +10,10 @@ internal static class CausePhrases
 {
     /// <summary>Returns a time in seconds, for example <c>9.84 s</c>.</summary>
     public static string Time(Instant at) => FormattableString.Invariant($"{at.Seconds:0.0##} s");
+
+    /// <summary>Returns a duration, rounded to milliseconds.</summary>
+    public static string Span(TimeSpan span) =>
+        CommandText.Span(TimeSpan.FromMilliseconds(Math.Round(span.TotalMilliseconds, MidpointRounding.AwayFromZero)));
 
     /// <summary>Returns the end of a period as " until 12.0 s"; empty if the end is not known.</summary>
     public static string Until(Instant until) => until == Instant.Max ? "" : $" until {Time(until)}";

@@ -26,7 +26,8 @@ internal static class ClosedConnections
         return isBlockLater ? block : down?.Command;
     }
 
-    private static bool Separates(ClusterCommand? command, NodeId node, NodeId peer) => command switch
+    /// <summary>Returns whether a command is a partition or a cut between two nodes.</summary>
+    public static bool Separates(ClusterCommand? command, NodeId node, NodeId peer) => command switch
     {
         CreatePartition partition => partition.Side.Contains(node) != partition.Side.Contains(peer),
         CutLink cut => (cut.From == node && cut.To == peer) || (cut.From == peer && cut.To == node),

@@ -64,6 +64,11 @@ internal sealed class CutOffGroup
             Math.Min(entry.Stamp.Node.Index, entry.What.Subject.Index),
             Math.Max(entry.Stamp.Node.Index, entry.What.Subject.Index)));
 
+    /// <summary>Returns whether a link for whole messages leads from one side of a partition to the other.</summary>
+    public bool HasLinkAcross(Outage partition) => Enumerable.Range(0, _links.NodeCount)
+        .Select(index => new NodeId(index))
+        .Any(node => _links.Of(node).Any(link => partition.Separates(node, link.Peer) && Carries(node, link.Peer)));
+
     private bool Carries(NodeId node, NodeId peer) => _links.StyleOf(node, peer, _message.Author) is { IsFaint: false };
 
     private void Replay(TraceEntry entry)

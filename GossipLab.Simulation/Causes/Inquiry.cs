@@ -94,7 +94,7 @@ public sealed class Inquiry
     {
         var changed = change.ApplyTo(_scenario);
         var cluster = returns is null ? new SimulatedCluster(changed) : new SimulatedCluster(changed, returns);
-        if (change.Node is null && _checkpoints.FindLast(kept => kept.At < change.From) is { State: { } state })
+        if (!change.ChangesSettings && _checkpoints.FindLast(kept => kept.At < change.From) is { State: { } state })
         {
             cluster.Restore(state);
             cluster.Commands.Replace(changed.Commands);

@@ -1,5 +1,3 @@
-using GossipLab.Core.Nodes;
-using GossipLab.Core.Settings;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -58,8 +56,7 @@ internal sealed class ItemTrials(Scenario scenario)
         {
             if (setting.Applies(node) && !setting.Get(node).Equals(value))
             {
-                var text = $"if \"{setting.Label}\" had been {Describe(setting, value)}";
-                _settings.Add(new RunChange(text) { Node = setting.With(node, value) });
+                _settings.Add(RunChange.OfSetting(node, setting, value));
             }
         }
 
@@ -79,14 +76,4 @@ internal sealed class ItemTrials(Scenario scenario)
             Removed = [.. faults.SelectMany(fault => fault.Removed)],
             Added = [.. faults.SelectMany(fault => fault.Added)],
         };
-
-    private static string Describe(RunSetting<GossipNodeOptions> setting, object value) => value switch
-    {
-        true => "on",
-        false => "off",
-        TimeSpan { Ticks: 0 } when setting.IsZeroNever => "\"never\"",
-        TimeSpan span => CommandText.Span(span),
-        int count => CausePhrases.Number(count),
-        _ => $"\"{setting.Choices.FirstOrDefault(choice => choice.Value.Equals(value))?.Label ?? value}\"",
-    };
 }

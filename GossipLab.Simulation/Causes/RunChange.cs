@@ -1,5 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 
@@ -18,12 +20,18 @@ public sealed record RunChange(string Text)
     /// <summary>New settings for every node; null to keep the settings of the scenario.</summary>
     public GossipNodeOptions? Node { get; init; }
 
+    /// <summary>New settings of the network; null to keep those of the scenario.</summary>
+    public NetworkOptions? Network { get; init; }
+
+    /// <summary>Whether the nodes or the network have other settings from the start.</summary>
+    internal bool ChangesSettings => Node is not null || Network is not null;
+
     /// <summary>First time at which the changed run can differ.</summary>
     public Instant From
     {
         get
         {
-            var first = Node is null ? Instant.Max : Instant.Zero;
+            var first = ChangesSettings ? Instant.Zero : Instant.Max;
             foreach (var timed in Removed.Concat(Added))
             {
                 if (timed.At < first)
@@ -39,7 +47,7 @@ public sealed record RunChange(string Text)
     /// <summary>
     /// Whether a branch can apply the change: it consists of commands only and begins after time zero.
     /// </summary>
-    public bool FitsBranch => Node is null && From > Instant.Zero;
+    public bool FitsBranch => !ChangesSettings && From > Instant.Zero;
 
     /// <summary>Returns the scenario with this change applied.</summary>
     /// <param name="scenario">Scenario of the original run.</param>
@@ -69,8 +77,16 @@ public sealed record RunChange(string Text)
             commands.Insert(place < 0 ? commands.Count : place, timed);
         }
 
-        return scenario with { Commands = commands, Node = Node ?? scenario.Node };
+        return scenario with
+        {
+            Commands = commands,
+            Node = Node ?? scenario.Node,
+            Network = Network ?? scenario.Network,
+        };
     }
+
+    internal static RunChange OfSetting(GossipNodeOptions node, RunSetting<GossipNodeOptions> setting, object value) =>
+        new($"if \"{setting.Label}\" had been {Describe(setting, value)}") { Node = setting.With(node, value) };
 
     internal static RunChange Protect(in Flight flight) =>
         new($"if {flight.From}'s message sent at {CausePhrases.Time(flight.SentAt)} had reached {flight.To}")
@@ -99,4 +115,14 @@ public sealed record RunChange(string Text)
         };
 
     private static TimeSpan Moment => TimeSpan.FromMicroseconds(1);
+
+    private static string Describe(RunSetting<GossipNodeOptions> setting, object value) => value switch
+    {
+        true => "on",
+        false => "off",
+        TimeSpan { Ticks: 0 } when setting.IsZeroNever => "\"never\"",
+        TimeSpan span => CommandText.Span(span),
+        int count => CausePhrases.Number(count),
+        _ => $"\"{setting.Choices.FirstOrDefault(choice => choice.Value.Equals(value))?.Label ?? value}\"",
+    };
 }

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Network;
@@ -27,6 +28,7 @@ public sealed class RunRecord : IMessageObserver
     private int _placeInTurn;
     private long _lastArrival;
     private (TraceEntry Sent, TraceEntry Arrived)? _merging;
+    private (TraceStamp Stamp, NodeEvent What)? _duplicate;
 
     /// <summary>Creates an empty record.</summary>
     /// <param name="topic">Events to record.</param>
@@ -146,7 +148,12 @@ public sealed class RunRecord : IMessageObserver
         if (_topic.Holds(stamp, what, _lastArrival))
         {
             KeepSource(stamp, what);
+            KeepDuplicateBefore(stamp, what);
             Keep(new TraceEntry { Stamp = stamp, Kind = TraceKind.Reported, What = what });
+        }
+        else if (_topic.FollowsDuplicates && BroadcastEvent.Of(what) is { Step: BroadcastStep.Duplicate })
+        {
+            _duplicate = (stamp, what);
         }
         else if (Cluster?.Items is { } census)
         {
@@ -206,6 +213,15 @@ public sealed class RunRecord : IMessageObserver
             _messages[sent.Flight.Id] = new MessageHistory(sent) { Arrived = arrived };
             Insert(sent);
             Insert(arrived);
+        }
+    }
+
+    private void KeepDuplicateBefore(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (what.Kind == NodeEventKind.LinkChanged && _duplicate is var (earlier, duplicate)
+            && earlier.Id == stamp.Id - 1)
+        {
+            Keep(new TraceEntry { Stamp = earlier, Kind = TraceKind.Reported, What = duplicate });
         }
     }
 

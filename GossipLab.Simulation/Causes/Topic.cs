@@ -25,6 +25,9 @@ public sealed class Topic
     /// <summary>The item of the topic; null for none.</summary>
     internal int? Item => AboutPayload?.Item;
 
+    /// <summary>Whether a duplicate of any message of a broadcast is recorded once it has changed a link.</summary>
+    internal bool FollowsDuplicates => Broadcast is not null;
+
     /// <summary>Whether a payload's message is recorded once it has caused an event of the topic.</summary>
     internal bool FollowsPayload => AboutPayload is not null;
 

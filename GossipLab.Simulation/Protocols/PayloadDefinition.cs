@@ -2,6 +2,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Settings;
 using GossipLab.Simulation.Aggregates;
+using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Checks;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Links;
@@ -71,6 +72,9 @@ public sealed class PayloadDefinition(string name, string label, Func<PayloadCon
 
     /// <summary>Returns what "Why?" says about a problem, and the settings that it tries. Default nothing.</summary>
     public Func<ItemProblem, GossipNodeOptions, ProblemNote> Note { get; init; } = (_, _) => new("");
+
+    /// <summary>The settings that "Why?" tries for a late message of a broadcast. Default none.</summary>
+    public IReadOnlyList<BroadcastRemedy> Remedies { get; init; } = [];
 
     /// <summary>What must hold in every run, whatever its faults. Each run checks copies. Default none.</summary>
     public IReadOnlyList<ICheck> Invariants { get; init; } = [];

@@ -27,7 +27,7 @@ internal static class WhyText
         "Earlier causes are left out: the answer has reached its maximum length, or the record does not show them.";
     public const string WhatIf = "What would have changed it";
     public const string Prevents = "Prevents it";
-    public const string ChangesItsWay = "Changes how the message gets there";
+    public const string ChangesItsWay = "Changes when or how the message gets there";
     public const string Moves = "Only moves it to another time";
     public const string Verified = "verified by re-run";
     public const string Branch = "Open as branch";
@@ -151,7 +151,7 @@ internal static class WhyText
         }
 
         var flips = Numbers.Of(run.Results.Count(result => result.Prevents));
-        var effect = run.Question.Kind == CauseQuestionKind.Delivery ? "changed the message's way" : "prevented it";
+        var effect = run.Question.Kind == CauseQuestionKind.Delivery ? "changed its time or way" : "prevented it";
         return Tried(Numbers.Of(run.Results.Count), Numbers.Of(run.Candidates), flips, effect);
     }
 

@@ -139,6 +139,11 @@ public static class MeshProtocol
             Messages = [.. BroadcastBasics.Messages, Graft, Prune, IHave, IWant, IDontWant, Subscribe],
             Timers = [BroadcastBasics.Reconnect, Heartbeat, Subscription],
             Rules = [.. Basics.Rules, Grafts, Grafted, Prunes, Pruned, Asks],
+            Remedies =
+            [
+                new(BroadcastProblem.UplinkQueue, FloodPublish, false),
+                new(BroadcastProblem.UplinkQueue, SendsDontWant, true),
+            ],
             Scenarios = MeshScenarios.Create,
         };
 

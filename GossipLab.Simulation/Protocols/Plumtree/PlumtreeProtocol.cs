@@ -127,6 +127,7 @@ public static class PlumtreeProtocol
             Messages = [.. BroadcastBasics.Messages, Announcement, Graft, Prune],
             Timers = [BroadcastBasics.Reconnect, Missing],
             Rules = [.. Basics.Rules, Prunes, Pruned, Follows, Waits, Asks, Grafts, Grafted],
+            Remedies = [new(BroadcastProblem.Overlap, TreePerSender, true)],
             Scenarios = PlumtreeScenarios.Create,
         };
 

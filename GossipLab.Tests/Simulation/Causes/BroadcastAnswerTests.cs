@@ -15,6 +15,9 @@ public sealed class BroadcastAnswerTests
 {
     private static readonly Scenario Healing = BuiltIn("plumtree-heals");
 
+    private static readonly Scenario SplitMesh = (BuiltIn("mesh-100") with { Nodes = 40, Commands = [] })
+        .Then(2, new SetValue(N(0), 1)).Then(3, new CreatePartition("half", [.. Enumerable.Range(20, 20).Select(N)]));
+
     public static TheoryData<string> Payloads =>
         [.. ProtocolCatalog.Payloads.Where(payload => payload.Shape != PayloadShape.Keys).Select(one => one.Name)];
 
@@ -97,6 +100,74 @@ public sealed class BroadcastAnswerTests
     public void A_large_message_is_late_because_of_the_uplink() => Assert.Contains(
         Ask(BuiltIn("mesh-large-message"), 7, 6).Graph.Summary, line => line.EndsWith("to leave the uplink of n0"));
 
+    [Theory]
+    [InlineData(3, "a copy had waited 1 s in the uplink of n0, which 45 copies shared")]
+    [InlineData(6, "n0 had queued 45 copies of it at once")]
+    public void Flood_publishing_and_the_uplink_are_tried_for_a_copy_that_queues(double seconds, string sentence)
+    {
+        var (inquiry, graph) = Ask(BuiltIn("mesh-large-message"), 7, seconds);
+
+        Assert.Contains(sentence, graph.Summary);
+        Assert.Equal(["if the uplinks had had no limit", "if \"Flood publishing\" had been off"],
+            FlipsOf(inquiry, graph));
+    }
+
+    [Fact]
+    public void The_command_that_has_limited_an_uplink_is_tried()
+    {
+        var (inquiry, graph) = Ask(Healing.Then(7, new SetUplink(N(0), 20)).Then(8, new SetValue(N(0), 5)), 7, 9);
+
+        Assert.Equal(["without \"limit the uplink of n0 to 20 kbit/s\" at 7.0 s"], FlipsOf(inquiry, graph));
+    }
+
+    [Theory]
+    [InlineData(4, 5, "copies on the way to n30")]
+    [InlineData(4, 11, "copies and closed links on the way to n30")]
+    [InlineData(12, 14, "the partition at 3.0 s had closed links on the way to n30")]
+    [InlineData(15.5, 16, "the partition had ended at 15.0 s, but no mesh link joined its sides at 16.0 s")]
+    [InlineData(30, 31, "the partition had ended at 15.0 s, but no mesh link joined its sides at 30.")]
+    public void What_a_partition_has_done_is_said_once(double sent, double asked, string words)
+    {
+        var scenario = SplitMesh.Then(15, new HealNetwork()).Then(sent, new SetValue(N(0), 2));
+        scenario = scenario with { Commands = [.. scenario.Commands.OrderBy(timed => timed.At)] };
+
+        var summary = Ask(scenario, 30, asked).Graph.Summary;
+
+        Assert.InRange(summary.Count, 1, 4);
+        Assert.Single(summary, line => line.StartsWith("the partition at 3.0 s"));
+        Assert.Contains(summary, line => line.Contains(words));
+    }
+
+    [Fact]
+    public void A_short_partition_that_has_held_a_copy_back_is_tried()
+    {
+        var (inquiry, graph) = Ask(SplitMesh.Then(4, new SetValue(N(0), 2)).Then(6, new HealNetwork()), 30, 8);
+
+        Assert.Contains("partition", Assert.Single(FlipsOf(inquiry, graph)));
+    }
+
+    [Fact]
+    public void Messages_that_overlap_are_named_as_the_cause_of_a_cut_tree()
+    {
+        var scenario = (Healing with { Commands = [] })
+            .Then(2, new SetValue(N(24), 1)).Then(2, new SetValue(N(0), 2)).Then(4, new SetValue(N(0), 3));
+        var cluster = scenario.After(9);
+        var late = cluster.Ids().Where(node => cluster.GotAt(node.Index, message: 3) > 4.5).ToList();
+
+        Assert.NotEmpty(late);
+        Assert.All(late, node =>
+        {
+            var (inquiry, graph) = Ask(scenario, node.Index, 9);
+
+            Assert.Single(graph.Summary, line => line.Contains("overlapped with"));
+            Assert.Equal(["if \"A tree for each sender\" had been on"], FlipsOf(inquiry, graph));
+        });
+    }
+
+    [Fact]
+    public void Messages_that_follow_each_other_are_no_overlap() => Assert.DoesNotContain(
+        Ask(Healing, 20, 5.9).Graph.Nodes, cause => cause.Text.Contains("overlapped"));
+
     [Fact]
     public void A_node_behind_a_frozen_one_lacks_the_message_because_of_the_pause()
     {
@@ -128,6 +199,7 @@ public sealed class BroadcastAnswerTests
             var graph = Ask(scenario, scenario.Nodes - 1, 31).Graph;
 
             Assert.All(graph.Nodes, cause => Assert.DoesNotContain('{', cause.Text));
+            Assert.True(graph.Summary.Count <= 4 || scenario.Payload?.Shape != PayloadShape.Broadcast);
         }
     }
 
@@ -154,6 +226,13 @@ public sealed class BroadcastAnswerTests
 
     private static IEnumerable<Scenario> Scenarios(string name, int count) => Enumerable.Range(1, count)
         .Select(seed => OverlayRuns.Random((ulong)seed, ProtocolCatalog.Payloads.Single(one => one.Name == name)));
+
+    private static List<string> FlipsOf(Inquiry inquiry, CauseGraph graph)
+    {
+        var search = new CounterfactualSearch(inquiry, graph);
+        search.Continue(() => true);
+        return [.. search.Results.Where(result => result.Flips).Select(result => result.Change.Text)];
+    }
 
     // Asks about the value, as the lab does, and answers the question that takes its place.
     private static (Inquiry Inquiry, CauseGraph Graph) Ask(Scenario scenario, int node, double seconds)

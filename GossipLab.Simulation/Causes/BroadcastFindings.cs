@@ -1,0 +1,89 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Broadcasts;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>Enters the causes of a late or missing message into the graph, the summary and the trials.</summary>
+/// <param name="inquiry">The repeated run.</param>
+/// <param name="graph">The graph to fill.</param>
+internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph)
+{
+    /// <summary>Maximum number of causes of one kind that an effect has in the graph.</summary>
+    public const int MaxReasons = 4;
+
+    private readonly List<RunChange> _trials = [];
+
+    /// <summary>The answer in a few sentences.</summary>
+    public BroadcastSummary Summary { get; } = new(inquiry.Question.Node);
+
+    /// <summary>The changes that verify the answer.</summary>
+    public IReadOnlyList<RunChange> Trials => _trials;
+
+    /// <summary>Returns the periods between two times in which a node was stopped, paused or slow.</summary>
+    public IEnumerable<MachineFaultPeriod> StallsOf(NodeId node, Instant from, Instant until) =>
+        graph.MachineFaultHistory.Periods.Where(period => period.Node == node
+            && period.Kind != MachineFaultKind.Left && period.From <= until && period.Until > from && from < until);
+
+    /// <summary>Adds these periods as causes of an effect.</summary>
+    public void AddStall(CauseNode effect, NodeId node, Instant from, Instant until)
+    {
+        foreach (var period in StallsOf(node, from, until).TakeLast(MaxReasons))
+        {
+            var state = period.Kind switch
+            {
+                MachineFaultKind.Down => "not running",
+                MachineFaultKind.Paused => "paused",
+                _ => "slow",
+            };
+            Summary.AddCause(
+                $"{node} was {state} from {CausePhrases.Time(period.From)}{CausePhrases.Until(period.Until)}");
+            AddFault(effect, period.Command);
+        }
+    }
+
+    /// <summary>Adds a command as a cause, and a run without it; nothing for null.</summary>
+    public void AddFault(CauseNode effect, TraceEntry? command)
+    {
+        if (command is not null)
+        {
+            graph.AddCommand(effect, command);
+            TryWithout(command);
+        }
+    }
+
+    /// <summary>Adds a run without a command.</summary>
+    public void TryWithout(TraceEntry command) => _trials.Add(RunChange.Without(command));
+
+    /// <summary>Adds what has limited the uplink of a node at a time, and runs in which less has to wait.</summary>
+    public void AddUplink(CauseNode effect, NodeId sender, Instant at)
+    {
+        var network = inquiry.Scenario.Network;
+        var last = inquiry.Record.Commands.LastOrDefault(entry => entry.Stamp.At <= at
+            && (entry.Command is HealNetwork || (entry.Command is SetUplink uplink && uplink.Node == sender)));
+        if (last is { Command: SetUplink { Kbit: > 0 } })
+        {
+            AddFault(effect, last);
+        }
+        else if (network.UplinkKbit > 0)
+        {
+            graph.AddLeaf(effect, CauseForm.Setting,
+                $"uplinks are limited to {CausePhrases.Number(network.UplinkKbit)} kbit/s");
+            _trials.Add(new RunChange("if the uplinks had had no limit") { Network = network with { UplinkKbit = 0 } });
+        }
+
+        TryRemedies(BroadcastProblem.UplinkQueue);
+    }
+
+    /// <summary>Adds runs with the settings that the payload proposes for a problem.</summary>
+    public void TryRemedies(BroadcastProblem problem)
+    {
+        var node = inquiry.Scenario.Node;
+        _trials.AddRange(
+            from remedy in inquiry.Scenario.Payload?.Remedies ?? []
+            where remedy.Problem == problem && !remedy.Setting.Get(node).Equals(remedy.Value)
+            select RunChange.OfSetting(node, remedy.Setting, remedy.Value));
+    }
+}

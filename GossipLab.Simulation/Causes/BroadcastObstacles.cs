@@ -1,0 +1,239 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Broadcasts;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+using static System.FormattableString;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>
+/// Finds what kept a message from a node and its group: copies that were stopped or still waited, and links that ended.
+/// </summary>
+/// <param name="inquiry">The repeated run.</param>
+/// <param name="graph">The graph to fill.</param>
+/// <param name="census">The census of the run.</param>
+/// <param name="spread">The message.</param>
+/// <param name="findings">Takes the causes.</param>
+internal sealed class BroadcastObstacles(
+    Inquiry inquiry, CauseGraphBuilder graph, BroadcastCensus census, BroadcastSpread spread,
+    BroadcastFindings findings)
+{
+    private const int MaxReasons = BroadcastFindings.MaxReasons;
+    private const int MaxSearchedLinks = 200;
+
+    private readonly RunRecord _record = inquiry.Record;
+    private bool _isOverlapSaid;
+
+    private BroadcastSummary Summary => findings.Summary;
+
+    /// <summary>Adds to an effect that a node lacked the message at a moment, and why.</summary>
+    public void AddAbsence(CauseNode effect, NodeId node, (Instant At, long Event) moment)
+    {
+        var absence = graph.Add(effect, new CauseNode
+        {
+            Form = CauseForm.Absence,
+            Key = Invariant($"absence:{node}:{moment.Event}"),
+            Text = Invariant($"no peer had given message {spread.Message.Number} to {node} by ")
+                + CausePhrases.Time(moment.At),
+            At = moment.At,
+            Node = node,
+        }, null);
+        if (_record.DroppedCount > 0)
+        {
+            graph.AddMore(absence);
+            return;
+        }
+
+        var cutOff = new CutOffGroup(inquiry, spread, node, moment);
+        var isComing = AddStoppedCopies(absence, cutOff, moment);
+        isComing |= AddQueuedCopies(absence, cutOff, moment);
+        foreach (var paused in cutOff.Nodes.Where(member => member != node).Order())
+        {
+            if (graph.MachineFaultHistory.Find(paused, MachineFaultKind.Paused, moment.At) is not null)
+            {
+                findings.AddStall(absence, paused, spread.Message.At, moment.At);
+            }
+        }
+
+        if (isComing)
+        {
+            Summary.AddRemark($"by {CausePhrases.Time(moment.At)}, the message was still spreading toward {node}");
+        }
+        else
+        {
+            AddEndedLinks(absence, cutOff, node);
+        }
+    }
+
+    private static CauseNode NodeOf(TraceEntry entry) => ItemChains.NodeOf(entry, EventSentence.Of(entry));
+
+    // Returns whether a copy is on its way to the group, and nothing holds it up.
+    private bool AddStoppedCopies(CauseNode absence, CutOffGroup cutOff, (Instant At, long Event) moment)
+    {
+        var stopped =
+            from way in _record.Messages.Values
+            where way.Sent.Message.Body is BroadcastCopy && way.Sent.Stamp.Id < moment.Event
+            where cutOff.Nodes.Contains(way.Sent.Flight.To) && !(way.Arrived?.Stamp.Id < moment.Event)
+            orderby way.Sent.Stamp.Id
+            select way;
+        var isComing = false;
+        foreach (var (place, way) in stopped.Index())
+        {
+            var flight = way.Sent.Flight;
+            var isOnItsWay = way.Lost is null && flight.DueAt >= moment.At;
+            var obstacle = isOnItsWay ? null : graph.FindObstacle(way, moment.Event, moment.At);
+            isComing |= isOnItsWay;
+            if (place < MaxReasons)
+            {
+                graph.AddLeaf(absence, CauseForm.ActualState,
+                    $"the copy from {flight.From} to {flight.To} was {obstacle?.Text ?? "still on its way"}");
+            }
+
+            if (obstacle is not null)
+            {
+                Summary.AddStopped(way, obstacle);
+                findings.AddFault(absence, obstacle.Command);
+            }
+        }
+
+        return isComing;
+    }
+
+    // Returns whether a copy for the group waits in an uplink at that moment.
+    private bool AddQueuedCopies(CauseNode absence, CutOffGroup cutOff, (Instant At, long Event) moment)
+    {
+        var waiting =
+            from sender in inquiry.Cluster.BusyUplinks
+            from transfer in inquiry.Cluster.UplinkOf(sender)
+            where IsCopy(transfer.Message) && cutOff.Nodes.Contains(transfer.To) && transfer.QueuedAt <= moment.At
+            select (Sender: sender, Since: transfer.QueuedAt);
+        var sentLater =
+            from entry in _record.Between(moment.Event, long.MaxValue)
+            where entry.Kind == TraceKind.Sent && IsCopy(entry.Message) && cutOff.Nodes.Contains(entry.Flight.To)
+            let since = _record.Find(entry.Stamp.Cause)?.Stamp.At ?? moment.At
+            where since < moment.At
+            select (Sender: entry.Flight.From, Since: since);
+        var queues = waiting.Concat(sentLater).OrderBy(copy => copy.Since).DistinctBy(copy => copy.Sender).ToList();
+        foreach (var (place, (sender, since)) in queues.Take(MaxReasons).Index())
+        {
+            var text = $"a copy had waited {CausePhrases.Span(moment.At - since)} in the uplink of {sender}";
+            findings.AddUplink(graph.AddLeaf(absence, CauseForm.ActualState, text), sender, since);
+            if (place == 0 && moment.Event == long.MaxValue)
+            {
+                var count = inquiry.Cluster.UplinkOf(sender).Count(transfer => IsCopy(transfer.Message));
+                Summary.AddCause(count == 1 ? text : Invariant($"{text}, which {count} copies shared"));
+            }
+        }
+
+        return queues.Count > 0;
+    }
+
+    /// <summary>Returns whether a network message carries the message.</summary>
+    public bool IsCopy(in Message message) => message.Body is BroadcastCopy copy && copy.Message == spread.Message;
+
+    private void AddEndedLinks(CauseNode absence, CutOffGroup cutOff, NodeId node)
+    {
+        // The links were good enough for the last message that came without a request.
+        var good = census.Messages.Take(spread.Message.Number - 1).LastOrDefault(earlier =>
+            earlier.ReceiptOf(node) is { Hop: > 0 } && !BroadcastExplainer.NeededRequest(earlier, node));
+        var since = good?.ReceiptOf(node)?.At ?? Instant.Zero;
+        var ends = cutOff.EndedLinks(since)
+            .OrderByDescending(end => end.Stamp.Timer == TimerKind.ConnectionClosed).ToList();
+        if (ends.Count > 0)
+        {
+            Summary.AddCutOff(node, cutOff.Nodes.Count - 1);
+        }
+        else if (absence.Causes.Count == 0)
+        {
+            graph.AddLeaf(absence, CauseForm.ActualState,
+                $"when its peers got the message, none had a link for whole messages to {node}");
+        }
+
+        foreach (var end in ends.Take(MaxReasons))
+        {
+            AddEnd(graph.Add(absence, NodeOf(end), null), end);
+        }
+
+        foreach (var end in ends)
+        {
+            if (FindFault(end) is { } fault)
+            {
+                Summary.AddClosed(end, fault);
+            }
+        }
+
+        AddEndedPartition(absence, cutOff, node);
+
+        // A fault can also end a link by way of the repairs that it starts. Only a run without it can tell.
+        var faults = _record.Commands.Where(entry => entry.Stamp.At >= since && entry.Stamp.At <= absence.At
+            && entry.Command is KillNode or RestartNode or AddNode or CreatePartition or CutLink).ToList();
+        foreach (var fault in faults.TakeLast(MaxReasons))
+        {
+            findings.TryWithout(fault);
+        }
+
+        AddOverlap(absence, cutOff.EndedLinks(good?.Message.At ?? Instant.Zero), isOnlyCause: faults.Count == 0);
+    }
+
+    // The sides of a partition can stay apart after it, because each has filled its views or its mesh.
+    private void AddEndedPartition(CauseNode absence, CutOffGroup cutOff, NodeId node)
+    {
+        var last = Outages.Of(_record.Commands, graph.MachineFaultHistory).FindLast(outage => outage.Machine is null
+            && outage.From <= absence.At && outage.Separates(spread.Message.Author, node));
+        if (last is not null && last.Until <= absence.At && !cutOff.HasLinkAcross(last))
+        {
+            Summary.AddCause($"the partition had ended at {CausePhrases.Time(last.Until)}, but no "
+                + $"{inquiry.Scenario.Payload?.Links[0].Name} joined its sides at {CausePhrases.Time(absence.At)}");
+            findings.AddFault(absence, last.Command);
+        }
+    }
+
+    // A tree can be whole after an overlap, and break only with a later fault.
+    private void AddOverlap(CauseNode absence, IEnumerable<TraceEntry> ends, bool isOnlyCause)
+    {
+        var overlaps = ends.Take(MaxSearchedLinks).Select(end => MessageOverlap.Find(_record, census, end));
+        if (overlaps.OfType<MessageOverlap>().FirstOrDefault() is not { } overlap)
+        {
+            return;
+        }
+
+        graph.AddLeaf(absence, CauseForm.ActualState, overlap.Text);
+        findings.TryRemedies(BroadcastProblem.Overlap);
+        if (isOnlyCause && !_isOverlapSaid)
+        {
+            _isOverlapSaid = true;
+            Summary.AddCause(overlap.Text);
+        }
+    }
+
+    private void AddEnd(CauseNode effect, TraceEntry end)
+    {
+        if (end.Stamp.Timer == TimerKind.PeerChanged && _record.Find(end.Stamp.Cause) is { } change)
+        {
+            var cause = graph.Add(effect, NodeOf(change), null);
+            if (FindRemovalByPeer(change) is { } first)
+            {
+                graph.Add(cause, NodeOf(first), null);
+            }
+        }
+        else
+        {
+            findings.AddFault(effect, FindFault(end));
+        }
+    }
+
+    private TraceEntry? FindFault(TraceEntry end) => end.Stamp.Timer == TimerKind.ConnectionClosed
+        ? ClosedConnections.FindCause(_record, graph.MachineFaultHistory, end) : null;
+
+    // A node that removes a peer after a message does so because the peer has removed it before.
+    private TraceEntry? FindRemovalByPeer(TraceEntry removal)
+    {
+        var last = _record.LastBefore(removal.Stamp.Id, entry => entry.Kind == TraceKind.Reported
+            && entry.What.Kind == NodeEventKind.LinkChanged && !ProtocolRule.IsOfPayload(entry.What.Rule)
+            && entry.Stamp.Node == removal.What.Subject && entry.What.Subject == removal.Stamp.Node);
+        var isAnswer = removal.Stamp.CauseKind == CauseKind.Message && !removal.What.From.IsValid;
+        return isAnswer && last is { What.Number: 0 } ? last : null;
+    }
+}

@@ -1,0 +1,143 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+using static GossipLab.Simulation.Causes.CausePhrases;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>
+/// Collects the findings about a message of a broadcast, and says them in a few sentences: first what happened to the
+/// node, then why. Findings with the same cause share a sentence.
+/// </summary>
+/// <param name="node">The node in question.</param>
+internal sealed class BroadcastSummary(NodeId node)
+{
+    /// <summary>Maximum number of sentences.</summary>
+    public const int MaxSentences = 4;
+
+    private readonly List<string> _states = [];
+    private readonly List<string> _causes = [];
+    private readonly List<string> _remarks = [];
+    private readonly List<TraceEntry> _requests = [];
+    private readonly List<(NodeId Node, int Others)> _cutOff = [];
+    private readonly List<(MessageHistory Way, Obstacle Obstacle)> _stopped = [];
+    private readonly List<(TraceEntry End, TraceEntry Fault)> _closed = [];
+
+    /// <summary>Adds a sentence about what the node has or does.</summary>
+    public void AddState(string sentence) => _states.Add(sentence);
+
+    /// <summary>Adds a sentence about a cause.</summary>
+    public void AddCause(string sentence) => _causes.Add(sentence);
+
+    /// <summary>Adds a sentence that is said only if there is room.</summary>
+    public void AddRemark(string sentence) => _remarks.Add(sentence);
+
+    /// <summary>Adds a request on the way of the message. The one nearest to the node comes first.</summary>
+    public void AddRequest(TraceEntry sent) => _requests.Add(sent);
+
+    /// <summary>Adds a node to which no link for whole messages led, with the size of the rest of its group.</summary>
+    public void AddCutOff(NodeId member, int others) => _cutOff.Add((member, others));
+
+    /// <summary>Adds a copy that was lost or held up.</summary>
+    public void AddStopped(MessageHistory way, Obstacle obstacle) => _stopped.Add((way, obstacle));
+
+    /// <summary>Adds a link that a fault has closed.</summary>
+    public void AddClosed(TraceEntry end, TraceEntry fault) => _closed.Add((end, fault));
+
+    /// <summary>Returns the sentences without their periods.</summary>
+    public List<string> ToList()
+    {
+        List<string> effects = [.. _states.Distinct(), .. DescribeWay()];
+        List<string> causes = [.. DescribePartitions().Concat(DescribeClosed()).Concat(DescribeStopped())
+            .Concat(_causes).Distinct()];
+        var room = Math.Max(1, MaxSentences - effects.Count);
+        if (causes.Count > room)
+        {
+            causes = causes.GetRange(0, room);
+            causes[^1] += "; the list below has further causes";
+        }
+
+        return [.. effects.Concat(causes).Concat(_remarks.Distinct()).Take(MaxSentences)];
+    }
+
+    private static bool IsByPartition(MessageHistory way) => way.Lost?.Reason == LossReason.Partition;
+
+    private static string CutOffWith(int others) => others switch
+    {
+        0 => "was cut off",
+        1 => "was cut off together with one other node",
+        _ => $"was cut off together with {Number(others)} other nodes",
+    };
+
+    private IEnumerable<string> DescribeWay()
+    {
+        if (_requests.Count == 0)
+        {
+            return _cutOff.Take(1).Select(group => $"{group.Node} {CutOffWith(group.Others)}");
+        }
+
+        var askers = _requests.ConvertAll(request => request.Flight.From);
+        var isCutOff = askers.TrueForAll(asker => _cutOff.Exists(group => group.Node == asker));
+        var kind = _requests[0].Message.Type?.NameWithArticle;
+        if (askers is [var only])
+        {
+            var state = isCutOff ? $"{CutOffWith(_cutOff[0].Others)}, and " : "";
+            return [$"{only} {state}had to ask {_requests[0].Flight.To} for it with {kind}"];
+        }
+
+        var names = ItemPhrases.List([.. Enumerable.Reverse(askers).Select(asker => asker.ToString())]);
+        return [$"{names} {(isCutOff ? "were cut off, and " : "")}had to ask for it in turn, each with {kind}"];
+    }
+
+    private IEnumerable<string> DescribePartitions()
+    {
+        var stopped = _stopped.Where(copy => IsByPartition(copy.Way)).DistinctBy(copy => copy.Way).ToList();
+        var partitions = stopped.Select(copy => copy.Obstacle.Command).Concat(_closed.Select(link => link.Fault))
+            .OfType<TraceEntry>().Where(fault => fault.Command is CreatePartition).Distinct();
+        foreach (var partition in partitions)
+        {
+            var copies = stopped.Count(copy => copy.Obstacle.Command == partition);
+            var count = copies == 1 ? "a copy" : $"{Number(copies)} copies";
+            var links = _closed.Exists(link => link.Fault == partition);
+            var effect = (copies > 0, links) switch
+            {
+                (true, true) => $"stopped {count} and closed links",
+                (true, false) => $"stopped {count}",
+                _ => "closed links",
+            };
+            yield return $"the partition at {Time(partition.Stamp.At)} had {effect} on the way to {node}";
+        }
+    }
+
+    private IEnumerable<string> DescribeClosed()
+    {
+        var kinds = _closed.Where(link => link.Fault.Command is not CreatePartition).Distinct()
+            .GroupBy(link => link.Fault.Command is KillNode);
+        foreach (var links in kinds)
+        {
+            var (end, fault) = links.First();
+            var subject = links.Count() == 1
+                ? $"the link between {end.Stamp.Node} and {end.What.Subject}" : $"links on the way to {node}";
+            var others = links.DistinctBy(link => link.Fault).Count() - 1;
+            var noun = links.Key ? "other kill" : "other cut";
+            var more = others == 0 ? "" : $" and {ItemPhrases.Count(others, noun)}";
+
+            // The command of a command entry is never null.
+            yield return $"{subject} had ended after \"{CommandText.Of(fault.Command!)}\" at {Time(fault.Stamp.At)}"
+                + more;
+        }
+    }
+
+    private IEnumerable<string> DescribeStopped()
+    {
+        var kinds = _stopped.Where(copy => !IsByPartition(copy.Way)).DistinctBy(copy => copy.Way)
+            .GroupBy(copy => (copy.Way.Lost?.Reason, copy.Obstacle.Command?.Command?.GetType()));
+        foreach (var copies in kinds)
+        {
+            var (way, obstacle) = copies.First();
+            var more = copies.Count() == 1 ? "" : $", and {Number(copies.Count() - 1)} more for a similar reason";
+            yield return $"the copy from {way.Sent.Flight.From} to {way.Sent.Flight.To} was {obstacle.Text}{more}";
+        }
+    }
+}
