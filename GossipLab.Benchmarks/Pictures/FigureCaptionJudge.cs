@@ -154,8 +154,13 @@ internal sealed class FigureCaptionJudge
         Add($"{Count} of {Count} nodes have no link", parts => IsShare(parts, Isolated.Count));
         Add($"Each of the {Count} nodes lists at most {Count} others?", parts =>
             _seen.Up.Count == IntOf(parts[0]) && _seen.Up.Max(node => _seen.PeersOf(node).Count) == IntOf(parts[1]));
-        Add("Their links connect them all", _ => _seen.FindComponents().Count == 1);
+        Add("Their links connect them all", _ => _seen.FindComponents().Count == 1 && !HasBlockedLink());
+        Add("A partition blocks some of their links", _ => HasBlockedLink());
         Add($"Links connect all {Count} nodes again",
             parts => _seen.FindComponents() is [var all] && all.Count == IntOf(parts[0]));
     }
+
+    private bool HasBlockedLink() => _run.Cluster.Network.Partitions.Any(partition => _seen.Up.Any(node =>
+        _seen.PeersOf(node).Any(peer => _seen.Up.Contains(peer)
+            && partition.Side.Contains(node) != partition.Side.Contains(peer))));
 }

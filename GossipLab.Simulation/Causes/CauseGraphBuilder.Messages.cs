@@ -147,6 +147,9 @@ internal sealed partial class CauseGraphBuilder
         var flight = way.Sent.Flight;
         switch (stamp.CauseKind)
         {
+            case CauseKind.Timer when stamp.Timer == TimerKind.ConnectionClosed:
+                AddClosedConnection(node, stamp);
+                break;
             case CauseKind.Timer:
                 AddLeaf(node, CauseForm.Timer, DescribeTrigger(way.Sent));
                 break;
@@ -163,9 +166,24 @@ internal sealed partial class CauseGraphBuilder
                         + $"from {cause.Flight.From} ({CausePhrases.Time(stamp.At)})");
                 break;
             case CauseKind.Message:
-                AddLeaf(node, CauseForm.Timer, $"{flight.From} answered a message ({CausePhrases.Time(stamp.At)})");
+                AddLeaf(node, CauseForm.Timer,
+                    $"{flight.From} sent it when it got another message ({CausePhrases.Time(stamp.At)})");
                 break;
         }
+    }
+
+    // The transport tells a node of the end with a timer, which is none of the node's own.
+    private void AddClosedConnection(CauseNode node, TraceStamp sent)
+    {
+        var drop = _record.LastBefore(sent.Id, entry => entry.Kind == TraceKind.Reported
+            && entry.What.Kind == NodeEventKind.LinkChanged && entry.Stamp with { Id = sent.Id } == sent);
+        if (drop is not null)
+        {
+            AddEvent(node, drop);
+            return;
+        }
+
+        AddLeaf(node, CauseForm.Timer, $"a connection of {sent.Node} had closed ({CausePhrases.Time(sent.At)})");
     }
 
     private static string DescribeTrigger(TraceEntry sent)

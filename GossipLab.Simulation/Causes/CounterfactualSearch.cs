@@ -147,7 +147,8 @@ public sealed class CounterfactualSearch
         }
 
         var removals = (graph?.Nodes ?? []).Select(node => node.Removal)
-            .Concat((not?.Opportunities ?? []).Select(opportunity => opportunity.Removal)).OfType<RunChange>();
+            .Concat((not?.Opportunities ?? []).Select(opportunity => opportunity.Removal)).OfType<RunChange>()
+            .Concat(not?.Removals ?? []);
         var rules = (graph?.Nodes ?? []).OrderBy(node => node.Depth).Select(node => node.Rule).OfType<Rule>();
         var settings = SettingChanges.Of(
             inquiry.Question, rules.Concat(ValueObstacles(inquiry)), inquiry.Scenario.Node);

@@ -3,6 +3,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Causes;
@@ -64,6 +65,10 @@ public sealed class Inquiry
 
     private bool IsAboutNoValue =>
         _scenario.Payload is not null && Question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed;
+
+    // Nodes with partial views hold no beliefs. They only list a node, or do not.
+    private bool IsAboutEntry => _scenario.Protocol is { HasPartialViews: true, DetectsFailures: false }
+        && Question.Kind is CauseQuestionKind.Belief or CauseQuestionKind.NotDead or CauseQuestionKind.NotCleared;
 
     /// <summary>Continues the repeated run until the time of the question or until it is interrupted.</summary>
     /// <param name="shouldContinue">Called regularly; the run pauses when it returns false.</param>
@@ -138,6 +143,11 @@ public sealed class Inquiry
             return null;
         }
 
+        if (IsAboutEntry)
+        {
+            return ExplainEntry(builder);
+        }
+
         if (FindEffect() is { } effect)
         {
             return ExplainEffect(builder, effect);
@@ -146,6 +156,24 @@ public sealed class Inquiry
         return Question.Kind == CauseQuestionKind.Event
             ? null
             : builder.OfInitialState(Question, DescribeInitialState(), _at);
+    }
+
+    private TraceEntry? FindEntryChange() => _record.LastBefore(long.MaxValue, entry =>
+        entry is { Kind: TraceKind.Reported, What.Kind: NodeEventKind.LinkChanged }
+        && !ProtocolRule.IsOfPayload(entry.What.Rule)
+        && entry.Stamp.Node == Question.Node && entry.What.Subject == Question.Subject);
+
+    private CauseGraph? ExplainEntry(CauseGraphBuilder builder)
+    {
+        if (FindEntryChange() is { } change)
+        {
+            return builder.OfEvent(change) with { Trials = [], Related = [] };
+        }
+
+        var text = $"{Question.Node} has never had {Question.Subject} in its view, and holds no belief about it";
+        var start = new CauseNode { Form = CauseForm.Start, Key = "unlisted", Text = text, Node = Question.Node };
+        builder.Add(null, start, null);
+        return _record.DroppedCount > 0 ? null : builder.Graph() with { Trials = [], Related = [] };
     }
 
     private CauseGraph? ExplainAtNode(CauseGraphBuilder builder) => (Question.IsAboutBroadcast, _cluster) switch
@@ -197,11 +225,13 @@ public sealed class Inquiry
     }
 
     /// <summary>
-    /// Returns a question about the payload if this one is about the one value, which the run does not have; otherwise
-    /// null. The run must have reached the time of the question.
+    /// Returns a question about the payload if this one is about the one value, which the run does not have, or about
+    /// the last change of a partial view if this one is about a belief; otherwise null.
+    /// The run must have reached the time of the question.
     /// </summary>
     public CauseQuestion? FindReplacement() => _cluster switch
     {
+        _ when IsAboutEntry => FindEntryChange() is { } change ? CauseQuestion.OfEvent(change) : null,
         _ when !IsAboutNoValue || Question.Node.Index >= _cluster.NodeCount => null,
         { Items: { } census } => ItemQuestions.OfAnyItem(census, Question.Node)[0],
         { Broadcasts: { Last: { } message } census } when !census.Has(message, Question.Node) =>
@@ -218,9 +248,11 @@ public sealed class Inquiry
             return $"{QuestionSubject.Of(Question, _cluster)} since the start of the run, without a change";
         }
 
+        // After "Why not?", "it" would be the newest value.
+        var value = Question.Kind == CauseQuestionKind.NotInformed ? "its present value" : "it";
         return _record.DroppedCount > 0
-            ? $"{Question.Node} held it before the recorded part of the run"
-            : $"{Question.Node} has held it since the start of the run";
+            ? $"{Question.Node} held {value} before the recorded part of the run"
+            : $"{Question.Node} has held {value} since the start of the run";
     }
 
     /// <summary>
@@ -231,6 +263,7 @@ public sealed class Inquiry
         var answer = new WhyNot(this, new CauseGraphBuilder(_record, _scenario));
         return Question.Kind switch
         {
+            _ when IsAboutEntry => null,
             CauseQuestionKind.NotInformed when !IsAboutNoValue => answer.OfNotInformed(),
             CauseQuestionKind.NotDead => answer.OfNotDead(),
             CauseQuestionKind.NotCleared => answer.OfNotCleared(),

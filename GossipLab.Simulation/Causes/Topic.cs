@@ -2,6 +2,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Causes;
@@ -92,9 +93,14 @@ public sealed class Topic
         { Number: var number } => stamp.Id == number,
         null when Broadcast is { } number => what.Kind is NodeEventKind.LinkChanged or NodeEventKind.BeliefChanged
             || (what.Kind == NodeEventKind.Broadcast && what.Number == number),
-        null when IsAboutOwnNode(what) => IsAll || _subjects.Contains(stamp.Node),
+        null when IsAboutOwnNode(what) => IsAll || _subjects.Contains(stamp.Node) || HoldsEntry(stamp, what),
         null => IsAll || (Holds(what, stamp.Node) && !IsOfPayload(stamp, what)),
     };
+
+    // A closed connection can be the cause of a message to a member of the topic.
+    private bool HoldsEntry(in TraceStamp stamp, in NodeEvent what) =>
+        _subjects.Count > 0 && what.Kind == NodeEventKind.LinkChanged && !ProtocolRule.IsOfPayload(what.Rule)
+        && (_subjects.Contains(what.Subject) || stamp.Timer == TimerKind.ConnectionClosed);
 
     private bool Holds(in NodeEvent what, NodeId node) => (_isValue, _subjects.Count > 0) switch
     {

@@ -4,6 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Simulation.Causes;
 
@@ -33,9 +34,10 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         var isUserNode = inquiry.Scenario.UserCode is not null;
         var offers = FindMessages(way => way.Sent.Flight.To == _node && newest == (way.Sent.Message.CarriesValue
             ? way.Sent.Message.Value : (way.Sent.Message.Body as UserNodes.UserNodeMessage)?.Value)?.Generation);
-        var (none, model) = isUserNode ? (null, "") : IgnoranceModel.Of(inquiry, newest);
-        var text = ExplainIgnorance(wasSent: offers.Length > 0, isUserNode);
-        return Answer(text, offers) with { ProbabilityOfNone = none, Model = model };
+        var gap = new ValueGap(inquiry, builder.MachineFaultHistory);
+        var (none, model) = isUserNode || gap.IsSeparated ? (null, "") : IgnoranceModel.Of(inquiry, newest);
+        var text = ExplainIgnorance(gap, wasSent: offers.Length > 0, isUserNode);
+        return Answer(text, offers) with { ProbabilityOfNone = none, Model = model, Removals = gap.Removals };
     }
 
     /// <summary>Returns why a node does not consider another member dead yet.</summary>
@@ -103,7 +105,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         return Answer(text, told);
     }
 
-    private string ExplainIgnorance(bool wasSent, bool isUserNode)
+    private string ExplainIgnorance(ValueGap gap, bool wasSent, bool isUserNode)
     {
         var machines = builder.MachineFaultHistory;
         if (machines.Find(_node, MachineFaultKind.Down, inquiry.At) is not null
@@ -114,7 +116,12 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
 
         if (wasSent)
         {
-            return $"The value was sent to {_node} but has not arrived.";
+            return $"The value was sent to {_node} but has not arrived. {gap.Describe()}".TrimEnd();
+        }
+
+        if (gap.Describe() is { Length: > 0 } reason)
+        {
+            return $"No node has sent the value to {_node} yet. {reason}";
         }
 
         return $"No node has sent the value to {_node} yet"
@@ -198,6 +205,9 @@ public sealed record WhyNotAnswer(string Text)
     /// <summary>Messages that could have caused the state, with their results; latest last.</summary>
     public IReadOnlyList<Opportunity> Opportunities { get; init; } = [];
 
+    /// <summary>Changes that remove an obstacle which belongs to no single message.</summary>
+    public IReadOnlyList<RunChange> Removals { get; init; } = [];
+
     /// <summary>Total number of opportunities, including those that are not listed.</summary>
     public int OpportunityCount { get; init; }
 
@@ -235,13 +245,14 @@ internal static class IgnoranceModel
 {
     /// <summary>
     /// Returns the probability and a description of the model; null and an empty text if the model does not cover the
-    /// dissemination mode.
+    /// dissemination mode, or if a node can choose only some of the others.
     /// </summary>
     public static (double? None, string Words) Of(Inquiry inquiry, Generation newest)
     {
         var options = inquiry.Scenario.Node.Dissemination;
         var others = inquiry.Cluster.NodeCount - 1;
-        if (options.Mode != DisseminationMode.Push || options.Peers != PeerSelection.Uniform || others < 1)
+        var knowsAll = inquiry.Cluster.ViewLinks is null && inquiry.Scenario.Overlay.Kind == OverlayKind.Complete;
+        if (options.Mode != DisseminationMode.Push || options.Peers != PeerSelection.Uniform || others < 1 || !knowsAll)
         {
             return (null, "");
         }

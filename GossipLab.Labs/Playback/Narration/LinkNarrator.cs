@@ -168,8 +168,20 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
             { Isolated.Count: > 1 and var count } =>
                 Plain("isolated", $"{Quantity.Of(count)} of {running} nodes have no link."),
             _ => Plain("whole", $"Each of the {running} nodes lists at most {Quantity.Of(links.MaxView, "other")}.",
-                "Their links connect them all."),
+                IsPartitioned() ? "A partition blocks some of their links." : "Their links connect them all."),
         };
+    }
+
+    private bool IsPartitioned()
+    {
+        if (!run.PartitionSides.Any())
+        {
+            return false;
+        }
+
+        var running = Enumerable.Range(0, run.NodeCount).Select(index => new NodeId(index))
+            .Where(node => run.ProcessOf(node) is ProcessState.Running or ProcessState.Paused).ToList();
+        return running.Exists(node => run.AreSeparated(running[0], node));
     }
 
     private void FollowSplit(Instant at)
@@ -213,7 +225,7 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
     private void SayGroups(Instant at, RemarkLog log)
     {
         var groups = Math.Max(1, Links.GroupSizes.Count);
-        var staysSplit = groups > 1 && at - _healedAt >= Rest;
+        var staysSplit = (groups > 1 || Links.Isolated.Count > 0) && at - _healedAt >= Rest;
         if (groups == _groups && !staysSplit)
         {
             return;
@@ -222,7 +234,7 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
         var isNew = groups != _groups;
         _groups = groups;
         _healedAt = null;
-        if (groups > 1)
+        if (groups > 1 || (staysSplit && !isNew))
         {
             var sentence = Describe().Sentence;
             var stays = new RemarkCondition(_ => Describe().Sentence.Text == sentence.Text);
