@@ -31,6 +31,13 @@ public record ClusterView
         init;
     }
 
+    /// <summary>The nodes that have no process, in the order of their ids.</summary>
+    public IReadOnlyList<NodeId> Stopped
+    {
+        get => field ?? [.. NodeRows.Where(row => !row.IsUp).Select(row => row.Id)];
+        init;
+    }
+
     /// <summary>Number of running nodes that are known to hold a newest value, all keys or the message.</summary>
     public int Informed { get; init; }
 

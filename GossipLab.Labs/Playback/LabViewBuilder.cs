@@ -58,6 +58,7 @@ public sealed class LabViewBuilder
             Running = cluster.Census.Running,
             Paused = CountPaused(cluster),
             FirstAwake = FindAwake(cluster),
+            Stopped = FindStopped(cluster),
             Informed = run.InformedShown,
             Newest = cluster.Census.Newest,
             IsConverged = run.IsConverged,
@@ -153,6 +154,11 @@ public sealed class LabViewBuilder
     private static NodeId? FindAwake(SimulatedCluster cluster) => Enumerable.Range(0, cluster.NodeCount)
         .Select(index => (NodeId?)new NodeId(index))
         .FirstOrDefault(id => id is { } node && cluster.Condition(node) is { IsUp: true, IsPaused: false });
+
+    private static List<NodeId> FindStopped(SimulatedCluster cluster) => cluster.Census.Running == cluster.NodeCount
+        ? []
+        : [.. Enumerable.Range(0, cluster.NodeCount).Select(index => new NodeId(index))
+            .Where(node => !cluster.Condition(node).IsUp)];
 
     private static LabStatus StatusOf(LabPlayer player, bool isParked) => player switch
     {

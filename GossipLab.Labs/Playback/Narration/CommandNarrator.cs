@@ -6,13 +6,21 @@ using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback.Narration;
 
-/// <summary>Tells the commands that write no data. Several kills or starts at once share a sentence.</summary>
+/// <summary>Tells the commands that write no data. Kills, starts or restarts at once share a sentence.</summary>
 internal sealed class CommandNarrator(IClusterFacts facts)
 {
     // A join that changes nothing has no remark that would replace it.
     private static readonly TimeSpan MaxAgeOfJoin = TimeSpan.FromSeconds(3);
 
-    private (Type? Kind, int Remark, int Count) _repeated;
+    private (ProcessChange Kind, int Remark, int Count) _repeated;
+
+    private enum ProcessChange
+    {
+        None,
+        Kill,
+        Start,
+        Restart,
+    }
 
     public CommandNarrator Copy() => (CommandNarrator)MemberwiseClone();
 
@@ -34,16 +42,13 @@ internal sealed class CommandNarrator(IClusterFacts facts)
             sentence = sentence with { Detail = detail };
         }
 
-        if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
+        var change = ChangeOf(command, isFirstStart);
+        if (change != ProcessChange.None && _repeated.Kind == change
             && log.Last is { } last && last.Number == _repeated.Remark && log.HasJustSaid(last.Topic, at))
         {
-            _repeated.Count++;
-            var count = Quantity.Of(_repeated.Count, "node");
-            var (verb, action) = command is KillNode ? ("are killed", "kill") : ("start", "start");
-            var shared = DetailOfFigure(command, node) is null || facts.Broadcast is not null ? sentence.Detail : "";
-            var joined = new StageSentence($"{count} {verb}.", sentence.Lead[0].Tone, shared);
-            var undone = RemarkCondition.Until(later => command is KillNode ? later is RestartNode : later is KillNode);
-            log.Amend(joined, undone, $"{action} {count}");
+            var isAboutOne = change == ProcessChange.Restart
+                || (DetailOfFigure(command, node) is not null && facts.Broadcast is null);
+            SayTogether(change, sentence.Lead[0].Tone, isAboutOne ? "" : sentence.Detail, log);
             return;
         }
 
@@ -60,7 +65,7 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
         log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() });
         log.Mark(new Moment(at, label, sentence.Lead[0].Tone) { Network = CommandSentences.ChangeOf(command) });
-        _repeated = (command.GetType(), log.LastNotable, 1);
+        _repeated = (change, log.LastNotable, 1);
     }
 
     /// <summary>Says a request to a user node. The clients of a failure detector ask all the time.</summary>
@@ -78,6 +83,29 @@ internal sealed class CommandNarrator(IClusterFacts facts)
             StageSentence sentence = new("The clients stop asking.", Tone.Plain, "The badges keep the last replies.");
             log.Add(new Remark(at, RemarkRank.Command, sentence, RemarkCondition.Until(later => later is SendRequest)));
         }
+    }
+
+    private static ProcessChange ChangeOf(ClusterCommand command, bool isFirstStart) => command switch
+    {
+        KillNode => ProcessChange.Kill,
+        AddNode or RestartNode when isFirstStart => ProcessChange.Start,
+        RestartNode => ProcessChange.Restart,
+        _ => ProcessChange.None,
+    };
+
+    private void SayTogether(ProcessChange change, Tone tone, string detail, RemarkLog log)
+    {
+        _repeated.Count++;
+        var count = Quantity.Of(_repeated.Count, "node");
+        var (verb, action) = change switch
+        {
+            ProcessChange.Kill => ("are killed", "kill"),
+            ProcessChange.Start => ("start", "start"),
+            _ => ("restart", "restart"),
+        };
+        var undone = RemarkCondition.Until(
+            later => change == ProcessChange.Kill ? later is RestartNode : later is KillNode);
+        log.Amend(new StageSentence($"{count} {verb}.", tone, detail), undone, $"{action} {count}");
     }
 
     private string? DetailOfConnections(ClusterCommand command) => command switch

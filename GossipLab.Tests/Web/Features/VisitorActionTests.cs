@@ -198,6 +198,26 @@ public sealed class VisitorActionTests : MudContext
         Assert.True(lab.View.NodeRows[3].IsUp);
     }
 
+    [Theory]
+    [InlineData("mesh-100")]
+    [InlineData("cyclon")]
+    [InlineData("crash-detection")]
+    public async Task Restart_starts_all_stopped_nodes_of_a_cluster_of_any_size_and_counts_them(string name)
+    {
+        var scenario = OverlayRuns.BuiltIn(name) with
+        {
+            Commands = [.. Enumerable.Range(1, 3).Select(node => TimedCommand.AtSecond(1, new KillNode(new(node))))],
+        };
+        await using var lab = await LabRig.OpenAtAsync(scenario, Instant.FromMilliseconds(3_000));
+        var actions = Render<QuickActions>(parameters => parameters
+            .Add(one => one.Commands, CommandsOf(lab)).Add(one => one.View, lab.View));
+
+        await actions.InvokeAsync(() => Find(actions, "quick-restart").ClickAsync(new()));
+
+        Assert.Equal(scenario.Nodes, lab.View.Running);
+        Assert.Equal("3 nodes restart.", lab.View.Caption);
+    }
+
     private ClusterCommands CommandsOf(Lab lab) => new(
         lab, Services.GetRequiredService<IDialogService>(), Services.GetRequiredService<ISnackbar>());
 }

@@ -105,9 +105,9 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Restarts all stopped nodes with their disks.</summary>
     public async Task RestartStoppedAsync()
     {
-        foreach (var node in session.View.NodeRows.Where(node => !node.IsUp))
+        foreach (var node in session.View.Stopped)
         {
-            await PostAsync(new RestartNode(node.Id, KeepDisk: true));
+            await PostAsync(new RestartNode(node, KeepDisk: true));
         }
     }
 

@@ -343,7 +343,8 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         return faults;
     }
 
-    [GeneratedRegex(@"^(A client|Clients|A partition|The (partition|network|link|clock)|\d+ nodes (are killed|start)"
+    [GeneratedRegex(@"^(A client|Clients|A partition|The (partition|network|link|clock)"
+        + @"|\d+ nodes (are killed|(re)?start)"
         + @"|n\d+ (is killed|is paused|is fast|resumes|starts|restarts|leaves|becomes slow|now loses"
         + @"|sends message|asks n\d+ to let it join))")]
     private static partial Regex CommandWords();
