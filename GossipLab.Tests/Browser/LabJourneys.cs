@@ -33,6 +33,18 @@ public sealed class LabJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task On_a_phone_the_stage_has_room_while_a_partition_is_planned()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/lab?s=plumtree-heals&t=3900&tab=more");
+
+        await visit.Find("wall").ClickAsync();
+        await visit.Find("wall-bar").WaitForAsync();
+
+        Assert.InRange((await visit.Find("stage").BoundingBoxAsync())?.Height ?? 0, 200, 844);
+    }
+
+    [Fact]
     public async Task On_a_phone_the_actions_keep_their_places_and_no_notice_covers_them()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);

@@ -47,7 +47,12 @@ public class ClusterScreenState(
     public void PlanPartition(PartitionDraft? draft) => Partition = draft;
 
     /// <summary>Opens the bar in which the nodes of a new partition are chosen.</summary>
-    public void BeginPartition() => PlanPartition(new PartitionDraft());
+    public void BeginPartition()
+    {
+        // A phone has no room for the bar, the stage and a panel. A wide screen keeps its panels.
+        Layout = Layout.Showing(PhonePanel.None);
+        PlanPartition(new PartitionDraft());
+    }
 
     /// <summary>Selects a node and shows its panel.</summary>
     public async Task SelectAsync(NodeId node)
