@@ -310,7 +310,8 @@ async ([summaryId, count]) => {
 
   // The narrator's sentence has colored words. It may begin with its time, and a note may follow it.
   const sentence = frame.querySelector(".caption .sentence p:has(b), p.sentence > span:has(b)");
-  const caption = [...sentence?.childNodes ?? []].filter((part) => part.nodeName === "#text" || part.nodeName === "B")
+  const isOfSentence = (part) => ["#text", "B"].includes(part.nodeName) || part.className === "measure";
+  const caption = [...sentence?.childNodes ?? []].filter(isOfSentence)
     .map((part) => part.textContent).join("");
   const tidy = (text = "") => text.replace(/[ \n]+/g, " ").trim();
   const legend = frame.querySelector("[data-testid=legend]");

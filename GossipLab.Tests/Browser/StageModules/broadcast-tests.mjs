@@ -1,5 +1,6 @@
 import { BroadcastState, Edge } from '/js/stage/broadcast.mjs';
 import { planLinks } from '/js/stage/broadcast-links.mjs';
+import { planRowNames } from '/js/stage/broadcast-painter.mjs';
 import { MinRadiusWithText } from '/js/stage/disc.mjs';
 import { layOutHops } from '/js/stage/hop-layout.mjs';
 import { linkBetween, pointOn } from '/js/stage/links.mjs';
@@ -64,6 +65,17 @@ export function No_link_within_a_row_or_to_the_next_passes_behind_a_disc() {
       && points.some(({ x, y }) => Math.hypot(x - layout.x[node], y - layout.y[node]) < layout.r);
     equal(nodes.findIndex(hides), -1, `the disc that hides the link from ${from} to ${to}`);
   }));
+}
+
+export function The_names_of_rows_never_touch_each_other() {
+  for (let step = 8; step < 60; step++) {
+    const bands = [0, 1, 2, 3, 4, 5, 6, 7].map(row => ({ row, top: row * step, bottom: row * step + 6 }));
+    const lines = planRowNames([...bands, { row: -1, top: 7.6 * step, bottom: 7.6 * step + 6 }], false);
+
+    const heights = lines.map(({ y }) => y).sort((one, other) => one - other);
+    isTrue(heights.slice(1).every((y, place) => y - heights[place] > 10), `names touch at ${step} px`);
+    isTrue(lines.some(({ text }) => text === 'no'), `"no hop" is missing at ${step} px`);
+  }
 }
 
 /** Returns the lines of a cluster in which each node has a strong link to all others. */

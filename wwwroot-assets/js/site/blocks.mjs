@@ -1,7 +1,7 @@
 // Draws each kind of block of PageBlock.cs. Texts only ever become text nodes.
 import { copy } from "../lab/files.mjs";
 import { AnswerForm } from "../standalone/answer-form.mjs";
-import { el, setAttributes, update } from "../standalone/dom.mjs";
+import { el, setAttributes, update, withUnits } from "../standalone/dom.mjs";
 import { toUrl } from "./addresses.mjs";
 import { BlockList } from "./block-list.mjs";
 import { beliefsBlock, curveBlock, pauseBlock } from "./chart-blocks.mjs";
@@ -37,7 +37,7 @@ function group({ summary }, host) {
 
 // A term opens in another tab, so that the lesson stays.
 const pieceOf = ({ text: words, style, address }) => (address
-  ? el("a.term", { href: toUrl(address), target: "_blank" }, words) : el("span", { class: style }, words));
+  ? el("a.term", { href: toUrl(address), target: "_blank" }, words) : el("span", { class: style }, withUnits(words)));
 
 function text({ level }) {
   const element = el(level > 0 ? `h${level}` : "p");

@@ -13,7 +13,7 @@ import { clamp01, Lasts, progress } from './motion.mjs';
 const MinRadiusWithCopies = 9;
 /** Only so many requests have their name. */
 const MaxNamedRequests = 2;
-/** A row that begins nearer than this below the name of another has none, CSS px. */
+/** The least distance between the lines of two names of rows, CSS px. */
 const MinNameDistance = 13;
 const PlaceOfLastHop = 2;
 
@@ -46,6 +46,36 @@ function drawThickRows(ctx, { layout, palette }) {
   ctx.fill();
 }
 
+/**
+ * Returns the lines of the names of the rows. A name that would touch another is left out; "no hop" goes before the
+ * hops, because its row could be taken for the next one.
+ * @param {import('./hop-layout.mjs').Band[]} bands
+ * @param {boolean} isWide
+ * @returns {{ text: string, x: number, y: number }[]}
+ */
+export function planRowNames(bands, isWide) {
+  const lines = [];
+  const isFree = ({ y }) => lines.every(other => Math.abs(other.y - y) >= MinNameDistance);
+  const hops = bands.filter(({ row }) => row > 0);
+  const gapBelow = band => (bands[bands.indexOf(band) + 1]?.top ?? Infinity) - band.top;
+  for (const band of [...bands.filter(({ row }) => row <= 0), ...hops]) {
+    const hasWord = band === hops[0] || gapBelow(band) > 2.4 * MinNameDistance;
+    lines.push(...namesOf(band, isWide, hasWord).find(name => name.every(isFree)) ?? []);
+  }
+  return lines;
+}
+
+/** Returns the ways to name a row, the best first. */
+function namesOf({ row, top, bottom }, isWide, hasWord) {
+  const y = (top + bottom) / 2;
+  const twoLines = (first, second, x) => [{ text: first, x: 2, y: y - 6 }, { text: second, x, y: y + 5 }];
+  if (row === 0) return [[{ text: 'sender', x: isWide ? 12 : 2, y }]];
+  if (isWide) return [[{ text: row < 0 ? 'no hop' : `hop ${row}`, x: 12, y }]];
+  if (row < 0) return [twoLines('no', 'hop', 2)];
+  const number = { text: `${row}`, x: row < 10 ? 8 : 5, y };
+  return hasWord ? [twoLines('hop', number.text, number.x), [number]] : [[number]];
+}
+
 function drawRowNames(ctx, { layout, palette, cluster, board }) {
   const { bands, width } = layout;
   const isWide = width >= MinWideWidth;
@@ -59,19 +89,9 @@ function drawRowNames(ctx, { layout, palette, cluster, board }) {
   ctx.font = `500 ${size}px ${palette.font}`;
   ctx.fillStyle = palette.css('text2');
   ctx.textAlign = 'left';
-  let lastY = -Infinity;
   const { rowNote, hasRowNames } = cluster.broadcast.summary;
-  for (const [place, { row, top, bottom }] of bands.filter(band => hasRowNames || band.row === 0).entries()) {
-    const y = (top + bottom) / 2;
-    const hasTwoLines = !isWide && row > 0 && (place === 1 || y - lastY > 3 * size);
-    if (y - lastY < MinNameDistance) continue;
-    lastY = y;
-    if (row === 0) writeAt('sender', isWide ? 12 : 2, y);
-    else if (isWide) writeAt(row < 0 ? 'no hop' : `hop ${row}`, 12, y);
-    else if (row < 0) ['no', 'hop'].forEach((word, line) => writeAt(word, 2, y - 6 + 11 * line));
-    else writeAt(`${row}`, row < 10 ? 8 : 5, hasTwoLines ? y + 5 : y);
-    if (hasTwoLines) writeAt('hop', 2, y - 6);
-  }
+  const named = bands.filter(band => hasRowNames || band.row === 0);
+  for (const { text, x, y } of planRowNames(named, isWide)) writeAt(text, x, y);
   ctx.font = `italic 400 ${size}px ${palette.font}`;
   if (rowNote === '' || bands[0]?.row !== 0) return;
   const start = isWide ? 62 : 42;

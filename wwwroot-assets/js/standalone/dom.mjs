@@ -35,6 +35,12 @@ export function el(name, attributes = {}, ...children) {
 /** @param {string} style classes after dots, such as ".main" */
 export const button = (text, click, style = "") => el(`button${style}`, { type: "button", click }, text);
 
+const Measure = /(\b\d[\d.,]* (?:%|(?:[kM]bit\/s|[µm]?s|min|h|(?:[kKMG]i?)?B(?:\/s)?)\b))/;
+
+/** Returns the nodes of a text in which each number stays on the line of its unit, as UnitText.razor does. */
+export const withUnits = (text) =>
+  text.split(Measure).map((piece, place) => (place % 2 === 1 ? el("span.measure", {}, piece) : piece));
+
 const shownFor = new WeakMap();
 
 /** Fills an element again only if what it shows has changed, so that focus and input outlast other changes. */

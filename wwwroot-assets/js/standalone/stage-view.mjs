@@ -1,6 +1,6 @@
 // A stage with its caption, for the pages without Blazor.
 import { create } from "../stage/stage.mjs";
-import { el, update } from "./dom.mjs";
+import { el, update, withUnits } from "./dom.mjs";
 
 export class StageView {
   /** The stage; null before it is opened. */
@@ -72,7 +72,8 @@ export class StageView {
   say(sentence) {
     const classOf = (tone) => `word-${tone.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
     update(this.#caption, sentence, () => el("span", {},
-      sentence.lead.map(({ text, tone }) => [el(`b.${classOf(tone)}`, {}, text), " "]), sentence.detail));
+      sentence.lead.map(({ text, tone }) => [el(`b.${classOf(tone)}`, {}, withUnits(text)), " "]),
+      withUnits(sentence.detail)));
   }
 
   /** A badge without a name can be taken for the state of its own disc, and most of these pages have no legend. */
