@@ -26,6 +26,7 @@ public sealed class PictureTests(BrowserFixture browser)
     [InlineData("s=keys-deleted-returns", 63_000)]
     [InlineData("s=plumtree-heals", 5_030)]
     [InlineData("s=flood", 2_500)]
+    [InlineData("s=mesh-100", 2_900)]
     [InlineData("s=push-sum", 3_010)]
     [InlineData("s=wrong-count", 30_000)]
     [InlineData("s=cyclon&sel=3", 15_500)]

@@ -38,7 +38,7 @@ internal static class BroadcastText
         new("a", "has it", StageFilter.OfSlot(1)), new("waits", "waits"), new("answer", "got on request"),
         new("closed-link", "closed link"), new("band", "part sent"), new("uplink", "uplink queue"),
         new("loose-copy", $"first copy, no {broadcast.Payload.Links[0].Name}"),
-        new("copies", "copies got"), new("first-copy", "first copy"),
+        new("copies", "copies got"), new("rim", "got duplicates"), new("first-copy", "first copy"),
         .. broadcast.Payload.Links.DistinctBy(style => style.IsFaint).Select(EntryOf),
         new("duplicate", "duplicate"), new("announced", "heard its id from"), new("asks", "asks for it"),
         new("none", broadcast.Message == 0 ? StageText.Member : "lacks it", StageFilter.OfSlot(0)),

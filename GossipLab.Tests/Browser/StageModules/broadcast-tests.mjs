@@ -1,6 +1,6 @@
 import { BroadcastState, Edge } from '/js/stage/broadcast.mjs';
 import { planLinks } from '/js/stage/broadcast-links.mjs';
-import { planRowNames } from '/js/stage/broadcast-painter.mjs';
+import { marksOfBroadcast, planRowNames } from '/js/stage/broadcast-painter.mjs';
 import { MinRadiusWithText } from '/js/stage/disc.mjs';
 import { layOutHops } from '/js/stage/hop-layout.mjs';
 import { linkBetween, pointOn } from '/js/stage/links.mjs';
@@ -91,6 +91,17 @@ export function A_flood_with_more_links_is_never_drawn_like_a_tree() {
   equal(planOf(13).strong.length, 78);
   const { strong, hasMore } = planOf(64);
   isTrue(hasMore && strong.length > 200 && strong.length < 450, `${strong.length} links are drawn`);
+}
+
+export function Small_discs_show_their_duplicates_even_if_no_links_are_known() {
+  const marksWith = copies => {
+    const broadcast = new BroadcastState();
+    broadcast.apply({ nodes: [[0, [0]], [1, [1, 0, Edge.Strong, 0, copies, 0, 0, 0, Edge.Strong]]] }, 2, 0);
+    const cluster = { broadcast, count: 2, badges: [], scene: { isBroadcast: true, member: null } };
+    return marksOfBroadcast({ cluster, layout: { name: 'cloud', x: [0, 9], r: 3 }, selected: [] });
+  };
+
+  equal([marksWith(1), marksWith(6)], [['first-copy'], ['first-copy', 'rim']]);
 }
 
 export function The_arrow_of_a_link_that_was_pruned_since_differs_from_the_others() {

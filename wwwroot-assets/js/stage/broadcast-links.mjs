@@ -92,16 +92,18 @@ export function drawBroadcastLinks(ctx, picture) {
   const crowd = Math.min(1, Math.sqrt(26 / Math.max(1, plan.strong.length + plan.bands.length)));
   const isTreeLink = ([from, to]) => cluster.broadcast.nodes[to]?.parent === from;
   const hasCycles = plan.strong.some(ends => !isTreeLink(ends));
+  // Where cycles outnumber the arrows, the links are the picture, and the arrows must not pass for a tree.
+  const isMeshed = layout.name === 'cloud' && plan.strong.length > cluster.count;
 
   drawLines(ctx, picture, plan.faint, { color: blend('none', 0.42), width: Math.min(1, width), dash: [3, 3] });
   drawLines(ctx, picture, plan.strong.filter(ends => !isTreeLink(ends)),
-    { color: blend('none', 0.35 + 0.4 * crowd), width: Math.max(0.6, width * 0.7 * crowd) });
+    { color: blend('none', isMeshed ? 0.75 : 0.35 + 0.4 * crowd), width: Math.max(0.6, width * 0.7 * crowd) });
   drawLines(ctx, picture, plan.strong.filter(isTreeLink),
     { color: blend('none', head > 0 ? 0.9 : 0.5), width: hasCycles ? width * 0.8 : width });
   drawLines(ctx, picture, plan.heard, { color: blend('suspect', 0.75), width: Math.min(1.2, width), dash: [5, 4] });
   drawLines(ctx, picture, plan.closed, { color: palette.css('dead'), width: Math.max(1, width * 0.7), dash });
   drawLines(ctx, picture, plan.answers, { color: blend('suspect', 0.4), width: width * 4 });
-  const arrow = { color: blend('a', head > 0 ? 0.85 : 0.45), width, head };
+  const arrow = { color: blend('a', head > 0 ? 0.85 : 0.45), width: isMeshed ? 0.6 : width, head };
   drawLines(ctx, picture, plan.loose, { ...arrow, width: width * 0.65, dash: [width, 2 * width] });
   drawLines(ctx, picture, plan.arrows, arrow);
   drawBands(ctx, picture, plan.bands);

@@ -25,6 +25,7 @@ export function drawBroadcastGround(ctx, picture) {
   board?.reserve([{ x: layout.width / 2, y: layout.height, width: layout.width, height: 2 * countersOf(picture) }]);
   drawThickRows(ctx, picture);
   drawBroadcastLinks(ctx, picture);
+  drawRims(ctx, picture);
   ctx.textBaseline = 'middle';
   drawRowNames(ctx, picture);
   drawCounters(ctx, picture);
@@ -187,11 +188,33 @@ function drawRequestNames(ctx, picture) {
   }
 }
 
-/** Returns the nodes that show their number of copies. @param {Picture} picture */
-function nodesWithCopies({ cluster, layout }) {
-  if (!showsMessage(cluster) || layout.r < MinRadiusWithCopies || layout.name === 'cloud') return [];
-  return cluster.broadcast.nodes.flatMap(({ copies }, index) =>
+/** @param {Picture} picture */
+function nodesWithDuplicates({ cluster, layout }) {
+  return (showsMessage(cluster) ? cluster.broadcast.nodes : []).flatMap(({ copies }, index) =>
     (copies > 1 && index < layout.x.length && !haltOf(cluster.badges[index]) ? [index] : []));
+}
+
+const hasRoomForCopies = ({ layout }) => layout.r >= MinRadiusWithCopies && layout.name !== 'cloud';
+
+/** Returns the nodes that show their number of copies. @param {Picture} picture */
+const nodesWithCopies = picture => (hasRoomForCopies(picture) ? nodesWithDuplicates(picture) : []);
+
+/** Returns the nodes that have got duplicates, and have a rim in place of the number. @param {Picture} picture */
+const nodesWithRim = picture => (hasRoomForCopies(picture) ? [] : nodesWithDuplicates(picture));
+
+/** The rims tell a mesh from a tree also where its links are too many to be drawn. */
+function drawRims(ctx, picture) {
+  const { layout: { x, y, r }, palette } = picture;
+  const width = Math.max(1, Math.min(2, r * 0.3));
+  ctx.strokeStyle = palette.css('b');
+  ctx.lineWidth = width;
+  for (const index of nodesWithRim(picture)) {
+    ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
+    ctx.beginPath();
+    ctx.arc(x[index], y[index], r + 0.8 * width, 0, 2 * Math.PI);
+    ctx.stroke();
+  }
+  ctx.globalAlpha = 1;
 }
 
 /** Draws the number of copies on each disc. @param {CanvasRenderingContext2D} ctx @param {Picture} picture */
@@ -282,7 +305,7 @@ export function marksOfBroadcast(picture) {
     'first-copy': plan.arrows.length, 'closed-link': plan.closed.length, 'carrying-link': plan.strong.length,
     'spare-link': plan.faint.length, announced: plan.heard.length, asks: plan.asks.length, band: plan.bands.length,
     'more-links': plan.hasMore, copies: nodesWithCopies(picture).length, waits: hasWaits(cluster),
-    answer: plan.answers.length, 'loose-copy': plan.loose.length,
+    answer: plan.answers.length, 'loose-copy': plan.loose.length, rim: nodesWithRim(picture).length,
     uplink: showsMessage(cluster) && cluster.broadcast.nodes.some(({ level }) => level > 0),
   };
   return Object.keys(isDrawn).filter(mark => isDrawn[mark]);
