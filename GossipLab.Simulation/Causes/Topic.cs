@@ -2,6 +2,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Items;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Simulation.Causes;
@@ -24,6 +25,9 @@ public sealed class Topic
 
     /// <summary>The item of the topic; null for none.</summary>
     internal int? Item => AboutPayload?.Item;
+
+    /// <summary>Whether a duplicate of any message of a broadcast is recorded once it has changed a link.</summary>
+    internal bool FollowsDuplicates => Broadcast is not null;
 
     /// <summary>Whether a payload's message is recorded once it has caused an event of the topic.</summary>
     internal bool FollowsPayload => AboutPayload is not null;
@@ -92,9 +96,14 @@ public sealed class Topic
         { Number: var number } => stamp.Id == number,
         null when Broadcast is { } number => what.Kind is NodeEventKind.LinkChanged or NodeEventKind.BeliefChanged
             || (what.Kind == NodeEventKind.Broadcast && what.Number == number),
-        null when IsAboutOwnNode(what) => IsAll || _subjects.Contains(stamp.Node),
+        null when IsAboutOwnNode(what) => IsAll || _subjects.Contains(stamp.Node) || HoldsEntry(stamp, what),
         null => IsAll || (Holds(what, stamp.Node) && !IsOfPayload(stamp, what)),
     };
+
+    // A closed connection can be the cause of a message to a member of the topic.
+    private bool HoldsEntry(in TraceStamp stamp, in NodeEvent what) =>
+        _subjects.Count > 0 && what.Kind == NodeEventKind.LinkChanged && !ProtocolRule.IsOfPayload(what.Rule)
+        && (_subjects.Contains(what.Subject) || stamp.Timer == TimerKind.ConnectionClosed);
 
     private bool Holds(in NodeEvent what, NodeId node) => (_isValue, _subjects.Count > 0) switch
     {

@@ -1,5 +1,6 @@
 import { BroadcastState, Edge } from '/js/stage/broadcast.mjs';
 import { planLinks } from '/js/stage/broadcast-links.mjs';
+import { marksOfBroadcast, planRowNames } from '/js/stage/broadcast-painter.mjs';
 import { MinRadiusWithText } from '/js/stage/disc.mjs';
 import { layOutHops } from '/js/stage/hop-layout.mjs';
 import { linkBetween, pointOn } from '/js/stage/links.mjs';
@@ -66,6 +67,17 @@ export function No_link_within_a_row_or_to_the_next_passes_behind_a_disc() {
   }));
 }
 
+export function The_names_of_rows_never_touch_each_other() {
+  for (let step = 8; step < 60; step++) {
+    const bands = [0, 1, 2, 3, 4, 5, 6, 7].map(row => ({ row, top: row * step, bottom: row * step + 6 }));
+    const lines = planRowNames([...bands, { row: -1, top: 7.6 * step, bottom: 7.6 * step + 6 }], false);
+
+    const heights = lines.map(({ y }) => y).sort((one, other) => one - other);
+    isTrue(heights.slice(1).every((y, place) => y - heights[place] > 10), `names touch at ${step} px`);
+    isTrue(lines.some(({ text }) => text === 'no'), `"no hop" is missing at ${step} px`);
+  }
+}
+
 /** Returns the lines of a cluster in which each node has a strong link to all others. */
 function planOf(count, nodes = []) {
   const broadcast = new BroadcastState();
@@ -79,6 +91,17 @@ export function A_flood_with_more_links_is_never_drawn_like_a_tree() {
   equal(planOf(13).strong.length, 78);
   const { strong, hasMore } = planOf(64);
   isTrue(hasMore && strong.length > 200 && strong.length < 450, `${strong.length} links are drawn`);
+}
+
+export function Small_discs_show_their_duplicates_even_if_no_links_are_known() {
+  const marksWith = copies => {
+    const broadcast = new BroadcastState();
+    broadcast.apply({ nodes: [[0, [0]], [1, [1, 0, Edge.Strong, 0, copies, 0, 0, 0, Edge.Strong]]] }, 2, 0);
+    const cluster = { broadcast, count: 2, badges: [], scene: { isBroadcast: true, member: null } };
+    return marksOfBroadcast({ cluster, layout: { name: 'cloud', x: [0, 9], r: 3 }, selected: [] });
+  };
+
+  equal([marksWith(1), marksWith(6)], [['first-copy'], ['first-copy', 'rim']]);
 }
 
 export function The_arrow_of_a_link_that_was_pruned_since_differs_from_the_others() {
