@@ -215,7 +215,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
             graph.AddLeaf(_root, CauseForm.Setting, $"the network began with a loss of {Amount(100 * loss.Value)} %");
             _trials.Add(new RunChange("if the network had begun without loss")
             {
-                Added = [new TimedCommand(Instant.Zero, new SetNetwork(Ratio.Zero, null))],
+                Network = inquiry.Scenario.Network with { Loss = Ratio.Zero },
             });
         }
     }

@@ -127,7 +127,8 @@ function drawLines({ ctx, palette }, chart, samples, { xOf, yOf }) {
 /** The truth is dashed, and goes on to the right edge. Each change is a solid step, which no gap of a dash hides. */
 function drawTruth({ ctx, palette }, samples, { xOf, yOf, right }) {
   const levels = samples.filter((sample, place) => sample[Place.Truth] !== samples[place - 1]?.[Place.Truth]);
-  const [dashes, steps] = [[], []];
+  const dashes = [];
+  const steps = [];
   levels.forEach((sample, place) => {
     if (!Number.isFinite(sample[Place.Truth])) return;
     const next = levels[place + 1];
