@@ -5,27 +5,27 @@ public static class SequenceBenchmark
 {
     private static readonly TimeSpan StartDistance = TimeSpan.FromSeconds(3);
 
-    /// <summary>Records a sequence for each seed. One that the program does not go through with is reported.</summary>
+    /// <summary>Records a sequence for each plan. One that the program does not go through with is reported.</summary>
     /// <returns>Whether all were recorded.</returns>
     internal static async Task<bool> RecordAsync(
-        RecordedProgram program, IEnumerable<int> seeds, int atOnce, string folder, TextWriter output)
+        RecordedProgram program, IEnumerable<SequencePlan> plans, int atOnce, string folder, TextWriter output)
     {
-        var results = await Task.WhenAll(seeds.GroupBy(seed => seed % atOnce).Select(RecordInTurnAsync));
+        var results = await Task.WhenAll(plans.GroupBy(plan => plan.Seed % atOnce).Select(RecordInTurnAsync));
         return results.All(isRecorded => isRecorded);
 
-        async Task<bool> RecordInTurnAsync(IGrouping<int, int> own)
+        async Task<bool> RecordInTurnAsync(IGrouping<int, SequencePlan> own)
         {
             await Task.Delay(own.Key * StartDistance);
             var isRecorded = true;
-            foreach (var seed in own)
+            foreach (var plan in own)
             {
                 try
                 {
-                    (await SequenceRecorder.RecordAsync(program, seed)).Save(folder);
+                    (await SequenceRecorder.RecordAsync(program, plan)).Save(folder);
                 }
                 catch (Exception error) when (error is IOException or TimeoutException)
                 {
-                    await output.WriteLineAsync($"{program.Name}-{seed} was not recorded: {error.Message}");
+                    await output.WriteLineAsync($"{program.Name}-{plan.Seed} was not recorded: {error.Message}");
                     isRecorded = false;
                 }
             }

@@ -19,14 +19,19 @@ internal static class SequenceCommands
         var seed = CommandOptions.WholeNumber("--seed", "First seed. Default: random", 0, 1_000_000);
         var count = CommandOptions.WholeNumber("--count", "Number of recordings. Default 24", 1, 200);
         var atOnce = CommandOptions.WholeNumber("--at-once", "Clusters at the same time. Default 4", 1, 24);
+        var lastingCut = new Option<bool>("--lasting-cut")
+        {
+            Description = "Begin with a cut around two members, and never repair it",
+        };
         var command = new Command("record", "Kills, freezes, restarts and cuts off six members, and saves their logs. "
             + "Needs Linux, \"ip\", \"unshare\", and in PATH \"consul\", or \"redis-cli\" and the server.")
         {
-            program, Folder, seed, count, atOnce,
+            program, Folder, seed, count, atOnce, lastingCut,
         };
         command.SetAction((given, stop) => ProgramNetwork.RunIsolatedAsync(() => SequenceBenchmark.RecordAsync(
             RecordedProgram.All.Single(one => one.Name == given.GetRequiredValue(program)),
-            Enumerable.Range(given.GetValue(seed) ?? Random.Shared.Next(1_000_000), given.GetValue(count) ?? 24),
+            Enumerable.Range(given.GetValue(seed) ?? Random.Shared.Next(1_000_000), given.GetValue(count) ?? 24)
+                .Select(one => new SequencePlan(one, given.GetValue(lastingCut))),
             given.GetValue(atOnce) ?? 4, given.GetRequiredValue(Folder), Console.Out), stop));
         return command;
     }

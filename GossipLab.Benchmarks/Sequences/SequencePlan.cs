@@ -1,7 +1,9 @@
 namespace GossipLab.Benchmarks.Sequences;
 
 /// <summary>Draws steps so that faults often meet at one member. The network has at most one fault at a time.</summary>
-internal sealed class SequencePlan(int seed)
+/// <param name="seed">The seed of the draws.</param>
+/// <param name="hasLastingCut">Whether two members are cut off to the end, while members fail on both sides.</param>
+internal sealed class SequencePlan(int seed, bool hasLastingCut = false)
 {
     public const int Members = 6;
 
@@ -24,13 +26,20 @@ internal sealed class SequencePlan(int seed)
     private readonly List<int> _touched = [];
     private bool _isCut;
 
+    public int Seed => seed;
+
     /// <summary>Returns the steps, each with the pause after it as a multiple of the time to detect a fault.</summary>
     public List<(SequenceStep Step, double Pause)> Draw()
     {
         var steps = new List<(SequenceStep, double)>();
+        if (hasLastingCut)
+        {
+            steps.Add((new SequenceStep(FaultAction.Divide, DrawSide(2)), 3 * _random.NextDouble()));
+        }
+
         for (var left = _random.Next(2, 7); left > 0; left--)
         {
-            var step = _random.NextDouble() < NetworkShare ? DrawOfNetwork() : DrawOfMember();
+            var step = !hasLastingCut && _random.NextDouble() < NetworkShare ? DrawOfNetwork() : DrawOfMember();
             double[] pauses = [_random.NextDouble(), 1 + _random.NextDouble(), 2 + 2 * _random.NextDouble()];
             steps.Add((step, left == 1 ? 4 : Choose(pauses)));
         }
@@ -48,13 +57,18 @@ internal sealed class SequencePlan(int seed)
 
         var kind = Choose(Cuts);
         var size = kind == FaultAction.Divide ? _random.Next(1, Members / 2 + 1) : 1;
+        return new SequenceStep(kind, DrawSide(size));
+    }
+
+    private int[] DrawSide(int size)
+    {
         var side = new SortedSet<int>();
         while (side.Count < size)
         {
             side.Add(DrawMember());
         }
 
-        return new SequenceStep(kind, [.. side]);
+        return [.. side];
     }
 
     private SequenceStep DrawOfMember()

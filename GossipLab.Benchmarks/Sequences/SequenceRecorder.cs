@@ -21,12 +21,13 @@ internal sealed class SequenceRecorder : IDisposable
         _network = network;
     }
 
-    /// <summary>Records the sequence of a seed.</summary>
-    public static async Task<RecordedSequence> RecordAsync(RecordedProgram program, int seed)
+    /// <summary>Records the sequence of a plan.</summary>
+    public static async Task<RecordedSequence> RecordAsync(RecordedProgram program, SequencePlan plan)
     {
         using var recorder = new SequenceRecorder(program, await ProgramNetwork.CreateAsync(SequencePlan.Members));
-        await recorder.RunAsync(new SequencePlan(seed));
-        return new RecordedSequence(program, seed, recorder._steps, [.. recorder._logs.Select(log => log.ToArray())]);
+        await recorder.RunAsync(plan);
+        string[][] logs = [.. recorder._logs.Select(log => log.ToArray())];
+        return new RecordedSequence(program, plan.Seed, recorder._steps, logs);
     }
 
     public void Dispose()
