@@ -119,12 +119,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
-            .. facts.Authors.Except(away.Select(one => one.Member))
+            .. facts.Authors.Except(away.Select(one => one.Member)).Except(LastEvidence.FindEnded(facts, absent))
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
         var state = new EndState(facts.End, absent, text) { Headline = text };
-        if (absent.Count > 0 && HaveAllReturned(facts))
+        if (absent.Count > 0 && HaveAllReturned(facts) && !AreAllAccountedFor(facts, absent))
         {
             text = $"{text} {Forgetting}.";
         }
@@ -349,8 +349,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
         {
             [] => Absence.GoneFromSecondPool,
-            var own when own.TrueForAll(found => found.IsForced || LoneVerdicts.IsResultOfVerdict(facts, found)) =>
-                Absence.Removed,
+            var own when Removals.AreForced(facts, own) => Absence.Removed,
             _ => Absence.Left,
         };
         if (leaves is [.., var first])
@@ -446,6 +445,20 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Returns whether all authors have restarted, so that they know only the members they reach.</summary>
     internal static bool HaveAllReturned(LogFacts facts) =>
         facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member));
+
+    // The logs know the members from the time before, and each that is not named was there at the last restart.
+    private static bool AreAllAccountedFor(LogFacts facts, List<AbsentMember> absent)
+    {
+        var restarts = facts.Restarts.Where(start => !facts.Starts.BeginsLog(start)).ToList();
+        if (!facts.Authors.All(author => restarts.Exists(start => start.Author == author)))
+        {
+            return false;
+        }
+
+        var since = restarts.Max(start => start.At) - MaxSilence;
+        return Enumerable.Range(0, facts.MemberCount).Except(absent.Select(one => one.Member))
+            .All(member => facts.About(member, since, facts.End).Any(found => found.Kind == LogEventKind.Joined));
+    }
 
     // A process that has to refute at its start was a member before.
     private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)

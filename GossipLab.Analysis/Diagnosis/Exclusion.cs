@@ -22,7 +22,7 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         // A member at a new address lists the others, although they do not list it.
         var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
         var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
-            && found.Author != found.Subject
+            && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
             && (isMutual ? found.Concerns(member) : found.Subject == member && !IsOfNewcomer(found)));
         return new Exclusion(member, lines[0].At, join?.At);
 

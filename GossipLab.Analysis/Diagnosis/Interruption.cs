@@ -44,6 +44,7 @@ internal static class InterruptionSearch
             .Where(one => facts.End - facts.Log.Members[one.Member].Last > SameEnd).ToList();
         var doubted = silent.Where(one => one.Kind != Absence.Unreached).Select(one => one.Member).ToHashSet();
         doubted.UnionWith(facts.Authors.Where(member => LastLines.MayBeFailed(facts, member)));
+        doubted.UnionWith(LastEvidence.FindEnded(facts, state.Absent));
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
@@ -191,7 +192,8 @@ internal static class InterruptionSearch
 
     // A member that the others accept again is told of their leader, and writes no line about that.
     private static bool HasReturned(LogFacts facts, Report gap) => facts.About(gap.First.Author, gap.Last, facts.End)
-        .Any(found => found.Kind == LogEventKind.Joined && found.Author != found.Subject);
+        .Any(found => found.Kind == LogEventKind.Joined && found.Author != found.Subject
+            && OwnSideReturns.IsBack(facts, found.Subject, found.At));
 
     // A server that leaves is no longer told of the leader.
     private static bool IsOfLeave(LogFacts facts, Report gap) => facts

@@ -90,19 +90,23 @@ internal static class LastEvidence
         }
     }
 
-    /// <summary>Returns an incident for each address that still refuses, if all others read as over.</summary>
+    /// <summary>Returns an incident for each address that still refuses, if no other one can stand for it.</summary>
     public static List<LikelyCause> FindIncidents(LogFacts facts, EndState state, List<LikelyCause> incidents)
     {
-        if (incidents.Count == 0 || incidents.Exists(one => one.Period.Status == IncidentStatus.Ongoing))
+        if (incidents.Count == 0)
         {
             return [];
         }
 
-        // Every restart refuses a connection or two.
-        var lasting = FindRefusals(facts, state.Absent)
-            .Where(refusal => refusal.Last - refusal.First.At >= Moment && facts.End - refusal.Last <= MaxPause);
+        var ongoing = incidents.FindAll(one => one.Period.Status == IncidentStatus.Ongoing);
+        var lasting = FindLastingRefusals(facts, state.Absent).Where(refusal => ongoing.Count == 0
+            || (refusal.Owner is { } owner && !ongoing.Exists(one => one.Affected.Contains(owner))));
         return [.. lasting.Select(refusal => Describe(facts, refusal))];
     }
+
+    /// <summary>Returns the members not yet known as down whose address refuses connections up to the end.</summary>
+    public static IEnumerable<int> FindEnded(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
+        FindLastingRefusals(facts, absent).Select(refusal => refusal.Owner).OfType<int>();
 
     /// <summary>Returns the authors that may have ended, as an address that is or can be theirs refuses.</summary>
     public static IEnumerable<int> FindRefusing(LogFacts facts) =>
@@ -152,6 +156,11 @@ internal static class LastEvidence
         return facts.End - served.At <= MaxSuspicion
             || MajorityLosses.WasUnavailable(facts.By(suspicion.Author), TimeSpan.MaxValue);
     }
+
+    // Every restart refuses a connection or two.
+    private static IEnumerable<Refusal> FindLastingRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
+        FindRefusals(facts, absent)
+            .Where(refusal => refusal.Last - refusal.First.At >= Moment && facts.End - refusal.Last <= MaxPause);
 
     private static IEnumerable<Refusal> FindRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) => facts
         .Authors.Select(replica => FindRefusal(facts, replica)).OfType<Refusal>()

@@ -82,6 +82,9 @@ public sealed class LogOutage
     /// <summary>Whether only others have seen it again, and none of those that listed it as failed.</summary>
     internal bool IsEndUnreported { get; private set; }
 
+    /// <summary>When lines of its own side of a cut show it alive, which is no return; null without such.</summary>
+    internal TimeSpan? OwnSideReturn { get; private set; }
+
     /// <summary>Finds the outages of all members, in the order of their start.</summary>
     /// <param name="log">The events.</param>
     public static IReadOnlyList<LogOutage> Find(ClusterLog log)
@@ -150,8 +153,14 @@ public sealed class LogOutage
         var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
         var conflicts = new EventIndex(log, one => one.Subject, one => one.Kind == LogEventKind.AddressConflict);
         var end = log.Members.Max(member => member.Last);
+        var ownSide = new OwnSideReturns(log);
         foreach (var outage in returned)
         {
+            if (log.Program.ReportsProbes && !outage.First.IsSecondPool && outage.WaitForOtherSide(ownSide))
+            {
+                continue;
+            }
+
             var latest = outage.End + NewFault;
             var join = joins.Of(outage.Member, outage.From, TimeSpan.MaxValue)
                 .Where(found => found.IsSecondPool == outage.First.IsSecondPool)
@@ -166,6 +175,7 @@ public sealed class LogOutage
             var staysFailed = isMissedLater || (isUnreported && IsFoundByNewcomer(outage));
             if (join <= latest ? isReportedLater : staysFailed)
             {
+                outage.OwnSideReturn = outage.End;
                 outage.ReturnedAt = join;
             }
 
@@ -202,6 +212,25 @@ public sealed class LogOutage
         bool IsAcross(LogOutage own, LogOutage other) => other._listers.Contains(own.Member)
             && !other._listers.Overlaps(own._listers) && (other.From - own.From).Duration() <= MaxPause
             && !starts.Of(other.Member, other.From, TimeSpan.MaxValue).Any();
+    }
+
+    // Returns whether the end was only that of its own side, and is replaced.
+    private bool WaitForOtherSide(OwnSideReturns ownSide)
+    {
+        if (ownSide.FindHolders(this) is not [_, ..] holders)
+        {
+            return false;
+        }
+
+        var meeting = ownSide.FindMeeting(this, holders);
+        if (meeting <= End + Moment)
+        {
+            return false;
+        }
+
+        OwnSideReturn = End;
+        ReturnedAt = meeting;
+        return true;
     }
 
     private TimeSpan ListedUntil(ClusterLog log) => _listers.Max(lister => log.Members[lister].Last) ?? To;

@@ -50,7 +50,7 @@ internal static class Recoveries
             .Where(member => LoneRefusals.FindLasting(facts, member) is null).ToList();
 
         // A node that has ended cannot clear its flag when the others do.
-        var running = present.Except(LastEvidence.FindRefusing(facts)).ToList();
+        var running = present.Except(LastEvidence.FindRefusing(facts)).Where(one => !MayHaveEnded(facts, one)).ToList();
         return
         [
             .. from outage in facts.AllOutages.Reverse().DistinctBy(one => one.Member).Take(MaxOutages)
@@ -133,6 +133,11 @@ internal static class Recoveries
     /// <summary>Returns whether the end of an outage is only inferred, so that no line has cleared the flag.</summary>
     public static bool IsUncleared(LogFacts facts, LogOutage outage) => !outage.IsOpen
         && facts.About(outage.Member, outage.End, outage.End).Any(found => found.IsInferred);
+
+    // Its log has no id, and ends before the lasting failure of a node whose log is not known.
+    private static bool MayHaveEnded(LogFacts facts, int member) => facts.Log.Members[member].IsAnonymous
+        && facts.AllOutages.Any(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile
+            && outage.From > facts.Log.Members[member].Last + Moment);
 
     private static bool WaitsForFlag(LogFacts facts, int member, List<AbsentMember> flagged) =>
         flagged.Exists(one => HoldsFlag(facts, member, one.Member))

@@ -150,7 +150,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         var missed = reports.LastOf(found => found.IsFailure)?.At ?? TimeSpan.MinValue;
         return facts.Within(since, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
             && found.At >= missed && found.IsSecondPool == (cause.Kind == FaultKind.SecondPool)
-            && found.Author != found.Subject && found.Concerns(member));
+            && found.Author != found.Subject && found.Concerns(member)
+            && OwnSideReturns.IsBack(facts, member, found.At));
     }
 
     private static LogEvent? FindMove(LogFacts facts, int member, TimeSpan since)

@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class Removals
 {
+    private static readonly TimeSpan Waking = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(90);
 
@@ -54,5 +55,26 @@ internal static class Removals
             .Where(found => !found.IsSecondPool && found.Author != found.Subject).Reverse()
             .TakeWhile(found => found.Kind is not (LogEventKind.Failed or LogEventKind.Joined))
             .LastOf(found => found is { Kind: LogEventKind.Left, IsForced: true });
+    }
+
+    /// <summary>Returns whether the leaves of a member are a removal by others, and no act of its own.</summary>
+    /// <remarks>A member that has missed the failure writes a plain leave when it hears of the removal.</remarks>
+    public static bool AreForced(LogFacts facts, List<LogEvent> leaves)
+    {
+        var forced = leaves.FindAll(found => found.IsForced || LoneVerdicts.IsResultOfVerdict(facts, found));
+        var first = forced.Min(found => (TimeSpan?)found.At);
+        return leaves.Except(forced).All(found => found.Author != found.Subject && found.At > first);
+    }
+
+    /// <summary>Returns whether only members that were just away report a leave, which can be a removal.</summary>
+    public static bool MayBeForced(LogFacts facts, int member)
+    {
+        var leaves = facts.About(member).Reverse().Where(found => !found.IsSecondPool)
+            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined))
+            .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
+        return leaves.Count > 0 && leaves.TrueForAll(leave => leave.Author != member
+            && facts.By(leave.Author, leave.At - Waking, leave.At + Waking).Any(IsRefutation));
+
+        static bool IsRefutation(LogEvent found) => found.Kind == LogEventKind.Refutation;
     }
 }

@@ -48,7 +48,8 @@ internal sealed class RepeatedWarnings
         }
 
         return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
-            + $"last at {LogTime.Write(latest.Last)}, and no incident explains it: \"{latest.Text}\".";
+            + $"last at {LogTime.Write(latest.Last)}, and no incident explains it. "
+            + $"The first of these lines: \"{latest.Text}\".";
     }
 
     /// <summary>Counts a line if it is a warning or an error.</summary>

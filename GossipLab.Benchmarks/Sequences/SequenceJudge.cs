@@ -59,6 +59,7 @@ internal sealed class SequenceJudge
             return wrong;
         }
 
+        wrong.AddRange(new LastingCutJudge(Diagnosis, _faults, MemberOf).FindWrong(_end - _notice));
         var lasting = Noticeable.Where(fault => fault is { Until: null, Step.IsCut: false }).ToList();
         if (Diagnosis.State?.MayLackMembers != true)
         {
