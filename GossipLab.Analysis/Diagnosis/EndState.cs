@@ -88,6 +88,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         List<AbsentMember> absent =
         [
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
+                    .Where(outage => !StaleVerdicts.IsOfCutOffSide(causes, outage)
+                        || explained.GetValueOrDefault(outage)?.Period is { Until: null })
                     .OrderBy(outage => !Onsets.HasCredibleWitness(facts, outage))
                     .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted))
                     .Append(FindLeave(facts, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
@@ -100,7 +102,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
-        absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
+        absent.AddRange(FindEarlier(facts, absent));
         absent.AddRange(NewIdentities.FindOutside(facts).FindAll(one => absent.TrueForAll(
             other => other.Member != one.Member)));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
@@ -384,13 +386,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     }
 
     // A member that is cut off tries all others, so its attempts alone do not count.
-    private static List<AbsentMember> FindEarlier(LogFacts facts, HashSet<int> absent)
+    private static List<AbsentMember> FindEarlier(LogFacts facts, List<AbsentMember> known)
     {
         if (facts.Log.Program.ReconnectsToAll)
         {
             return [];
         }
 
+        var absent = known.Select(one => one.Member).ToHashSet();
+        var cutOff = known.Where(one => one.Kind == Absence.Unreached).Select(one => one.Member).ToHashSet();
         var failed = facts.AllOutages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
             .Select(outage => outage.Member).ToList();
         var attempts = Enumerable.Range(0, facts.MemberCount).Except(absent).Except(failed)
@@ -400,7 +404,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         [
             .. from own in attempts
                let authors = own.Select(found => found.Author).ToHashSet()
-               where authors.Count > 1 || !authors.IsSubsetOf(missing)
+               where !authors.IsSubsetOf(authors.Count > 1 ? cutOff : missing)
                select new AbsentMember(own[0].Subject, Absence.FailedEarlier, new(own[^1].At, TimeBasis.Open)),
         ];
     }

@@ -81,9 +81,12 @@ internal static class MajorityLosses
 
             // The others keep the flag of a primary for a while, also if they reach it.
             var last = outage.Listers.Max(lister => log.Members[lister].Last);
-            var mayBeHeld = last < outage.From + Recoveries.MaxHold
-                && !written.Of(outage.Member, loss.At, back.At).Any(found => found.Kind == LogEventKind.Started);
-            if (last < back.At || mayBeHeld)
+            var hasRestarted = written.Of(outage.Member, loss.At, back.At).Any(one => one.Kind == LogEventKind.Started);
+            var mayBeHeld = last < outage.From + Recoveries.MaxHold && !hasRestarted;
+
+            // A process that starts serves until it misses the majority, also within a cut.
+            var isTooEarly = hasRestarted && log.Members.Max(member => member.Last) - back.At < Together;
+            if ((last < back.At && !isTooEarly) || mayBeHeld)
             {
                 yield return back with { Kind = LogEventKind.Joined, Author = outage.First.Author, IsInferred = true };
             }

@@ -158,7 +158,7 @@ internal static class OwnLines
             Title = string.Join(' ', sentences.Prepend(cause.Title)),
             For = [.. cause.For, facts.Cite("Its own log tells what followed.", told.SelectMany(own => own).Contains)],
         };
-        var ends = turns.Where(own => !IsStillMissing(facts, own[0].Author))
+        var ends = turns.Where(own => !IsStillMissing(facts, own[0].Author, cause.Kind))
             .Select(own => own.LastOf(IsStartOrStop)).OfType<LogEvent>().ToList();
 
         // An incident without a cause is the failure itself, which a shutdown does not end.
@@ -207,7 +207,7 @@ internal static class OwnLines
     ];
 
     // Only what follows the last start shows that the fault has outlasted it.
-    private static bool IsStillMissing(LogFacts facts, int member)
+    private static bool IsStillMissing(LogFacts facts, int member, FaultKind kind)
     {
         if (FindFinalShutdown(facts, member) is not null)
         {
@@ -221,8 +221,9 @@ internal static class OwnLines
 
         var since = facts.By(member, start.At, TimeSpan.MaxValue).ToList();
 
-        // The others would have reported its return by now, unless it has another id.
-        if (facts.End - start.At > Ending && !since.Exists(found => found.Kind == LogEventKind.Identified))
+        // A start ends no cut. The others would have reported its return by now, unless it has another id.
+        var needsReturn = kind == FaultKind.Partition || facts.End - start.At > Ending;
+        if (needsReturn && !since.Exists(found => found.Kind == LogEventKind.Identified))
         {
             return true;
         }

@@ -40,7 +40,7 @@ internal sealed class OwnSideReturns(ClusterLog log)
         return holders.Count > convinced.Count ? holders : [];
     }
 
-    /// <summary>Returns when the member of an outage first meets one of some others; null if it never does.</summary>
+    /// <summary>Returns when the member of an outage first meets the side of some others; null if it never does.</summary>
     public TimeSpan? FindMeeting(LogOutage outage, List<int> holders)
     {
         var from = outage.End - Spreading;
@@ -49,11 +49,14 @@ internal sealed class OwnSideReturns(ClusterLog log)
 
         // Their logs can end before the meeting.
         var own = _by.Of(outage.Member, from, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
-            && holders.Contains(found.Subject) && !IsFollowedByMiss(found));
+            && (holders.Contains(found.Subject) || IsOfTheirSide(found.Subject)) && !IsFollowedByMiss(found));
         return theirs?.At ?? own?.At;
 
+        bool IsOfTheirSide(int other) => other != outage.Member && Lists(outage.Member, other, outage.To)
+            && !holders.Exists(holder => Lists(holder, other, TimeSpan.MaxValue));
+
         bool IsFollowedByMiss(LogEvent join) => _by.Of(join.Author, join.At + Spreading, join.At + Probing)
-            .Any(found => found.Kind != LogEventKind.Joined && holders.Contains(found.Subject));
+            .Any(found => found.Kind != LogEventKind.Joined && found.Subject == join.Subject);
     }
 
     private static bool IsOfMembership(LogEvent found) =>
@@ -73,10 +76,10 @@ internal sealed class OwnSideReturns(ClusterLog log)
             .Append(outage.Member).Except(outage.Listers);
     }
 
-    // A member that wakes up suspects others for a moment, which is no sign of a cut.
+    // A member that wakes up suspects others for a moment, and all miss a holder that has ended. Neither shows a cut.
     private bool AreApart(LogOutage outage, int one, int holder) =>
         (one != outage.Member && Lists(holder, one, outage.End))
         || _by.Of(one, outage.From, outage.End + Probing)
             .Any(found => found.Subject == holder && found.Kind != LogEventKind.Joined
-                && (found.At - outage.End).Duration() > Spreading);
+                && (found.At - outage.End).Duration() > Spreading && log.Members[holder].Last > found.At);
 }

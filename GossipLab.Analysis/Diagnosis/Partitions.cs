@@ -12,6 +12,7 @@ internal static class Partitions
         + "other sides. A member that ends or freezes while it is cut off may leave no line.", []);
 
     private const int MaxIncidents = 20;
+    private const int MaxComplete = 12;
     private const int MaxInTurn = 3;
     private const int MaxFailuresOfPair = 2;
     private const int ProbesToMeet = 4;
@@ -77,11 +78,7 @@ internal static class Partitions
         }
 
         // A member that returns brings false reports about the others, which these refute within seconds.
-        var joins = facts.Within(from, to + TimeSpan.FromSeconds(SecondsToRefute))
-            .Where(found => found.Kind == LogEventKind.Joined)
-            .Select(found => (found.Subject, (long)found.At.TotalSeconds)).ToHashSet();
-        var lasting = losses.FindAll(found => !Enumerable.Range(0, SecondsToRefute)
-            .Any(later => joins.Contains((found.Subject, (long)found.At.TotalSeconds + later))));
+        var lasting = FindUnrefuted(facts, losses, from, to);
         var side = FindSide();
         if (only is null && FindIsolated(facts, side, suspicions) is { } alone
             && losses.FindAll(found => found.Concerns(alone)) is [_, ..] own && FindIn(facts, own, alone) is { } first)
@@ -136,6 +133,19 @@ internal static class Partitions
         bool IsOfEnd(LogEvent found) => !facts.AllOutages.Any(outage => outage.Member == found.Subject
             && outage.Contains(found.At) && (outage.IsOpen || outage.End - outage.From > Detection / 2)
             && (outage.From > to || side.Contains(found.Author) == side.Contains(found.Subject)));
+    }
+
+    // A join takes back only the verdict of its author. Of a large cluster, not all joins are kept.
+    private static List<LogEvent> FindUnrefuted(LogFacts facts, List<LogEvent> losses, TimeSpan from, TimeSpan to)
+    {
+        var joins = facts.Within(from, to + TimeSpan.FromSeconds(SecondsToRefute))
+            .Where(found => found.Kind == LogEventKind.Joined)
+            .Select(found => KeyOf(found, later: 0)).ToHashSet();
+        return losses.FindAll(found =>
+            !Enumerable.Range(0, SecondsToRefute).Any(later => joins.Contains(KeyOf(found, later))));
+
+        (int, int, long) KeyOf(LogEvent found, int later) =>
+            (facts.MemberCount > MaxComplete ? -1 : found.Author, found.Subject, (long)found.At.TotalSeconds + later);
     }
 
     // A member that one side had missed before is cut off from all only since its own side misses it too.

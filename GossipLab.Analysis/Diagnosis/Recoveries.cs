@@ -179,6 +179,17 @@ internal static class Recoveries
         var last = facts.By(outage.Member, outage.To, facts.End).LastOf(found => found.Kind
             is LogEventKind.Resumed or LogEventKind.LostMajority or LogEventKind.Stopped or LogEventKind.Crashed
             || (found is { Kind: LogEventKind.Joined, IsInferred: false } && facts.End - found.At <= Spreading));
-        return last?.Kind is LogEventKind.Resumed or LogEventKind.Joined ? last?.At : null;
+        return last switch
+        {
+            { Kind: LogEventKind.Joined } join => join.At,
+            { Kind: LogEventKind.Resumed } start when !WasCutOff(start) => start.At,
+            _ => null,
+        };
+
+        // It had lost the majority while those that flag it had one. A start does not end that.
+        bool WasCutOff(LogEvent start) => outage.First.Kind != LogEventKind.Unheard
+            && facts.By(outage.Member, outage.From - Spreading, start.At)
+                .LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found))
+                ?.Kind == LogEventKind.LostMajority;
     }
 }

@@ -29,6 +29,15 @@ internal static class ReplicaCauses
             return null;
         }
 
+        // A verdict needs a majority, so a node that lost it then, before its restart, was cut off.
+        if (facts.AllOutages.Any(outage => outage.IsOpen && members.Contains(outage.Member)
+            && outage.First.Kind != LogEventKind.Unheard && !outage.Listers.Any(members.Contains)
+            && facts.By(outage.Member, outage.From - Together, outage.From + Together)
+                .TakeWhile(found => !IsResumed(found)).Any(found => found.Kind == LogEventKind.LostMajority)))
+        {
+            return null;
+        }
+
         var from = members.Min(member => facts.By(member).Last(IsResumed).At) - Together;
         var attempts = facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable && found.At >= from)
             .ToList();

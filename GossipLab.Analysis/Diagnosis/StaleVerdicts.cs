@@ -13,6 +13,12 @@ internal static class StaleVerdicts
     public static bool IsStale(LogFacts facts, LogOutage outage) =>
         HasRunLater(facts, outage) || HasLostItsWitnesses(facts, outage);
 
+    /// <summary>Returns whether only members that are still cut off list one of the other side as failed.</summary>
+    public static bool IsOfCutOffSide(IReadOnlyList<LikelyCause> causes, LogOutage outage) =>
+        outage is { IsOpen: true, First.IsSecondPool: false } && causes.Any(cause =>
+            cause is { Kind: FaultKind.Partition, Period.Until: null } && cause.From <= outage.To
+            && !cause.Members.Contains(outage.Member) && outage.Listers.All(cause.Affected.Contains));
+
     /// <summary>Says of which members the state at the end is not known for that reason.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, IReadOnlyList<AbsentMember> absent)
     {

@@ -28,8 +28,10 @@ internal sealed class LastingCutJudge(ClusterDiagnosis diagnosis, List<PlayedFau
             return wrong;
         }
 
-        var blamed = diagnosis.Incidents.SelectMany(incident => incident.Affected).Select(memberOf).Distinct()
-            .Where(member => member >= 0 && !faults.Exists(fault => fault.Step.Members.Contains(member)));
+        // Without probes, two primaries are the majority, and all others are cut off from it.
+        var blamed = diagnosis.Incidents.Except(diagnosis.Log.Program.ReportsProbes ? [] : partitions)
+            .SelectMany(incident => incident.Affected).Select(memberOf).Distinct()
+            .Where(member => member >= 0 && !cut.Step.Members.Contains(member) && !WasJustStopped(member));
         wrong.AddRange(blamed.Select(member => $"healthy, but in an open incident: {SequenceStep.NameOf(member)}"));
         if (cut.Step.At < noticed && diagnosis.Log.Program.ReportsProbes)
         {
@@ -38,6 +40,8 @@ internal sealed class LastingCutJudge(ClusterDiagnosis diagnosis, List<PlayedFau
         }
 
         return wrong;
+
+        bool WasJustStopped(int member) => faults.Exists(fault => fault.Stops(member) && !(fault.Until < noticed));
     }
 
     private bool Runs(int index) => !faults.Exists(fault => fault.Until is null && fault.Stops(memberOf(index)));
