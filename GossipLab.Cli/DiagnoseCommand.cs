@@ -98,6 +98,7 @@ internal static class DiagnoseCommand
             {
                 at = IncidentPeriod.Write(state.At),
                 text = state.Text,
+                quorumLost = state.HasLostQuorum,
                 absent = state.Absent.Select(one => new
                 {
                     member = diagnosis.Log.Members[one.Member].Name,

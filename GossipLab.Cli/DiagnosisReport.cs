@@ -13,12 +13,15 @@ internal static class DiagnosisReport
     {
         var text = new StringBuilder();
         var log = diagnosis.Log;
+        var effects = diagnosis.Interruptions.ToLookup(one => one.IsOngoing, one => one.Text);
+        text.Append(diagnosis.State is { } state ? Line(state.Headline) : "");
+        text.AppendJoin("", effects[true].Select(effect => Line($"Effect now: {effect}")));
+        text.Append(diagnosis.State?.Details is [_, ..] details ? Line(details) : "");
         text.Append(diagnosis.Coverage is { } coverage ? Line(coverage) : "");
-        text.Append(diagnosis.State is { } state ? Line(state.Text) : "");
         text.Append(diagnosis.Causes.Count == 0 ? Line(diagnosis.Summary) : "");
-        text.AppendJoin("", diagnosis.Interruptions.Select(one => Line($"Effect: {one.Text}")));
+        text.AppendJoin("", effects[false].Select(effect => Line($"Effect: {effect}")));
         text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
-        foreach (var (index, cause) in diagnosis.Incidents.Index())
+        foreach (var (index, cause) in diagnosis.OngoingFirst.Index())
         {
             text.Append(Line($"\nIncident {index + 1}, {diagnosis.Describe(cause)}:"));
             text.Append(Line(cause.Title));
@@ -47,7 +50,7 @@ internal static class DiagnosisReport
     }
 
     private static string SubjectOf(ClusterDiagnosis diagnosis) =>
-        diagnosis is { Causes: [var first, ..], Incidents: { Count: > 1 } all }
+        diagnosis is { Causes: [var first, ..], OngoingFirst: { Count: > 1 } all }
             ? $" of incident {all.ToList().IndexOf(first) + 1}" : "";
 
     private static void AddMessages(StringBuilder text, ClusterLog log)

@@ -8,7 +8,21 @@ internal static class AbsenceSentences
         LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) => absent
         .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
         .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
-        .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By));
+        .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + DescribeIds(facts, same, absent));
+
+    // A log without an id can be that of a failed node that it never names.
+    private static string DescribeIds(LogFacts facts, IEnumerable<AbsentMember> same, List<AbsentMember> absent)
+    {
+        var logs = same.Where(one => one.Kind == Absence.Silent && facts.Log.Members[one.Member].IsAnonymous).ToList();
+        int[] ids =
+        [
+            .. absent.Where(one => one.Kind <= Absence.ListedAsFailed).Select(one => one.Member)
+                .Where(id => !facts.Log.Members[id].HasFile && !facts.Log.Program.ReportsProbes)
+                .Where(id => logs.Exists(log => facts.By(log.Member).All(found => found.Subject != id))),
+        ];
+        var names = ids.Select(id => facts.NameOf(id).Split(' ')[0]);
+        return ids.Length == 0 ? "" : $" (perhaps the same as {LogFacts.List([.. names])})";
+    }
 
     private static string ByWhom(LogFacts facts, AbsentMember absent)
     {

@@ -38,13 +38,17 @@ public sealed record ClusterDiagnosis
     /// <summary>All incidents, with a cause or without, in the order of their start.</summary>
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
+    /// <summary>All incidents as a report lists them: those that are still going on, and then the others.</summary>
+    public IReadOnlyList<LikelyCause> OngoingFirst =>
+        [.. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing)];
+
     /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
     public string? Coverage { get; init; }
 
     /// <summary>Who is missing at the end of the logs; null if they have no events.</summary>
     public EndState? State { get; init; }
 
-    /// <summary>Times in which members refused commands or found no leader, in the order of their start.</summary>
+    /// <summary>Times in which members refused commands or found no leader: lasting ones first, then by time.</summary>
     public IReadOnlyList<Interruption> Interruptions { get; init; } = [];
 
     /// <summary>Times in which members were suspected or listed as failed.</summary>
@@ -114,6 +118,7 @@ public sealed record ClusterDiagnosis
         string[] open = gap is null || gap == summary ? [] : [gap];
         var rest = FindRest(facts, [.. causes, .. unexplained], summary, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
+        state = WithRemarks(facts, causes, state);
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
@@ -138,7 +143,7 @@ public sealed record ClusterDiagnosis
             ],
             Others = [.. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))],
             Coverage = LogCoverage.Describe(facts),
-            State = WithRemarks(facts, causes, state),
+            State = state,
             Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
             Outages = facts.AllOutages,
             Restarts = facts.Restarts,
@@ -270,7 +275,8 @@ public sealed record ClusterDiagnosis
             remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts));
         }
 
-        return state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
+        var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
+        return LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum) : amended;
     }
 
     private static ClusterDiagnosis WithoutEvents(ClusterLog log)

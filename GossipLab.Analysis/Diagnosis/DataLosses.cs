@@ -6,9 +6,10 @@ internal static class DataLosses
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
 
-    /// <summary>Returns for each node the first time that it loaded no keys while it could have had some.</summary>
+    /// <summary>Returns for each node the first time that it loaded no keys, where lines suggest a loss.</summary>
     public static IEnumerable<LogEvent> Find(LogFacts facts) => facts.Log.Program.ReportsProbes
-        ? [] : facts.Authors.Select(member => FindFirst(facts, member)).OfType<LogEvent>();
+        ? [] : facts.Authors.Select(member => FindCopies(facts, member).FirstOf(load => HasReason(facts, load)))
+            .OfType<LogEvent>();
 
     /// <summary>Returns the warning about lost data; empty if no node has lost any.</summary>
     public static IEnumerable<string> Describe(LogFacts facts)
@@ -22,23 +23,78 @@ internal static class DataLosses
                 + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
         }
 
-        int[] unsure = [.. facts.Authors.Except(loads.Select(load => load.Author)).Where(BeginsWithEmptyCopy)];
-        if (unsure.Length > 0)
+        var unsure = facts.Authors.Except(loads.Select(load => load.Author))
+            .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyAtStart(facts, member))
+            .OfType<LogEvent>().ToList();
+        if (unsure.Count > 0)
         {
-            yield return $"{facts.NamesOf(unsure)} copied a primary that had no keys. The log begins too late to tell "
-                + "whether the shard had any before. If it had, they are lost: check DBSIZE.";
+            var names = facts.NamesOf(unsure.ConvertAll(load => load.Author));
+            var when = LogTime.Write(unsure.Min(load => load.At), unsure.Max(load => load.At));
+            yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard. "
+                + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
+        }
+    }
+
+    private static LogEvent? FindCopyAtStart(LogFacts facts, int member)
+    {
+        if (facts.By(member).Take(2).ToList()
+            is not [{ Kind: LogEventKind.LoadedNothing } load, { Kind: LogEventKind.Synchronized }])
+        {
+            return null;
         }
 
-        bool BeginsWithEmptyCopy(int member) => facts.By(member).Take(2).ToList()
-            is [{ Kind: LogEventKind.LoadedNothing }, { Kind: LogEventKind.Synchronized }];
+        return IsOfNewCluster(facts, load) || IsFromSuccessor(facts, load) ? null : load;
+    }
+
+    // A former primary copies all data when it returns after a failover. That alone suggests no loss.
+    private static bool HasReason(LogFacts facts, LogEvent load)
+    {
+        var before = facts.By(load.Author, TimeSpan.MinValue, load.At).ToList();
+        var wasPrimary = before.Exists(one => one.Kind is LogEventKind.ReplicaConnected or LogEventKind.ReplicaLost);
+        var followsReturn = facts.Within(ConnectedAt(facts, load) - Moment, load.At + Moment)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Author != load.Author);
+        return !(wasPrimary || followsReturn)
+            || FindSources(facts, load).Any(served => HasStartedEmpty(facts, served))
+            || before.Exists(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.PrimaryLost
+                or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable);
+    }
+
+    // The lines with which primaries accepted a replica while this one was connected.
+    private static IEnumerable<LogEvent> FindSources(LogFacts facts, LogEvent load) => facts
+        .Within(ConnectedAt(facts, load) - Moment, load.At).Where(found => found.Kind == LogEventKind.ReplicaConnected);
+
+    // Another replica synchronizes for the first time, and no node returns from a restart.
+    private static bool IsOfNewCluster(LogFacts facts, LogEvent load)
+    {
+        var near = facts.Within(load.At - MaxReconnect, load.At + Moment);
+        return near.Any(found => found.Kind == LogEventKind.ReplicationBegun)
+            && !facts.Within(TimeSpan.MinValue, load.At).Any(found => found.IsFailure
+                || found.Kind is LogEventKind.Resumed or LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
+    }
+
+    // A replica that has won an election has the keys of its shard until it restarts. So the shard had none.
+    private static bool IsFromSuccessor(LogFacts facts, LogEvent load)
+    {
+        var sources = FindSources(facts, load).ToList();
+        return sources.Count > 0 && sources.TrueForAll(served => HasBeenElected(facts, served));
+    }
+
+    // A forced failover also promotes a replica that has just started without data.
+    private static bool HasBeenElected(LogFacts facts, LogEvent served)
+    {
+        var run = facts.By(served.Author, TimeSpan.MinValue, served.At).Reverse()
+            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Reset)).ToList();
+        var hasStart = facts.By(served.Author, TimeSpan.MinValue, served.At).Count() > run.Count;
+        return run.Exists(found => found.Kind == LogEventKind.Promoted)
+            && (run.Exists(found => found.Kind == LogEventKind.Synchronized)
+                || (!hasStart && !run.Exists(found => found.IsForced)));
     }
 
     // The line does not name the primary. So names are given only if there are as many candidates as losses.
     private static string NamePrimaries(LogFacts facts, List<LogEvent> loads)
     {
-        var candidates = loads.ConvertAll(load => facts.Within(ConnectedAt(facts, load) - Moment, load.At)
-            .Where(found => found.Kind == LogEventKind.ReplicaConnected && HasStartedEmpty(facts, found))
-            .Select(found => found.Author).ToList());
+        var candidates = loads.ConvertAll(load => FindSources(facts, load)
+            .Where(found => HasStartedEmpty(facts, found)).Select(found => found.Author).ToList());
         int[] primaries = [.. candidates.SelectMany(own => own).Distinct().Order()];
         return primaries.Length == loads.Count && candidates.TrueForAll(own => own.Count > 0)
             ? $" That points to {facts.NamesOf(primaries)}, which had just started." : "";
@@ -54,7 +110,7 @@ internal static class DataLosses
         ?.Kind == LogEventKind.Started;
 
     // A process that starts has nothing to lose until it has loaded keys, or has replicated or been replicated.
-    private static LogEvent? FindFirst(LogFacts facts, int member)
+    private static IEnumerable<LogEvent> FindCopies(LogFacts facts, int member)
     {
         var mayHaveKeys = false;
         var hasStart = false;
@@ -72,11 +128,10 @@ internal static class DataLosses
                     or LogEventKind.ReplicationResumed when !hasStart:
                     mayHaveKeys = true;
                     break;
-                case LogEventKind.LoadedNothing when mayHaveKeys:
-                    return found;
+                case LogEventKind.LoadedNothing when mayHaveKeys && !IsFromSuccessor(facts, found):
+                    yield return found;
+                    break;
             }
         }
-
-        return null;
     }
 }

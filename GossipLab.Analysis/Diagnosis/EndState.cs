@@ -70,6 +70,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Whether the text says that further members may be down, which no line can show.</summary>
     public bool MayLackMembers { get; private init; }
 
+    /// <summary>The start of the text: whether the quorum is lost, and who is missing.</summary>
+    public string Headline { get; private init; } = "";
+
+    /// <summary>The rest of the text, with reasons and reservations; empty if there is none.</summary>
+    public string Details => Text[Headline.Length..].TrimStart();
+
+    /// <summary>Whether the text says that too few servers run to elect a leader.</summary>
+    public bool HasLostQuorum { get; private init; }
+
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
         var explained = causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
@@ -114,6 +123,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
+        var state = new EndState(facts.End, absent, text) { Headline = text };
         if (absent.Count > 0 && HaveAllReturned(facts))
         {
             text = $"{text} {Forgetting}.";
@@ -131,19 +141,27 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         if (refusing.Length == 0 || facts.Log.IsFiltered)
         {
-            return new EndState(facts.End, absent, text);
+            return state with { Text = text };
         }
 
         text = $"{text} {LastLines.DescribeRefusal(facts, refusing)}";
         if (Recoveries.DescribeWait(facts, refusing, absent) is { } wait)
         {
-            return new EndState(facts.End, absent, $"{text} {wait}");
+            return state with { Text = $"{text} {wait}" };
         }
 
         var remarks = FindRemarks(facts, causes, absent, refusing);
         text = $"{text} {string.Join(' ', remarks)}";
-        return new EndState(facts.End, absent, text) { MayLackMembers = true };
+        return state with { Text = text, MayLackMembers = true };
     }
+
+    /// <summary>Returns the state with the loss of the quorum before all else.</summary>
+    internal EndState With(LostQuorum quorum) => this with
+    {
+        HasLostQuorum = true,
+        Headline = $"{quorum.Headline} {Headline}",
+        Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),
+    };
 
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
     internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen

@@ -32,7 +32,7 @@ internal static class InterruptionSearch
     // A server that starts waits for up to 10 s until its first election.
     private static readonly TimeSpan FirstElection = TimeSpan.FromSeconds(15);
 
-    /// <summary>Returns the interruptions in the order of their start; of very many, the longest.</summary>
+    /// <summary>Returns the interruptions that last, then the others, by start; of very many, the longest.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="state">Who is missing at its end.</param>
     public static List<Interruption> Find(LogFacts facts, EndState state)
@@ -63,9 +63,9 @@ internal static class InterruptionSearch
             .Concat(FindLastRefusals(facts, doubted))
             .Concat(FindEarlierRefusals(facts))
             .Concat(leaderless)
-            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }))
+            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
-        return [.. all.OrderBy(one => one.From)];
+        return [.. all.OrderByDescending(one => one.IsOngoing).ThenBy(one => one.From)];
 
         // A process that has ended reports no end, so its last state tells nothing.
         bool IsTelling(Report report) => report.Until is not null || !ended.Contains(report.First.Author);
@@ -298,7 +298,7 @@ internal static class InterruptionSearch
 
         int[] members = [.. covered.Select(gap => gap.First.Author).Append(vacancy.Leader).Distinct().Order()];
         var isOngoing = vacancy.Election is null && covered.Exists(gap => gap.IsOngoing);
-        return new Interruption(members, vacancy.End.At, vacancy.Election?.At, isOngoing)
+        return new Interruption(members, vacancy.From, vacancy.Election?.At, isOngoing)
         {
             Text = vacancy.Describe(facts),
         };
@@ -389,7 +389,7 @@ internal static class InterruptionSearch
     private static string ConditionOf(List<Report> same) =>
         IsCertain(same) ? "" : ", if these are the logs of all nodes";
 
-    private static string DescribeGap(LogFacts facts, List<Report> same)
+    private static string DescribeGap(LogFacts facts, List<Report> same, EndState state)
     {
         var all = Summarize(same);
         var first = LogTime.Write(all.From);
@@ -403,6 +403,11 @@ internal static class InterruptionSearch
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ => ". No line tells when that ended.",
         };
+        if (all.IsOngoing && state.HasLostQuorum)
+        {
+            return $"{start}{end}";
+        }
+
         var view = all.Members.Count == 1 ? "its own view" : "their own view";
         return $"{start}{end} That is {view}, and does not tell when or whether the cluster had none.";
     }

@@ -53,7 +53,9 @@ internal static class LastEvidence
             var what = facts.End - refusal.Last <= MaxPause ? "seems to be down: it refuses connections"
                 : $"may be down: it refused connections up to the last attempt at {LogTime.Write(refusal.Last)}";
             var same = isAnyUnlocated && refusal.Owner is null ? ", which can be a node named before," : "";
-            yield return $"{NameOf(facts, refusal)}{same} {what} ({refusal.Since})";
+            var name = absent.Find(one => one.Member == refusal.Owner) is { } named
+                ? facts.NameOf(named.Member) : NameOf(facts, refusal);
+            yield return $"{name}{same} {what} ({refusal.Since})";
         }
 
         var suspicions = FindSuspicions(facts, absent);

@@ -15,6 +15,16 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     // The news of an election reaches all members within this time.
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(3);
 
+    /// <summary>Time from which the leader was missed and silent until its end; null if it was not.</summary>
+    /// <remarks>A leader that is frozen steps down only when it wakes up.</remarks>
+    public TimeSpan? SilentSince { get; private init; }
+
+    /// <summary>Whether the logs of all servers show that no other one was elected during that silence.</summary>
+    public bool IsSilenceVacant { get; private init; }
+
+    /// <summary>The time from which the lines show that there was no leader.</summary>
+    public TimeSpan From => IsSilenceVacant && SilentSince is { } since ? since : End.At;
+
     /// <summary>Returns the vacancies that follow the leaders whose own logs have their election.</summary>
     public static List<LeaderVacancy> Find(LogFacts facts)
     {
@@ -43,11 +53,11 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             }
         }
 
-        return vacancies;
+        return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts));
     }
 
     /// <summary>Returns whether a time in which a member found no leader lies within this one.</summary>
-    public bool Covers(TimeSpan from, TimeSpan to) => from >= End.At - Moment && !(to > Election?.At + Spreading);
+    public bool Covers(TimeSpan from, TimeSpan to) => from >= From - Moment && !(to > Election?.At + Spreading);
 
     /// <summary>Returns the vacancy as sentences.</summary>
     public string Describe(LogFacts facts)
@@ -58,7 +68,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             LogEventKind.Stopped => "was shut down at",
             _ => "had ended by",
         };
-        var end = $"{facts.NameOf(Leader)}, the leader, {what} {LogTime.Write(End.At)}";
+        var freeze = IsSilenceVacant ? $"stood still from {LogTime.Write(From)} at the latest, then " : "";
+        var end = $"{facts.NameOf(Leader)}, the leader, {freeze}{what} {LogTime.Write(End.At)}";
         if (Election is not { } election)
         {
             return $"{end}, and no election follows in these logs. Unless a server whose log is missing was elected, "
@@ -67,14 +78,62 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         var at = LogTime.Write(election.At);
         return election.Kind == LogEventKind.LeadershipAcquired
-            ? $"The cluster had no leader for at least {LogFacts.Seconds(election.At - End.At)}: {end}, and "
+            ? $"The cluster had no leader for at least {LogFacts.Seconds(election.At - From)}: {end}, and "
                 + $"{facts.NameOf(election.Author)} was elected at {at}.{DescribeEarlierMiss(facts, election)}"
             : $"{end}. {facts.NameOf(election.Author)} learned of a new one at {at}; it may have been elected earlier.";
     }
 
-    // A leader that is killed writes no line, so its restart can be the first proof of its end.
+    private LeaderVacancy WithSilence(LogFacts facts)
+    {
+        if (End.Kind is not (LogEventKind.LeadershipLost or LogEventKind.Stopped)
+            || FindLastSilence(facts) is not { } silence)
+        {
+            return this;
+        }
+
+        var outage = facts.OutagesOf(Leader).FirstOrDefault(one => !one.First.IsSecondPool && HasWitness(facts, one)
+            && one.From >= silence.From && one.From < silence.To - Moment && one.Contains(silence.To - Moment));
+        if (outage is null || facts.Log.Elections.Any(one => one.IsElection && one.At > outage.From && one.At < End.At))
+        {
+            return this;
+        }
+
+        var isVacant = outage.IsFailed && RaftServers.AreAllKnown(facts)
+            && RaftServers.Find(facts).TrueForAll(server => facts.Log.Members[server].First <= outage.From);
+        return this with { SilentSince = outage.From, IsSilenceVacant = isVacant };
+    }
+
+    // A member that is cut off misses a healthy leader too.
+    private static bool HasWitness(LogFacts facts, LogOutage outage) => outage.Accusers.Union(outage.Listers)
+        .Any(witness => !facts.OutagesOf(witness).Any(own => own.IsFailed && own.Contains(outage.From)));
+
+    private LogSilence? FindLastSilence(LogFacts facts) => facts.Log.Members[Leader].Silences
+        .Where(one => one.To <= End.At && End.At - one.To <= Spreading && one.Duration > Spreading)
+        .Select(one => (LogSilence?)one).LastOrDefault();
+
     private string DescribeEarlierMiss(LogFacts facts, LogEvent election)
     {
+        var name = facts.NameOf(Leader);
+        if (IsSilenceVacant)
+        {
+            return "";
+        }
+
+        if (SilentSince is { } since)
+        {
+            return $" {name} had been missed and silent since {LogTime.Write(since)}, and a frozen leader steps down "
+                + $"only when it wakes up. So it may have been {LogFacts.Seconds(election.At - since)} or more.";
+        }
+
+        if (End.Kind == LogEventKind.LeadershipLost && facts.OnlyAuthor == Leader
+            && FindLastSilence(facts) is { } silence
+            && facts.By(Leader, silence.To, silence.To + Spreading).Any(found => found.Kind == LogEventKind.Refutation))
+        {
+            return $" {name} had been silent and suspected before. If it was frozen, add the time of the freeze: a "
+                + "frozen leader steps down only when it wakes up.";
+        }
+
+        // A leader that is killed writes no line, so its restart can be the first proof of its end.
         var outage = facts.OutagesOf(Leader).FirstOrDefault(one => one is { IsFailed: true, First.IsSecondPool: false }
             && one.From < End.At - Spreading && one.Contains(End.At - Moment));
 
@@ -86,7 +145,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return "";
         }
 
-        return $" {facts.NameOf(Leader)} had been missed since {LogTime.Write(outage.From)}, so it may have been "
+        return $" {name} had been missed since {LogTime.Write(outage.From)}, so it may have been "
             + $"{LogFacts.Seconds(election.At - outage.From)} or more.";
     }
 

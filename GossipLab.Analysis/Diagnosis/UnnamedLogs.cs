@@ -34,7 +34,7 @@ internal static class UnnamedLogs
             ids.RemoveAll(group.Contains);
 
             // The report of the failure may have been cut off.
-            if (taken.Exists(log => LogCoverage.BeginsAfter(log, group.Min(id => id.FailedAt))))
+            if (taken.Exists(log => LogCoverage.BeginsAfter(log, group.Min(id => id.LastFailedAt))))
             {
                 continue;
             }
@@ -53,7 +53,22 @@ internal static class UnnamedLogs
         return matches;
 
         List<FailedNode> NodesOf(IEnumerable<IGrouping<int, LogEvent>> nodes) =>
-            [.. nodes.Take(MaxIds).Select(lines => new FailedNode(names[lines.Key], [.. lines], logs))];
+            [.. nodes.Take(MaxIds).Select(lines => NodeOf(names[lines.Key], [.. lines]))];
+
+        // A node that wins an election is reached by a majority, so it is not the one that stays failed.
+        FailedNode NodeOf(string name, List<LogEvent> lines)
+        {
+            var node = new FailedNode(name, lines, logs);
+            var failedAt = node.LastFailedAt;
+            if (!lines.Exists(found => found.Kind == LogEventKind.Joined && found.At > failedAt))
+            {
+                var elected = events.Where(found => found.Kind == LogEventKind.Promoted && !found.IsForced)
+                    .Where(found => found.At > failedAt).Select(found => found.Author).ToHashSet();
+                node.Candidates.RemoveWhere(log => elected.Contains(log.Index));
+            }
+
+            return node;
+        }
     }
 
     private static TimeSpan FirstLineAfter(List<LogEvent> events, LogSource log, TimeSpan from) => events
@@ -68,6 +83,10 @@ internal static class UnnamedLogs
             [.. logs.ExceptBy(lines.Select(one => one.Author), log => log.Index)];
 
         public TimeSpan FailedAt => lines.Where(found => found.IsFailure).Min(found => found.At);
+
+        // The first report of its last failure.
+        public TimeSpan LastFailedAt => lines.OrderByDescending(found => found.At).SkipWhile(found => !found.IsFailure)
+            .TakeWhile(found => found.Kind != LogEventKind.Joined).Last(found => found.IsFailure).At;
 
         public TimeSpan ReturnedAt => lines.Where(found => found.Kind == LogEventKind.Joined).Select(found => found.At)
             .Append(TimeSpan.MaxValue).Min();

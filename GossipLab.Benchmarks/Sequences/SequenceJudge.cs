@@ -53,6 +53,7 @@ internal sealed class SequenceJudge
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
         wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
+        wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
         if (!_excerpt.IsComplete)
         {
             return wrong;

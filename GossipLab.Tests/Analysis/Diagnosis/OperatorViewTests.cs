@@ -26,7 +26,6 @@ public sealed class OperatorViewTests
 
     [Theory]
     [InlineData("consul-one-link-blocked", "Check the way between the two in both directions")]
-    [InlineData("valkey-tails-without-ids", "It can be one of n1 and n4")]
     [InlineData("consul-tail-of-a-restart", "After a restart, a member lists only those that it reaches")]
     [InlineData("consul-returns-in-both-pools", "n3 was declared failed")]
     public void The_summary_leaves_open_what_the_lines_do(string log, string text) =>

@@ -1,0 +1,74 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Too few servers run at the end of the logs to elect a leader. It takes two signs: servers that are gone can have
+/// been removed from the voters, and a member that finds no leader can be cut off.
+/// </summary>
+/// <param name="Headline">The claim, as a short sentence.</param>
+/// <param name="Reason">The two signs, as a sentence.</param>
+internal sealed record LostQuorum(string Headline, string Reason)
+{
+    // A server misses the leader once before each election.
+    private const int MinMisses = 2;
+
+    // An agent without a leader says so again within this time.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+
+    /// <summary>Returns the loss of the quorum; null unless the logs show it.</summary>
+    public static LostQuorum? Find(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
+    {
+        // A filter can have dropped the lines of an election.
+        if (facts.Log.IsFiltered || !facts.Log.Program.ReportsProbes)
+        {
+            return null;
+        }
+
+        var servers = RaftServers.Find(facts);
+        var gone = state.Absent
+            .Where(one => one.Kind is Absence.Down or Absence.Left && servers.Contains(one.Member)).ToList();
+        if (servers.Count < RaftServers.UsualMinimum || 2 * gone.Count < servers.Count)
+        {
+            return null;
+        }
+
+        var rest = servers.Except(gone.Select(one => one.Member)).ToList();
+        var witnesses = rest.Count > 0 ? rest : facts.Authors.Except(servers);
+        if (rest.Exists(server => Leads(facts, server)) || FindLastMiss(facts, witnesses) is not { } miss
+            || gone.Exists(one => one.Since.At > miss.At))
+        {
+            return null;
+        }
+
+        // Servers that count as down only because their logs end can run behind a cut, and have a leader there.
+        var inferred = servers.FindAll(SilentMembers.FindInferredEnds(causes).Contains);
+        var verb = inferred.Count > 0 ? "seem to have" : "have";
+        var condition = RaftServers.AreAllKnown(facts) ? "" : $", if there are only these {servers.Count}";
+        if (2 * inferred.Count > servers.Count)
+        {
+            condition += $", unless {facts.NamesOf(inferred)} are only cut off";
+        }
+
+        var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
+        return new LostQuorum(
+            $"The servers {verb} lost their quorum{condition}: writes fail.",
+            $"Of the servers {facts.NamesOf(servers)}, {gone.Count} are missing, and {facts.NameOf(miss.Author)} still "
+            + $"found no {missed} at {LogTime.Write(miss.At)}.");
+    }
+
+    private static bool Leads(LogFacts facts, int server) =>
+        facts.Log.Elections.LastOf(found => found.Author == server && RaftServers.IsOfLeader(found))
+            is { Kind: LogEventKind.LeadershipAcquired } won
+        && facts.Next(server, LogEventKind.Started, won.At) is null;
+
+    // An election that any member reports outdates all earlier misses.
+    private static LogEvent? FindLastMiss(LogFacts facts, IEnumerable<int> witnesses)
+    {
+        var authors = witnesses.ToHashSet();
+        var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At ?? TimeSpan.MinValue;
+        var misses = facts.Log.Elections.Concat(facts.Log.ServerSearches).Concat(facts.Log.RaftExclusions)
+            .Where(found => found.At > elected && authors.Contains(found.Author))
+            .Where(found => found.Kind is not (LogEventKind.LeadershipLost or LogEventKind.ServerFound))
+            .OrderBy(found => found.At).ToList();
+        return misses.Count >= MinMisses && facts.End - misses[^1].At <= MaxPause ? misses[^1] : null;
+    }
+}

@@ -1,0 +1,33 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Tells the servers, which elect the leader, from the other members.</summary>
+internal static class RaftServers
+{
+    /// <summary>The smallest number of servers that survives a failure.</summary>
+    public const int UsualMinimum = 3;
+
+    /// <summary>Returns the members that the lines show as servers. Logs without their start can lack some.</summary>
+    /// <remarks>Only servers are in the second pool. Those of other data centers are not in the first.</remarks>
+    public static List<int> Find(LogFacts facts)
+    {
+        var pooled = facts.Log.Events.Concat(facts.Log.Echoes).Where(found => found.IsSecondPool).ToList();
+        var servers = pooled.Select(found => found.Subject).Distinct()
+            .Where(member => facts.About(member).Any(found => !found.IsSecondPool)).ToHashSet();
+        servers.UnionWith(pooled.Select(found => found.Author));
+        servers.UnionWith(facts.Log.RaftRefusals.Concat(facts.Log.RaftTimeouts)
+            .SelectMany(found => new[] { found.Author, found.Subject }));
+        servers.UnionWith(facts.Log.Elections.Where(IsOfLeader).Select(found => found.Author));
+        return [.. servers.Where(member => member < facts.MemberCount).Order()];
+    }
+
+    /// <summary>Returns whether a log has the start of a server, the joins of the others, and an election.</summary>
+    public static bool AreAllKnown(LogFacts facts) => facts.Authors.Any(member =>
+        facts.Next(member, LogEventKind.Started, TimeSpan.MinValue) is { } start
+        && facts.Log.Elections.Any(found => found.IsElection && found.Author == member && found.At > start.At)
+        && facts.By(member, start.At, facts.End).Where(found => found.IsSecondPool && found.Kind == LogEventKind.Joined)
+            .DistinctBy(found => found.Subject).Count() >= UsualMinimum);
+
+    /// <summary>Returns whether the author of a line becomes the leader or ceases to be it.</summary>
+    public static bool IsOfLeader(LogEvent found) =>
+        found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost;
+}

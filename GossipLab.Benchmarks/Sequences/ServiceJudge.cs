@@ -1,0 +1,110 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
+
+namespace GossipLab.Benchmarks.Sequences;
+
+/// <summary>Compares the claims about the quorum, the leader and lost data with the whole recording.</summary>
+/// <param name="sequence">The recording, also with the lines that the diagnosis has not seen.</param>
+/// <param name="excerpt">The part that it has seen.</param>
+/// <param name="diagnosis">The diagnosis.</param>
+internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt, ClusterDiagnosis diagnosis)
+{
+    // A leader that is cut off or wakes up needs this long to notice that it no longer leads.
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(0.1);
+
+    private static readonly Regex Leaderless =
+        new(@"(?:no leader for at least|may have been) ([\d.]+) s", RegexOptions.NonBacktracking);
+
+    private static readonly Regex StoodStill = new(@"n(\d), the leader, stood still", RegexOptions.NonBacktracking);
+
+    private readonly List<PlayedFault> _faults = PlayedFault.Of([.. sequence.Steps]);
+
+    private static IEnumerable<int> Servers => Enumerable.Range(0, RecordedProgram.Servers);
+
+    private List<Term> Terms => field ??= [.. Servers.SelectMany(TermsOf)];
+
+    /// <summary>Returns the claims that are false.</summary>
+    public IEnumerable<string> FindWrong() =>
+        JudgeQuorum().Concat(diagnosis.Interruptions.SelectMany(JudgeVacancy)).Concat(JudgeData());
+
+    private IEnumerable<string> JudgeQuorum()
+    {
+        if (diagnosis.State is not { HasLostQuorum: true } state)
+        {
+            yield break;
+        }
+
+        var running = Servers.Where(server => !IsStopped(server, state.At)).ToList();
+        var cuts = _faults.FindAll(fault => fault.Overlaps(state.At, state.At));
+        var sides = running.Select(server => running.Count(other => !cuts.Exists(cut => cut.Separates(server, other))));
+        if (sides.Any(size => 2 * size > RecordedProgram.Servers) || HasLeader(state.At))
+        {
+            yield return $"has a quorum: {state.Headline}";
+        }
+    }
+
+    private IEnumerable<string> JudgeVacancy(Interruption vacancy)
+    {
+        if (vacancy.Until is not { } until)
+        {
+            yield break;
+        }
+
+        foreach (Match claim in Leaderless.Matches(vacancy.Text))
+        {
+            var length = TimeSpan.FromSeconds(double.Parse(claim.Groups[1].Value, CultureInfo.InvariantCulture));
+            var ticksWithLeader = Enumerable.Range(1, (int)(length / Tick)).Count(n => HasLeader(until - n * Tick));
+            if (ticksWithLeader * Tick > Lease)
+            {
+                yield return $"had a leader: {vacancy.Text}";
+            }
+        }
+
+        if (StoodStill.Match(vacancy.Text) is { Success: true } frozen
+            && !IsStopped(int.Parse(frozen.Groups[1].Value, CultureInfo.InvariantCulture) - 1, vacancy.From))
+        {
+            yield return $"not frozen: {vacancy.Text}";
+        }
+    }
+
+    // Only a node that starts again has lost its keys.
+    private IEnumerable<string> JudgeData()
+    {
+        var hasRestart = sequence.Steps.Take(excerpt.Until).Any(step => step.Kind == FaultAction.Start);
+        return diagnosis.Notes.Where(note => !hasRestart && note.StartsWith("Data is lost", StringComparison.Ordinal))
+            .Select(note => $"no restart: {note}");
+    }
+
+    private bool IsStopped(int member, TimeSpan at) =>
+        _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at, at));
+
+    private bool HasLeader(TimeSpan at) =>
+        Terms.Exists(term => term.From <= at && at < term.Until && !IsStopped(term.Server, at));
+
+    private List<Term> TermsOf(int server)
+    {
+        var ends = TimesOf(server, "cluster leadership lost")
+            .Concat(_faults.Where(fault => fault.Stops(server) && fault.Step.IsExit).Select(fault => fault.Step.At))
+            .Append(TimeSpan.MaxValue).ToList();
+        return
+        [
+            .. TimesOf(server, "cluster leadership acquired")
+                .Select(from => new Term(server, from, ends.Where(end => end > from).Min())),
+        ];
+    }
+
+    private IEnumerable<TimeSpan> TimesOf(int member, string words)
+    {
+        foreach (var line in sequence.Logs[member])
+        {
+            if (line.Contains(words, StringComparison.Ordinal) && LogTime.TryFind(line, out var at, out _))
+            {
+                yield return at;
+            }
+        }
+    }
+
+    private sealed record Term(int Server, TimeSpan From, TimeSpan Until);
+}
