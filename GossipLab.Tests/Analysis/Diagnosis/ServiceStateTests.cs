@@ -83,8 +83,8 @@ public sealed class ServiceStateTests
         Diagnose(LogsOf(EmptyShard, name => name == "n1")).Notes[0]);
 
     [Fact]
-    public void The_return_of_a_replaced_primary_is_no_alarm_in_a_tail() => Assert.StartsWith(
-        "n2 copied a primary that had no keys at 14:51:08",
+    public void The_return_of_a_replaced_primary_is_no_alarm_in_a_tail() => Assert.Matches(
+        "^n2, n4 and n5 copied a primary that had no keys between [0-9:]+ and 14:51:08, which is normal",
         Diagnose(Read("sequences/redis-tails-of-a-returning-primary")).Notes[0]);
 
     [Theory]
