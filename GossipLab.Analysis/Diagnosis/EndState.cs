@@ -92,7 +92,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                         || explained.GetValueOrDefault(outage)?.Period is { Until: null })
                     .OrderBy(outage => !Onsets.HasCredibleWitness(facts, outage))
                     .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted))
-                    .Append(FindLeave(facts, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
+                    .Append(FindLeave(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
                 .OfType<AbsentMember>().Select(one => LastLines.Check(facts, one)),
         ];
 
@@ -341,6 +341,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             var names = facts.NamesOf(silent);
             yield return $"{names} wrote nothing after {LogTime.Write(last)}, and may have ended since.";
         }
+    }
+
+    // A side that is cut off can go on to remove those that it misses.
+    private static AbsentMember? FindLeave(LogFacts facts, IReadOnlyList<LikelyCause> causes, int member)
+    {
+        var leave = FindLeave(facts, member);
+        var isOfCutOffSide = leave?.Kind == Absence.Removed
+            && DividedViews.LastingOf(facts, member) is [_, ..] verdicts
+            && verdicts.TrueForAll(outage => StaleVerdicts.IsOfCutOffSide(causes, outage));
+        return isOfCutOffSide ? null : leave;
     }
 
     private static AbsentMember? FindLeave(LogFacts facts, int member)

@@ -47,13 +47,15 @@ internal sealed class OwnSideReturns(ClusterLog log)
         var theirs = _about.Of(outage.Member, from, TimeSpan.MaxValue)
             .FirstOf(found => found.Kind == LogEventKind.Joined && holders.Contains(found.Author));
 
-        // Their logs can end before the meeting.
-        var own = _by.Of(outage.Member, from, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
-            && (holders.Contains(found.Subject) || IsOfTheirSide(found.Subject)) && !IsFollowedByMiss(found));
-        return theirs?.At ?? own?.At;
+        // Their logs can end before the meeting. Only then does the word of its company count too.
+        var ended = holders.Max(holder => log.Members[holder].Last);
+        return theirs?.At ?? CompanyOf(outage).SelectMany(one => _by.Of(one, from, TimeSpan.MaxValue))
+            .Where(found => found.Kind == LogEventKind.Joined && (found.Author == outage.Member || found.At > ended))
+            .Where(join => (holders.Contains(join.Subject) || IsWithTheirSide(join)) && !IsFollowedByMiss(join))
+            .Min(join => (TimeSpan?)join.At);
 
-        bool IsOfTheirSide(int other) => other != outage.Member && Lists(outage.Member, other, outage.To)
-            && !holders.Exists(holder => Lists(holder, other, TimeSpan.MaxValue));
+        bool IsWithTheirSide(LogEvent join) => join.Subject != outage.Member && Lists(join.Author, join.Subject, from)
+            && !holders.Exists(holder => Lists(holder, join.Subject, TimeSpan.MaxValue));
 
         bool IsFollowedByMiss(LogEvent join) => _by.Of(join.Author, join.At + Spreading, join.At + Probing)
             .Any(found => found.Kind != LogEventKind.Joined && found.Subject == join.Subject);

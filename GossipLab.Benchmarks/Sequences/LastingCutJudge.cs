@@ -29,11 +29,12 @@ internal sealed class LastingCutJudge(ClusterDiagnosis diagnosis, List<PlayedFau
         }
 
         // Without probes, two primaries are the majority, and all others are cut off from it.
-        var blamed = diagnosis.Incidents.Except(diagnosis.Log.Program.ReportsProbes ? [] : partitions)
-            .SelectMany(incident => incident.Affected).Select(memberOf).Distinct()
+        var hasProbes = diagnosis.Log.Program.ReportsProbes;
+        var blamed = diagnosis.Incidents.Except(hasProbes ? [] : partitions).SelectMany(incident => incident.Affected)
+            .Concat(state.Absent.Where(_ => hasProbes).Select(one => one.Member)).Select(memberOf).Distinct()
             .Where(member => member >= 0 && !cut.Step.Members.Contains(member) && !WasJustStopped(member));
-        wrong.AddRange(blamed.Select(member => $"healthy, but in an open incident: {SequenceStep.NameOf(member)}"));
-        if (cut.Step.At < noticed && diagnosis.Log.Program.ReportsProbes)
+        wrong.AddRange(blamed.Select(member => $"healthy, but named: {SequenceStep.NameOf(member)}"));
+        if (cut.Step.At < noticed && hasProbes)
         {
             var unnamed = cut.Step.Members.Except(state.Absent.Select(one => memberOf(one.Member)));
             wrong.AddRange(unnamed.Select(member => $"cut off, but not named: {SequenceStep.NameOf(member)}"));
