@@ -461,10 +461,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member));
 
     // The logs know the members from the time before, and each that is not named was there at the last restart.
+    // One log alone has a gap while its author is down.
     private static bool AreAllAccountedFor(LogFacts facts, List<AbsentMember> absent)
     {
         var restarts = facts.Restarts.Where(start => !facts.Starts.BeginsLog(start)).ToList();
-        if (!facts.Authors.All(author => restarts.Exists(start => start.Author == author)))
+        if (facts.OnlyAuthor >= 0 || !facts.Authors.All(author => restarts.Exists(start => start.Author == author)))
         {
             return false;
         }

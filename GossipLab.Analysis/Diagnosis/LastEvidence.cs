@@ -100,8 +100,12 @@ internal static class LastEvidence
 
         var ongoing = incidents.FindAll(one => one.Period.Status == IncidentStatus.Ongoing);
         var lasting = FindLastingRefusals(facts, state.Absent).Where(refusal => ongoing.Count == 0
-            || (refusal.Owner is { } owner && !ongoing.Exists(one => one.Affected.Contains(owner))));
+            || (refusal.Owner is { } owner && IsUnnamed(owner)));
         return [.. lasting.Select(refusal => Describe(facts, refusal))];
+
+        // An id without a log can be the node that an incident names by its file.
+        bool IsUnnamed(int owner) =>
+            facts.Log.Members[owner].HasFile && !ongoing.Exists(one => one.Affected.Contains(owner));
     }
 
     /// <summary>Returns the members not yet known as down whose address refuses connections up to the end.</summary>

@@ -40,7 +40,7 @@ internal sealed class OwnSideReturns(ClusterLog log)
         return holders.Count > convinced.Count ? holders : [];
     }
 
-    /// <summary>Returns when the member of an outage first meets the side of some others; null if it never does.</summary>
+    /// <summary>Returns when a failed member first meets the side of some others; null if it never does.</summary>
     public TimeSpan? FindMeeting(LogOutage outage, List<int> holders)
     {
         var from = outage.End - Spreading;
