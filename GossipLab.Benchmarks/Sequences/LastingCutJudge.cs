@@ -30,7 +30,9 @@ internal sealed class LastingCutJudge(ClusterDiagnosis diagnosis, List<PlayedFau
 
         // Without probes, two primaries are the majority, and all others are cut off from it.
         var hasProbes = diagnosis.Log.Program.ReportsProbes;
-        var blamed = diagnosis.Incidents.Except(hasProbes ? [] : partitions).SelectMany(incident => incident.Affected)
+        var blamed = diagnosis.Incidents.Except(hasProbes ? [] : partitions)
+            .Where(incident => incident.Kind != FaultKind.FailoverBlocked) // The replica says so itself.
+            .SelectMany(incident => incident.Affected)
             .Concat(state.Absent.Where(_ => hasProbes).Select(one => one.Member)).Select(memberOf).Distinct()
             .Where(member => member >= 0 && !cut.Step.Members.Contains(member) && !WasJustStopped(member));
         wrong.AddRange(blamed.Select(member => $"healthy, but named: {SequenceStep.NameOf(member)}"));
