@@ -70,6 +70,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Whether the text says that further members may be down, which no line can show.</summary>
     public bool MayLackMembers { get; private init; }
 
+    /// <summary>The start of the text: whether the quorum is lost, and who is missing.</summary>
+    public string Headline { get; private init; } = "";
+
+    /// <summary>The rest of the text, with reasons and reservations; empty if there is none.</summary>
+    public string Details => Text[Headline.Length..].TrimStart();
+
+    /// <summary>Whether the text says that too few servers run to elect a leader.</summary>
+    public bool HasLostQuorum { get; private init; }
+
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
         var explained = causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
@@ -79,9 +88,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         List<AbsentMember> absent =
         [
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
+                    .Where(outage => !StaleVerdicts.IsOfCutOffSide(causes, outage)
+                        || explained.GetValueOrDefault(outage)?.Period is { Until: null })
                     .OrderBy(outage => !Onsets.HasCredibleWitness(facts, outage))
                     .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted))
-                    .Append(FindLeave(facts, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
+                    .Append(FindLeave(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
                 .OfType<AbsentMember>().Select(one => LastLines.Check(facts, one)),
         ];
 
@@ -91,7 +102,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
-        absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
+        absent.AddRange(FindEarlier(facts, absent));
         absent.AddRange(NewIdentities.FindOutside(facts).FindAll(one => absent.TrueForAll(
             other => other.Member != one.Member)));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
@@ -110,11 +121,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
-            .. facts.Authors.Except(away.Select(one => one.Member))
+            .. facts.Authors.Except(away.Select(one => one.Member)).Except(LastEvidence.FindEnded(facts, absent))
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
-        if (absent.Count > 0 && HaveAllReturned(facts))
+        var state = new EndState(facts.End, absent, text) { Headline = text };
+        if (absent.Count > 0 && HaveAllReturned(facts) && !AreAllAccountedFor(facts, absent))
         {
             text = $"{text} {Forgetting}.";
         }
@@ -131,19 +143,27 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         if (refusing.Length == 0 || facts.Log.IsFiltered)
         {
-            return new EndState(facts.End, absent, text);
+            return state with { Text = text };
         }
 
         text = $"{text} {LastLines.DescribeRefusal(facts, refusing)}";
         if (Recoveries.DescribeWait(facts, refusing, absent) is { } wait)
         {
-            return new EndState(facts.End, absent, $"{text} {wait}");
+            return state with { Text = $"{text} {wait}" };
         }
 
         var remarks = FindRemarks(facts, causes, absent, refusing);
         text = $"{text} {string.Join(' ', remarks)}";
-        return new EndState(facts.End, absent, text) { MayLackMembers = true };
+        return state with { Text = text, MayLackMembers = true };
     }
+
+    /// <summary>Returns the state with the loss of the quorum before all else.</summary>
+    internal EndState With(LostQuorum quorum) => this with
+    {
+        HasLostQuorum = true,
+        Headline = $"{quorum.Headline} {Headline}",
+        Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),
+    };
 
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
     internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
@@ -323,6 +343,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
     }
 
+    // A side that is cut off can go on to remove those that it misses.
+    private static AbsentMember? FindLeave(LogFacts facts, IReadOnlyList<LikelyCause> causes, int member)
+    {
+        var leave = FindLeave(facts, member);
+        var isOfCutOffSide = leave?.Kind == Absence.Removed
+            && DividedViews.LastingOf(facts, member) is [_, ..] verdicts
+            && verdicts.TrueForAll(outage => StaleVerdicts.IsOfCutOffSide(causes, outage));
+        return isOfCutOffSide ? null : leave;
+    }
+
     private static AbsentMember? FindLeave(LogFacts facts, int member)
     {
         var leaves = !facts.HasLeft(member) ? [] : facts.About(member).Reverse()
@@ -331,8 +361,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
         {
             [] => Absence.GoneFromSecondPool,
-            var own when own.TrueForAll(found => found.IsForced || LoneVerdicts.IsResultOfVerdict(facts, found)) =>
-                Absence.Removed,
+            var own when Removals.AreForced(facts, own) => Absence.Removed,
             _ => Absence.Left,
         };
         if (leaves is [.., var first])
@@ -367,13 +396,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     }
 
     // A member that is cut off tries all others, so its attempts alone do not count.
-    private static List<AbsentMember> FindEarlier(LogFacts facts, HashSet<int> absent)
+    private static List<AbsentMember> FindEarlier(LogFacts facts, List<AbsentMember> known)
     {
         if (facts.Log.Program.ReconnectsToAll)
         {
             return [];
         }
 
+        var absent = known.Select(one => one.Member).ToHashSet();
+        var cutOff = known.Where(one => one.Kind == Absence.Unreached).Select(one => one.Member).ToHashSet();
         var failed = facts.AllOutages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
             .Select(outage => outage.Member).ToList();
         var attempts = Enumerable.Range(0, facts.MemberCount).Except(absent).Except(failed)
@@ -383,7 +414,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         [
             .. from own in attempts
                let authors = own.Select(found => found.Author).ToHashSet()
-               where authors.Count > 1 || !authors.IsSubsetOf(missing)
+               where !authors.IsSubsetOf(authors.Count > 1 ? cutOff : missing)
                select new AbsentMember(own[0].Subject, Absence.FailedEarlier, new(own[^1].At, TimeBasis.Open)),
         ];
     }
@@ -428,6 +459,21 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Returns whether all authors have restarted, so that they know only the members they reach.</summary>
     internal static bool HaveAllReturned(LogFacts facts) =>
         facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member));
+
+    // The logs know the members from the time before, and each that is not named was there at the last restart.
+    // One log alone has a gap while its author is down.
+    private static bool AreAllAccountedFor(LogFacts facts, List<AbsentMember> absent)
+    {
+        var restarts = facts.Restarts.Where(start => !facts.Starts.BeginsLog(start)).ToList();
+        if (facts.OnlyAuthor >= 0 || !facts.Authors.All(author => restarts.Exists(start => start.Author == author)))
+        {
+            return false;
+        }
+
+        var since = restarts.Max(start => start.At) - MaxSilence;
+        return Enumerable.Range(0, facts.MemberCount).Except(absent.Select(one => one.Member))
+            .All(member => facts.About(member, since, facts.End).Any(found => found.Kind == LogEventKind.Joined));
+    }
 
     // A process that has to refute at its start was a member before.
     private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)

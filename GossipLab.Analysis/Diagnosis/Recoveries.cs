@@ -50,7 +50,7 @@ internal static class Recoveries
             .Where(member => LoneRefusals.FindLasting(facts, member) is null).ToList();
 
         // A node that has ended cannot clear its flag when the others do.
-        var running = present.Except(LastEvidence.FindRefusing(facts)).ToList();
+        var running = present.Except(LastEvidence.FindRefusing(facts)).Where(one => !MayHaveEnded(facts, one)).ToList();
         return
         [
             .. from outage in facts.AllOutages.Reverse().DistinctBy(one => one.Member).Take(MaxOutages)
@@ -134,6 +134,11 @@ internal static class Recoveries
     public static bool IsUncleared(LogFacts facts, LogOutage outage) => !outage.IsOpen
         && facts.About(outage.Member, outage.End, outage.End).Any(found => found.IsInferred);
 
+    // Its log has no id, and ends before the lasting failure of a node whose log is not known.
+    private static bool MayHaveEnded(LogFacts facts, int member) => facts.Log.Members[member].IsAnonymous
+        && facts.AllOutages.Any(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile
+            && outage.From > facts.Log.Members[member].Last + Moment);
+
     private static bool WaitsForFlag(LogFacts facts, int member, List<AbsentMember> flagged) =>
         flagged.Exists(one => HoldsFlag(facts, member, one.Member))
         && facts.By(member).LastOf(MajorityLosses.IsRefusal)?.Kind == LogEventKind.Unavailable;
@@ -174,6 +179,17 @@ internal static class Recoveries
         var last = facts.By(outage.Member, outage.To, facts.End).LastOf(found => found.Kind
             is LogEventKind.Resumed or LogEventKind.LostMajority or LogEventKind.Stopped or LogEventKind.Crashed
             || (found is { Kind: LogEventKind.Joined, IsInferred: false } && facts.End - found.At <= Spreading));
-        return last?.Kind is LogEventKind.Resumed or LogEventKind.Joined ? last?.At : null;
+        return last switch
+        {
+            { Kind: LogEventKind.Joined } join => join.At,
+            { Kind: LogEventKind.Resumed } start when !WasCutOff(start) => start.At,
+            _ => null,
+        };
+
+        // It had lost the majority while those that flag it had one. A start does not end that.
+        bool WasCutOff(LogEvent start) => outage.First.Kind != LogEventKind.Unheard
+            && facts.By(outage.Member, outage.From - Spreading, start.At)
+                .LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found))
+                ?.Kind == LogEventKind.LostMajority;
     }
 }

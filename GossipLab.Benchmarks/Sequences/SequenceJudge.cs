@@ -53,11 +53,13 @@ internal sealed class SequenceJudge
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
         wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
+        wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
         if (!_excerpt.IsComplete)
         {
             return wrong;
         }
 
+        wrong.AddRange(new LastingCutJudge(Diagnosis, _faults, MemberOf).FindWrong(_end - _notice));
         var lasting = Noticeable.Where(fault => fault is { Until: null, Step.IsCut: false }).ToList();
         if (Diagnosis.State?.MayLackMembers != true)
         {
