@@ -226,6 +226,7 @@ public sealed class CaptionJudge
         Add(@"^(?:A client sets|Clients set) -?\d+ at n\d+(?: and -?\d+ at n\d+)*", _ => IsSetRecent());
         Add($"{Node} is killed", n => !Process(n[0]).IsUp);
         Add($"{Count} nodes are killed", n => Cluster.NodeCount - Up.Count() >= n[0]);
+        Add($@"{Count} nodes restart\. Their messages were only in memory", n => Up.Count() >= n[0]);
         Add($"{Count} nodes (?:start|restart)", n => Up.Count() >= n[0]);
         Add($"{Node} is paused", n => Process(n[0]) is { IsUp: true, IsPaused: true });
         Add($@"{Node} (?:starts|restarts with .*? disk)\. It has {Count} and asks n\d+ to let it join",

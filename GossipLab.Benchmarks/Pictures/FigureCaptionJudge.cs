@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Aggregates;
 using GossipLab.Simulation.Scenarios;
@@ -55,6 +56,8 @@ internal sealed class FigureCaptionJudge
 
     private List<int> StalePeers => [.. _seen.Up.SelectMany(_seen.PeersOf).Where(peer => !_seen.IsUp(peer)).Distinct()];
 
+    private int Epoch => _run.Cluster.Aggregate?.Epoch ?? 0;
+
     private MassBalance Balance => _run.Cluster.Balance() ?? default;
 
     /// <summary>Returns the first claim that is false now, or null.</summary>
@@ -92,6 +95,13 @@ internal sealed class FigureCaptionJudge
     private bool Agree(int nodes, string number) =>
         _seen.Up.Count == nodes && _seen.Estimates.Count == nodes && IsRange(number, number);
 
+    private bool IsFewRoundsOld(Instant at) => _run.Cluster.Now - at <= 5 * _run.Options.Rounds.Interval;
+
+    // All nodes of the scenario begin the first epoch, unless a command comes before that.
+    private bool MayHaveMissedStart(int node) => Epoch == 0
+        ? node >= _run.Options.Nodes || Past.Any(timed => timed.At == Instant.Zero)
+        : _seen.StateOf(node) is var state && (state.Start.Weight == 0 || state.Epoch < Epoch);
+
     private void AddEstimates()
     {
         Add($"^{Count} of {Count} within 1 % of the truth$", parts => IsShare(
@@ -119,12 +129,17 @@ internal sealed class FigureCaptionJudge
     {
         Add("The share that it held is lost", _ => Past.Any(timed => timed.Command is KillNode));
         Add("The exchanges have changed the sum", _ => Balance.Unexplained != default);
-        Add("A running node missed the start of this computation",
-            _ => States.Exists(state => state.Start.Weight == 0 || state.Epoch < _run.Cluster.Aggregate?.Epoch));
-        Add("A stopped node took part in this computation", _ => Balance.Start.WeightValue > States.Count
-            && Past.Any(timed => timed.Command is KillNode or RestartNode or LeaveNode));
-        Add("Lost messages took their shares with them",
-            _ => Balance.Lost != default && _run.Cluster.Counters.Lost > 0);
+        Add("A running node missed the start of this computation", _ => _seen.Up.Exists(MayHaveMissedStart));
+        Add("A stopped node took part in this computation", _ => _seen.Up.Count < _run.Cluster.NodeCount
+            && Balance.Start.WeightValue > States.Count(state => state.Start.Weight > 0 && state.Epoch == Epoch));
+        Add("This computation has the old value of a restarted node", _ => Past.Any(timed =>
+            timed.Command is RestartNode { Node.Index: var node } && _seen.IsUp(node)
+            && _seen.StateOf(node) is var state && (state.Start.Weight == 0 || state.Epoch < Epoch)));
+        Add("Lost shares have moved the result", _ => Balance.Lost != default);
+        Add("A value has just changed",
+            _ => Past.Any(timed => timed.Command is SetValue && IsFewRoundsOld(timed.At)));
+        Add("A new epoch has just begun",
+            _ => _run.Cluster.Aggregate is { Epoch: > 0 } census && IsFewRoundsOld(census.EpochBeganAt));
         Add("Sum and weight fell alike, and only their ratio counts", _ => Balance.Lost.Weight > 0
             && Math.Abs(RatioOf(Balance.Lost) / RatioOf(Balance.Start) - 1) < 0.025);
         Add("Little weight is left, so a change counts many times",

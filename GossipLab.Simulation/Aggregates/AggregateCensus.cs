@@ -18,6 +18,9 @@ public sealed class AggregateCensus
 
     // Null for a node that does not run, or has not reported yet.
     private List<AggregateState?> _nodes;
+
+    // The last state with which each node took part in an epoch. It outlives the node's process.
+    private List<AggregateState?> _parts;
     private Int128 _inputs;
     private MassBalance _books;
     private long _writes;
@@ -29,6 +32,7 @@ public sealed class AggregateCensus
     internal AggregateCensus(int nodes, AggregateFunction function)
     {
         _nodes = [.. new AggregateState?[nodes]];
+        _parts = [.. _nodes];
         Function = function;
     }
 
@@ -85,11 +89,16 @@ public sealed class AggregateCensus
     /// <param name="node">The node.</param>
     public double? EstimateOf(NodeId node) => StateOf(node)?.EstimateOf(Function);
 
+    /// <summary>Returns the value that a process of a node has put into the newest epoch; null if none has.</summary>
+    internal long? ValuePutInBy(NodeId node) =>
+        _parts[node.Index] is { } part && part.Epoch == Epoch ? part.Input : null;
+
     /// <summary>Returns an independent copy of the census.</summary>
     internal AggregateCensus Copy()
     {
         var copy = (AggregateCensus)MemberwiseClone();
         copy._nodes = [.. _nodes];
+        copy._parts = [.. _parts];
         return copy;
     }
 
@@ -135,6 +144,10 @@ public sealed class AggregateCensus
             Held = _books.Held + after.Held - before.Held,
         };
         Replace(node, state);
+        if (state.Start.Weight > 0)
+        {
+            _parts[node] = state;
+        }
     }
 
     /// <summary>Makes room for a node that was added. It counts from its first report on.</summary>
@@ -143,6 +156,7 @@ public sealed class AggregateCensus
         if (node == NodeCount)
         {
             _nodes.Add(null);
+            _parts.Add(null);
         }
     }
 

@@ -38,8 +38,10 @@ internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph
                 MachineFaultKind.Paused => "paused",
                 _ => "slow",
             };
-            Summary.AddCause(
-                $"{node} was {state} from {CausePhrases.Time(period.From)}{CausePhrases.Until(period.Until)}");
+            var time = CausePhrases.Time(period.From);
+            Summary.AddCause(period.From == period.Until
+                ? $"{node} was {state} for an instant at {time}"
+                : $"{node} was {state} from {time}{CausePhrases.Until(period.Until)}");
             AddFault(effect, period.Command);
         }
     }

@@ -66,8 +66,8 @@ internal sealed class BroadcastSummary(NodeId node)
     private static string CutOffWith(int others) => others switch
     {
         0 => "was cut off",
-        1 => "was cut off together with one other node",
-        _ => $"was cut off together with {Number(others)} other nodes",
+        1 => "was cut off, on a branch with one other node",
+        _ => $"was cut off, on a branch with {Number(others)} other nodes",
     };
 
     private IEnumerable<string> DescribeWay()

@@ -21,8 +21,8 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     // For this many rounds, the age of an epoch is the first reason for an estimate that is off.
     private const int EarlyRounds = 8;
 
-    // A rule that changes the sum by less has only rounded.
-    private const double MaxRounding = 1e-6;
+    // A bias below this share of the truth is not given as a number.
+    private const double MinShift = 0.000_5;
 
     private readonly NodeId _node = inquiry.Question.Node;
     private readonly List<string> _summary = [];
@@ -30,13 +30,19 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
     private readonly CauseNode _root = graph.Add(null, new CauseNode
     {
-        Form = CauseForm.Effect, Key = "estimate", Text = TextOf(inquiry.Question.Node, census), At = inquiry.At,
-        Node = inquiry.Question.Node,
+        Form = CauseForm.Effect, Key = "estimate", Text = DescribeState(inquiry.Question.Node, census),
+        At = inquiry.At, Node = inquiry.Question.Node,
     }, null);
 
+    private IEnumerable<NodeId> Nodes => Enumerable.Range(0, census.NodeCount).Select(index => new NodeId(index));
+
     /// <summary>Returns the state that a question is about; see <see cref="QuestionSubject.Of"/>.</summary>
-    public static string DescribeState(NodeId node, AggregateCensus census) => census.IsClose(census.StateOf(node))
-        ? $"the estimate of {node} is within 1 % of the truth" : $"{node} has no estimate within 1 % of the truth";
+    public static string DescribeState(NodeId node, AggregateCensus census) => census.EstimateOf(node) switch
+    {
+        _ when census.StateOf(node) is null => $"{node} is not running",
+        { } estimate => $"{node} estimates {Amount(estimate)}, and the truth is {Amount(census.Truth ?? 0)}",
+        _ => $"{node} has no estimate: it holds no share of the sum",
+    };
 
     /// <summary>Returns why the node of the question has its estimate.</summary>
     public CauseGraph Explain(EpochHistories epochs)
@@ -47,7 +53,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 AddCommands(FaultsOf(MachineFaultKind.Down, inquiry.At).Where(fault => fault.Node == _node));
                 break;
             case { Epoch: < 0 }:
-                _summary.Add($"{_node} has started late, and no message has told it of the running epoch");
+                _summary.Add($"{_node} has started anew, and no message has told it of the running epoch");
                 AddCommands(FindStarts([_node]));
                 break;
             case { } state:
@@ -57,13 +63,6 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
         return graph.Graph() with { Summary = _summary, Trials = _trials, Related = [] };
     }
-
-    private static string TextOf(NodeId node, AggregateCensus census) => census.EstimateOf(node) switch
-    {
-        _ when census.StateOf(node) is null => $"{node} is not running",
-        { } estimate => $"{node} estimates {Amount(estimate)}, and the truth is {Amount(census.Truth ?? 0)}",
-        _ => $"{node} has no estimate: it holds no share of the sum",
-    };
 
     private static string ListOf(IEnumerable<NodeId> nodes) =>
         ItemPhrases.List([.. nodes.Distinct().Select(node => node.ToString())]);
@@ -83,6 +82,11 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
             _ => $"{messages} to an address without a node",
         };
     }
+
+    private static string DescribeLostMass(MassBalance balance) => balance.Lost.Weight == 0
+        ? $", which has changed the sum by {Amount(-balance.Lost.SumValue)}"
+        : $": {Amount(balance.Lost.SumValue)} of the sum of {Amount(balance.Start.SumValue)}, and "
+            + $"{Amount(balance.Lost.WeightValue)} of the weight of {Amount(balance.Start.WeightValue)}";
 
     private void ExplainEpoch(AggregateState state, EpochHistory epoch)
     {
@@ -104,13 +108,14 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
         AddStalls(epoch);
         AddChanges(epoch, isNewest);
-        AddStops(epoch);
-        AddLateNodes(state.Epoch);
-        AddLosses(epoch);
         if (isNewest)
         {
-            AddBalance(inquiry.Cluster.Balance().GetValueOrDefault());
+            AddBiases(epoch);
             AddDissent();
+        }
+        else if (ListLosses(epoch) is { Length: > 0 } losses)
+        {
+            _summary.Add($"that epoch has lost {losses}");
         }
 
         AddRatio(state);
@@ -159,99 +164,116 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         }
     }
 
-    private void AddStops(EpochHistory epoch)
+    private void AddBiases(EpochHistory epoch)
     {
-        if (epoch.Stops.Count == 0)
+        var balance = inquiry.Cluster.Balance().GetValueOrDefault();
+        var biases = EstimateBias.Of(census, balance);
+        var losses = ListLosses(epoch);
+        foreach (var bias in biases)
         {
-            return;
+            var cause = bias.Source switch
+            {
+                BiasSource.OldValue => AddOldValues(bias.Nodes, epoch),
+                BiasSource.StoppedNode => $"{ListOf(bias.Nodes)} took part in this epoch, but the truth counts only "
+                    + "running nodes",
+                BiasSource.MissingNode => AddMissing(bias.Nodes),
+                BiasSource.Loss => $"this epoch has lost {losses}{DescribeLostMass(balance)}",
+                BiasSource.Duplication => "the network has delivered messages twice",
+                _ => AddRule(balance),
+            };
+            _summary.Add(cause);
+            _summary.AddRange(DescribeShift(bias));
         }
 
-        var nodes = epoch.Stops.Select(stop => stop.Stamp.Node).Distinct().ToList();
-        _summary.Add($"{ListOf(nodes)} stopped, and took along what {(nodes.Count == 1 ? "it" : "they")} held");
-        var down = nodes.FindAll(node => census.StateOf(node) is null);
-        if (down.Count > 0)
+        if (losses.Length > 0 && !biases.Any(bias => bias.Source == BiasSource.Loss))
         {
-            _summary.Add($"the truth no longer counts {ListOf(down)}, but what {(down.Count == 1 ? "it" : "they")} "
-                + "had passed on stays in the estimates of this epoch");
+            _summary.Add($"this epoch has lost {losses}, but nothing of its sum");
         }
+    }
+
+    // While nodes still enter the epoch its sum is not complete, and in a partition each side has its own result.
+    private IEnumerable<string> DescribeShift(EstimateBias bias)
+    {
+        var isEntering = Nodes.Any(node => census.StateOf(node) is { Start.Weight: var weight } state && weight > 0
+            && state.Epoch < census.Epoch);
+        if (isEntering || inquiry.Cluster.Network.Partitions.Count > 0 || !double.IsFinite(bias.Shift))
+        {
+            return [];
+        }
+
+        var isSmall = Math.Abs(bias.Shift) < MinShift * Math.Abs(census.Truth ?? 0) || bias.Shift == 0;
+        return bias switch
+        {
+            { Source: BiasSource.Loss } when isSmall => ["both fell alike, so that hardly moves the result"],
+            _ when isSmall => ["that hardly moves the result"],
+            { Shift: > 0 } => [$"that raises the result by {Amount(bias.Shift)}"],
+            _ => [$"that lowers the result by {Amount(-bias.Shift)}"],
+        };
+    }
+
+    private string AddOldValues(IReadOnlyList<NodeId> nodes, EpochHistory epoch)
+    {
+        AddCommands(inquiry.Record.Commands.Where(entry => entry.Command is SetValue { IsOfLoad: false } set
+            && nodes.Contains(set.Node) && entry.Stamp.At >= epoch.BeganAt).Reverse());
+        AddCommands(FindStarts(nodes));
+        return nodes is [var only]
+            ? $"{only} has restarted, so this epoch keeps its old value of {Number(census.ValuePutInBy(only) ?? 0)} in "
+                + $"place of {Number(census.StateOf(only)?.Input ?? 0)}"
+            : $"{ListOf(nodes)} have restarted, so this epoch keeps their old values in place of the new ones";
+    }
+
+    private string AddMissing(IReadOnlyList<NodeId> nodes)
+    {
+        var late = nodes.Where(node => census.StateOf(node)?.Start.Weight == 0).ToList();
+        AddCommands(FindStarts(late));
+        AddCommands(inquiry.Record.Commands.Where(entry => entry.Command is SetValue { IsOfLoad: false } set
+            && late.Contains(set.Node) && entry.Stamp.At >= census.EpochBeganAt).Reverse());
+        var (values, have) = nodes.Count == 1 ? ("its value", "has") : ("their values", "have");
+        return late.Count == nodes.Count
+            ? $"{ListOf(nodes)} started too late to put {values} into this epoch"
+            : $"{ListOf(nodes)} {have} not put {values} into this epoch so far";
+    }
+
+    private string AddRule(MassBalance balance)
+    {
+        graph.AddLeaf(_root, CauseForm.Setting, "the rule of the exchange does not keep the sum");
+        var rest = balance.Unexplained.SumValue;
+        var change = rest < 0 ? $"taken {Amount(-rest)} from" : $"added {Amount(rest)} to";
+        return $"exchanges that overlapped or broke off have {change} the sum of {Amount(balance.Start.SumValue)}";
+    }
+
+    // Enters the causes of the losses into the graph, and returns the losses as a list; empty if there are none.
+    private string ListLosses(EpochHistory epoch)
+    {
+        var stopped = epoch.Stops.Select(stop => stop.Stamp.Node).Distinct().ToList();
+        var held = stopped.Count == 0 ? [] : new[] { $"what {ListOf(stopped)} held" };
+        var messages = epoch.Losses.GroupBy(lost => lost.Reason)
+            .Select(alike => (Reason: alike.Key, Count: alike.Sum(lost => lost.Count)))
+            .OrderByDescending(alike => alike.Count).Select(alike => DescribeLoss(alike.Reason, alike.Count));
 
         // The end of a process that leaves is no command of the scenario.
         AddCommands(epoch.Stops.Select(stop =>
             graph.MachineFaultHistory.Find(stop.Stamp.Node, MachineFaultKind.Down, stop.Stamp.At)?.Command ?? stop));
-    }
-
-    private void AddLateNodes(int epoch)
-    {
-        var late = Enumerable.Range(0, census.NodeCount).Select(index => new NodeId(index))
-            .Where(node => census.StateOf(node) is { Start.Weight: var weight } state && weight == 0
-                && state.Epoch <= epoch)
-            .ToList();
-        if (late.Count > 0)
-        {
-            var verb = late.Count == 1 ? "puts its value" : "put their values";
-            _summary.Add($"{ListOf(late)} started late, and {verb} only into a later epoch");
-            AddCommands(FindStarts(late));
-        }
-    }
-
-    private void AddLosses(EpochHistory epoch)
-    {
-        var byReason = epoch.Losses.GroupBy(lost => lost.Reason)
-            .Select(alike => (Reason: alike.Key, Count: alike.Sum(lost => lost.Count)))
-            .OrderByDescending(alike => alike.Count).ToList();
-        if (byReason.Count == 0)
-        {
-            return;
-        }
-
-        var parts = byReason.ConvertAll(alike => DescribeLoss(alike.Reason, alike.Count));
-        _summary.Add($"this epoch has lost {ItemPhrases.List(parts)}");
         var commands = epoch.Losses
             .ToLookup(lost => graph.FindObstacle(lost.First, long.MaxValue, inquiry.At)?.Command);
         AddCommands(commands.Select(alike => alike.Key).OfType<TraceEntry>());
-        var loss = inquiry.Scenario.Network.Loss;
-        if (loss != Ratio.Zero && commands[null].Any(lost => lost.Reason == LossReason.Network))
+        var network = inquiry.Scenario.Network;
+        if (!network.Loss.IsZero && commands[null].Any(lost => lost.Reason == LossReason.Network))
         {
-            graph.AddLeaf(_root, CauseForm.Setting, $"the network began with a loss of {Amount(100 * loss.Value)} %");
+            graph.AddLeaf(
+                _root, CauseForm.Setting, $"the network began with a loss of {Amount(100 * network.Loss.Value)} %");
             _trials.Add(new RunChange("if the network had begun without loss")
             {
-                Network = inquiry.Scenario.Network with { Loss = Ratio.Zero },
+                Network = network with { Loss = Ratio.Zero },
             });
         }
-    }
 
-    private void AddBalance(MassBalance balance)
-    {
-        if (balance.Lost.Weight != 0)
-        {
-            _summary.Add($"in all, {Amount(balance.Lost.SumValue)} of the sum of {Amount(balance.Start.SumValue)} and "
-                + $"{Amount(balance.Lost.WeightValue)} of the weight of {Amount(balance.Start.WeightValue)} are lost, "
-                + "which moves the result unless both fall alike");
-        }
-        else if (balance.Lost.Sum != 0)
-        {
-            _summary.Add($"the losses have changed the sum by {Amount(-balance.Lost.SumValue)}");
-        }
-
-        if (balance.Duplicated != default)
-        {
-            _summary.Add($"duplicated messages have added {Amount(balance.Duplicated.SumValue)} to the sum");
-        }
-
-        var rest = balance.Unexplained.SumValue;
-        if (Math.Abs(rest) > MaxRounding)
-        {
-            var change = rest < 0 ? $"taken {Amount(-rest)} from" : $"added {Amount(rest)} to";
-            _summary.Add($"the rule of the exchange has {change} the sum of {Amount(balance.Start.SumValue)}: it does "
-                + "not keep the sum if exchanges overlap or break off");
-            graph.AddLeaf(_root, CauseForm.Setting, "the rule of the exchange does not keep the sum");
-        }
+        return ItemPhrases.List([.. held, .. messages]);
     }
 
     private void AddDissent()
     {
-        var estimates = Enumerable.Range(0, census.NodeCount).Select(index => census.StateOf(new NodeId(index)))
-            .Where(state => state?.Epoch == census.Epoch).Select(state => state?.EstimateOf(census.Function))
+        var estimates = Nodes.Where(node => census.StateOf(node)?.Epoch == census.Epoch).Select(census.EstimateOf)
             .OfType<double>().ToList();
         if (estimates.Count == 0)
         {

@@ -28,6 +28,7 @@ internal static class WhyText
     public const string WhatIf = "What would have changed it";
     public const string Prevents = "Prevents it";
     public const string ChangesItsWay = "Changes when or how the message gets there";
+    public const string ChangesNumbers = "Changes the estimate or the truth";
     public const string Moves = "Only moves it to another time";
     public const string Verified = "verified by re-run";
     public const string Branch = "Open as branch";
@@ -139,6 +140,7 @@ internal static class WhyText
     {
         false => Moves,
         true when run.Question.Kind == CauseQuestionKind.Delivery => ChangesItsWay,
+        true when run.Question.Kind == CauseQuestionKind.Estimate => ChangesNumbers,
         true => Prevents,
     };
 
@@ -151,7 +153,12 @@ internal static class WhyText
         }
 
         var flips = Numbers.Of(run.Results.Count(result => result.Prevents));
-        var effect = run.Question.Kind == CauseQuestionKind.Delivery ? "changed its time or way" : "prevented it";
+        var effect = run.Question.Kind switch
+        {
+            CauseQuestionKind.Delivery => "changed its time or way",
+            CauseQuestionKind.Estimate => "changed the numbers",
+            _ => "prevented it",
+        };
         return Tried(Numbers.Of(run.Results.Count), Numbers.Of(run.Candidates), flips, effect);
     }
 

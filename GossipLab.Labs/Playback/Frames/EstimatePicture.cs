@@ -28,6 +28,9 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
     private const double MaxEnlargedError = 0.12;
     private const int SettledRounds = 2;
 
+    // Estimates of earlier rounds stretch the chart only up to this multiple of the truth.
+    private const double MaxPeak = 4;
+
     // The errors, as shares of the truth, above which the color takes its first, second and third step.
     private static readonly double[] Steps = [AggregateCensus.Tolerance, 0.05, 0.25];
 
@@ -69,7 +72,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         mark with { Fill = (byte)(mark.Fill & NodeMark.ShutDown | FillOf(node)) };
 
     // The estimates of a count begin between 1 and billions, and would leave no room for the truth.
-    private static (double Low, double High) RangeOf(List<EstimateSummary> shown)
+    private static (double Low, double High) RangeOf(List<EstimateSummary> shown, List<EstimateSummary> recent)
     {
         var highestTruth = shown.Max(summary => summary.Truth) ?? 1;
         if (shown[^1].Function == AggregateFunction.Count)
@@ -77,12 +80,16 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
             return (0, 2 * highestTruth);
         }
 
-        var low = Math.Min(shown.Min(summary => summary.Truth) ?? 0, shown.Min(summary => summary.Lowest) ?? 0);
-        var high = Math.Max(highestTruth, shown.Max(summary => summary.Highest) ?? 0);
+        // An old peak leaves the chart, or it would flatten all that follows it.
+        var reach = MaxPeak * shown.Max(summary => Math.Abs(summary.Truth ?? 0));
+        var past = shown.SelectMany(summary => new[] { summary.Truth, summary.Lowest, summary.Highest })
+            .OfType<double>().Select(number => Math.Clamp(number, -reach, reach));
+        var numbers = recent.SelectMany(summary => new[] { summary.Lowest, summary.Highest }).OfType<double>()
+            .Concat(past).ToList();
 
         // Round ends do not move with every sample. With the origin, a tiny difference does not look large.
-        low = Math.Min(0, low);
-        high = Math.Max(0, high);
+        var low = numbers.Append(0).Min();
+        var high = numbers.Append(0).Max();
         var unit = Math.Pow(10, Math.Floor(Math.Log10(Math.Max(1, high - low)))) / 2;
         return (Math.Floor(low / unit) * unit, Math.Max(low + 1, Math.Ceiling(high / unit) * unit));
     }
@@ -197,9 +204,10 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         var to = new[] { from + rounds * recorder.Round, now.At }.Max();
         var samples = recorder.Samples.Add(now);
         var shown = samples.Select(sample => sample.Summary).ToList();
-        var recent = samples.Where(sample => now.At - sample.At <= SettledRounds * recorder.Round);
-        var enlarged = EnlargedRangeOf(shown, [.. recent.Select(sample => sample.Summary)], balance);
-        var (low, high) = enlarged ?? RangeOf(shown);
+        var recent = samples.Where(sample => now.At - sample.At <= SettledRounds * recorder.Round)
+            .Select(sample => sample.Summary).ToList();
+        var enlarged = EnlargedRangeOf(shown, recent, balance);
+        var (low, high) = enlarged ?? RangeOf(shown, recent);
         var isSampled = now.Lines.Count < Census.NodeCount;
         var what = Census.Function == AggregateFunction.Count ? "Estimated count" : "Estimated average";
         var truth = now.Summary.Truth;

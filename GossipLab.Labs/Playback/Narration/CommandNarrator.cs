@@ -9,8 +9,8 @@ namespace GossipLab.Labs.Playback.Narration;
 /// <summary>Tells the commands that write no data. Kills, starts or restarts at once share a sentence.</summary>
 internal sealed class CommandNarrator(IClusterFacts facts)
 {
-    // A join that changes nothing has no remark that would replace it.
-    private static readonly TimeSpan MaxAgeOfJoin = TimeSpan.FromSeconds(3);
+    // No remark replaces that of a join that changes nothing, or that of a restart in a broadcast.
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(3);
 
     private (ProcessChange Kind, int Remark, int Count) _repeated;
 
@@ -46,9 +46,14 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         if (change != ProcessChange.None && _repeated.Kind == change
             && log.Last is { } last && last.Number == _repeated.Remark && log.HasJustSaid(last.Topic, at))
         {
-            var isAboutOne = change == ProcessChange.Restart
-                || (DetailOfFigure(command, node) is not null && facts.Broadcast is null);
-            SayTogether(change, sentence.Lead[0].Tone, isAboutOne ? "" : sentence.Detail, log);
+            var shared = (change, facts.Broadcast) switch
+            {
+                (ProcessChange.Restart, not null) => "Their messages were only in memory.",
+                (ProcessChange.Restart, null) => "",
+                (_, null) when DetailOfFigure(command, node) is not null => "",
+                _ => sentence.Detail,
+            };
+            SayTogether(at, change, sentence with { Detail = shared }, log);
             return;
         }
 
@@ -57,9 +62,9 @@ internal sealed class CommandNarrator(IClusterFacts facts)
             sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
         }
 
-        if (command is JoinNode)
+        if (command is JoinNode || IsRestartInBroadcast(change))
         {
-            condition = condition.And(later => later.Now - at <= MaxAgeOfJoin);
+            condition = condition.And(later => later.Now - at <= MaxAge);
         }
 
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
@@ -93,7 +98,10 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         _ => ProcessChange.None,
     };
 
-    private void SayTogether(ProcessChange change, Tone tone, string detail, RemarkLog log)
+    private bool IsRestartInBroadcast(ProcessChange change) =>
+        change == ProcessChange.Restart && facts.Broadcast is not null;
+
+    private void SayTogether(Instant at, ProcessChange change, StageSentence ofOne, RemarkLog log)
     {
         _repeated.Count++;
         var count = Quantity.Of(_repeated.Count, "node");
@@ -105,7 +113,12 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         };
         var undone = RemarkCondition.Until(
             later => change == ProcessChange.Kill ? later is RestartNode : later is KillNode);
-        log.Amend(new StageSentence($"{count} {verb}.", tone, detail), undone, $"{action} {count}");
+        if (IsRestartInBroadcast(change))
+        {
+            undone = undone.And(later => later.Now - at <= MaxAge);
+        }
+
+        log.Amend(new StageSentence($"{count} {verb}.", ofOne.Lead[0].Tone, ofOne.Detail), undone, $"{action} {count}");
     }
 
     private string? DetailOfConnections(ClusterCommand command) => command switch

@@ -24,6 +24,9 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
     // Estimates that have not changed for this many rounds will not come closer.
     private const int MaxStillRounds = 3;
 
+    // For this many rounds, a set or a new epoch explains estimates that differ.
+    private const int EarlyRounds = 4;
+
     // Two lost shares are alike if they differ by at most this part of one.
     private const double MaxShareDifference = 0.02;
 
@@ -35,6 +38,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
 
     private Instant _checkAt;
     private Instant _changedAt;
+    private Instant? _setAt;
     private string _checked = "";
     private string _ending = "";
     private int _epoch;
@@ -63,6 +67,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         {
             case SetValue set:
                 _sent = 0;
+                _setAt = at;
                 var takesPart = run.Aggregate?.StateOf(set.Node)?.Start.Weight > 0;
                 var sentence = new StageSentence(
                     Invariant($"A client sets the own value of {set.Node} to {set.Value}."), Tone.Plain,
@@ -169,7 +174,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         {
             null => DescribeDissent(estimates),
             var agreed when agreed == truth => DescribeHarmlessLoss(),
-            _ => DescribeBooks(),
+            _ => DescribeLargestBias(),
         };
         var detail = $"The truth is {truth}. {reason}".TrimEnd();
         return new(new(LeadOf(estimates), Tone.Plain, detail), detail);
@@ -184,7 +189,14 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
             return "Little weight is left, so a change counts many times.";
         }
 
-        return run.PartitionSides.Any() ? "The network is partitioned." : "";
+        var beganAt = run.Aggregate?.EpochBeganAt ?? Instant.Zero;
+        return estimates switch
+        {
+            _ when run.PartitionSides.Any() => "The network is partitioned.",
+            _ when _setAt >= beganAt && run.Now - _setAt <= EarlyRounds * round => "A value has just changed.",
+            { Epoch: > 0 } when run.Now - beganAt <= EarlyRounds * round => "A new epoch has just begun.",
+            _ => "",
+        };
     }
 
     // Without this, a bar that shows a loss would contradict estimates that are right.
@@ -201,24 +213,21 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         return isAlike ? "Sum and weight fell alike, and only their ratio counts." : "";
     }
 
-    // Each of these makes the sum or the weight differ from that of the running nodes. The first one is named.
-    private string DescribeBooks()
+    private string DescribeLargestBias()
     {
         if (run is not { Aggregate: { } census, Balance: { } balance })
         {
             return "";
         }
 
-        var states = Enumerable.Range(0, census.NodeCount).Select(index => census.StateOf(new NodeId(index)))
-            .OfType<AggregateState>().ToList();
-        var counted = states.Count(state => state.Epoch == census.Epoch && state.Start.Weight > 0);
-        return balance switch
+        return EstimateBias.Of(census, balance).Select(bias => (BiasSource?)bias.Source).FirstOrDefault() switch
         {
-            _ when balance.Unexplained != default => "The exchanges have changed the sum.",
-            _ when counted < states.Count => "A running node missed the start of this computation.",
-            { Start.WeightValue: var weight } when weight > counted => "A stopped node took part in this computation.",
-            _ when balance.Lost != default => "Lost messages took their shares with them.",
-            _ when balance.Duplicated != default => "Duplicated messages were counted twice.",
+            BiasSource.OldValue => "This computation has the old value of a restarted node.",
+            BiasSource.StoppedNode => "A stopped node took part in this computation.",
+            BiasSource.MissingNode => "A running node missed the start of this computation.",
+            BiasSource.Loss => "Lost shares have moved the result.",
+            BiasSource.Duplication => "Duplicated messages were counted twice.",
+            BiasSource.Exchange => "The exchanges have changed the sum.",
             _ => "",
         };
     }

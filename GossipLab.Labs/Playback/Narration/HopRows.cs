@@ -23,10 +23,14 @@ public sealed class HopRows
     {
         Author = author;
         _places = places;
+        Placed = places.Count(place => place.Row >= 0);
     }
 
     /// <summary>The node in the first row.</summary>
     public NodeId Author { get; }
+
+    /// <summary>Number of nodes that have a row.</summary>
+    public int Placed { get; }
 
     /// <summary>The number of the message whose hops are the rows; 0 if they are distances.</summary>
     public int Message { get; private init; }

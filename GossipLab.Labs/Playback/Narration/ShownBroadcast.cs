@@ -40,6 +40,9 @@ public enum BroadcastRole
 /// <param name="cluster">Returns the cluster, whose payload is a broadcast.</param>
 public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
 {
+    // The rows of an earlier message are kept only if they have this share of the nodes that links reach now.
+    private const double MinPlacedShare = 0.75;
+
     // A message of a load is shown for at least the first time. After the second it gives way though it is not done.
     private static readonly TimeSpan MinShown = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxShown = TimeSpan.FromSeconds(10);
@@ -308,6 +311,12 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         if (Rows?.Author != message.Author)
         {
             Rows = HopRows.ByDistance(Links, message.Author);
+        }
+        else if (Rows.Placed < MinPlacedShare * Census.Running
+            && HopRows.ByDistance(Links, message.Author) is var distances
+            && Rows.Placed < MinPlacedShare * distances.Placed)
+        {
+            Rows = distances;
         }
     }
 }

@@ -188,7 +188,7 @@ public sealed class BroadcastAnswerTests
 
     [Fact]
     public void A_wrong_count_is_explained_by_the_sum_that_the_rule_has_changed() => Assert.Contains(
-        Ask(BuiltIn("wrong-count"), 7, 40).Graph.Summary, line => line.StartsWith("the rule of the exchange has"));
+        Ask(BuiltIn("wrong-count"), 7, 40).Graph.Summary, line => line.StartsWith("exchanges that overlapped"));
 
     [Theory]
     [MemberData(nameof(Payloads))]

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Papers;
+using GossipLab.Simulation.Aggregates;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
@@ -75,8 +76,8 @@ public sealed class EstimateAnswerTests
         var answer = Ask(PushSum.Then(5, new KillNode(N(8))).Then(25, new PauseNode(N(2), null)), 2, 40);
 
         Assert.StartsWith("n2 is still in epoch 0, while epoch 1 has begun elsewhere", answer.Summary);
-        Assert.Contains("the truth no longer counts n8", answer.Summary);
-        Assert.DoesNotContain("in all", answer.Summary);
+        Assert.Contains("that epoch has lost what n8 held", answer.Summary);
+        Assert.DoesNotContain("of the sum", answer.Summary);
     }
 
     [Fact]
@@ -84,7 +85,8 @@ public sealed class EstimateAnswerTests
     {
         var answer = Ask(Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0))), 2, 29);
 
-        Assert.Contains("n16 started late, and puts its value only into a later epoch", answer.Summary);
+        Assert.Contains(
+            "n16 started too late to put its value into this epoch. that lowers the result by 1", answer.Summary);
         Assert.Contains("a new node joins", Assert.Single(answer.Confirmed));
     }
 
@@ -95,8 +97,41 @@ public sealed class EstimateAnswerTests
 
         var answer = Ask(scenario, 2, 29);
 
-        Assert.Contains("n8 stopped, and took along what it held", answer.Summary);
-        Assert.DoesNotContain("no longer counts", answer.Summary);
+        Assert.StartsWith("this epoch has lost what n8 held", answer.Summary);
+        Assert.DoesNotContain("late", answer.Summary);
+        Assert.DoesNotContain("only running nodes", answer.Summary);
+    }
+
+    [Fact]
+    public void A_set_at_a_restarted_node_is_the_first_reason_and_a_run_without_it_confirms_that()
+    {
+        var scenario = PushSum.Then(15, new KillNode(N(7)), new RestartNode(N(7), KeepDisk: true))
+            .Then(19, new SetValue(N(7), 500));
+
+        var answer = Ask(scenario, 3, 24);
+
+        Assert.StartsWith(
+            "n7 has restarted, so this epoch keeps its old value of 25 in place of 500. that lowers the result by 29",
+            answer.Summary);
+        Assert.Contains(answer.Confirmed, change => change.Contains("set 500"));
+    }
+
+    [Theory]
+    [InlineData("payload.averaging=push-sum")]
+    [InlineData("payload.averaging=push-pull")]
+    [InlineData("payload.aggregate=count")]
+    public void The_biases_add_up_to_the_distance_between_the_truth_and_what_all_agree_on(string setting)
+    {
+        var cluster = Of(16, 1, $"payload.kind=average payload.epochRounds=0 {setting}")
+            .Then(2, new KillNode(N(3)), new KillNode(N(4)), new AddNode(N(0)))
+            .Then(3, new RestartNode(N(4), KeepDisk: false)).After(45);
+        var census = cluster.Estimates();
+
+        var biases = EstimateBias.Of(census, cluster.Balance()!.Value);
+
+        Assert.Equal(census.EstimateOf(N(0))!.Value, census.Truth!.Value + biases.Sum(bias => bias.Shift), 0.01);
+        Assert.Equal([N(3)], biases.Single(bias => bias.Source == BiasSource.StoppedNode).Nodes);
+        Assert.Equal([N(16)], biases.Single(bias => bias.Source == BiasSource.MissingNode).Nodes);
     }
 
     [Fact]

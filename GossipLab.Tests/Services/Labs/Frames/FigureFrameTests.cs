@@ -124,6 +124,32 @@ public sealed class FigureFrameTests
         Assert.Equal("[0,100]", RangeAt(killed, 32_000));
     }
 
+    [Theory]
+    [InlineData(7, 1_000, 7, "Lost shares have moved the result.")]
+    [InlineData(9, 9_000, 15, "A stopped node took part in this computation.")]
+    public void The_caption_names_the_largest_reason_for_a_wrong_average(
+        int killed, int killedAtMs, int restarted, string reason)
+    {
+        TimedCommand[] commands =
+        [
+            new(Ms(killedAtMs), new KillNode(new NodeId(killed))), new(Ms(13_000), new KillNode(new NodeId(restarted))),
+            new(Ms(13_000), new RestartNode(new NodeId(restarted), KeepDisk: true)),
+        ];
+        var run = RunOf(KeyVisits.With("push-sum") with { Commands = [.. commands] }, 29_000);
+
+        Assert.EndsWith(reason, run.Narrator.Describe().Sentence.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_peak_after_a_set_leaves_the_chart()
+    {
+        var set = new TimedCommand(Ms(10_000), new SetValue(new NodeId(0), 1_000));
+
+        var chart = PartOf(RunOf(KeyVisits.With("push-sum") with { Commands = [set] }, 29_000), "chart");
+
+        Assert.InRange((double)chart["range"]![1]!, 200, 500);
+    }
+
     [Fact]
     public void The_chart_keeps_the_last_40_rounds()
     {

@@ -47,6 +47,29 @@ public sealed class BroadcastCaptionTests
     }
 
     [Fact]
+    public void A_message_that_reached_few_nodes_does_not_give_its_rows_to_the_next_one()
+    {
+        var run = new LabRun(Tree with { Commands = [new(Ms(100), new SetValue(new(0), 7)), .. Tree.Commands] });
+
+        run.RunWhile(Ms(2_040), static () => true);
+
+        Assert.Equal(26, run.Narration.Broadcast?.Shown.Rows?.Placed);
+    }
+
+    [Fact]
+    public void Some_seconds_after_a_restart_the_caption_says_who_lacks_the_message()
+    {
+        var restart = new TimedCommand(Ms(12_000), new RestartNode(new(12), KeepDisk: true));
+        var run = new LabRun(Tree with { Commands = [.. Tree.Commands, restart] });
+        var captions = new CaptionWriter();
+
+        run.RunWhile(Ms(22_000), static () => true);
+        captions.Update(run.Narrator, TimeSpan.Zero, isPaused: true);
+
+        Assert.StartsWith("25 of 26 nodes have", captions.Sentence.Text);
+    }
+
+    [Fact]
     public void A_broadcast_that_is_paused_at_any_moment_shows_a_true_caption() =>
         Faults.AssertNone(Enumerable.Range(101, 12).SelectMany(FalsePausedCaptionsOf));
 
