@@ -95,7 +95,7 @@ internal sealed class FigureCaptionJudge
     private bool Agree(int nodes, string number) =>
         _seen.Up.Count == nodes && _seen.Estimates.Count == nodes && IsRange(number, number);
 
-    private bool IsFewRoundsOld(Instant at) => _run.Cluster.Now - at <= 5 * _run.Options.Rounds.Interval;
+    private bool IsFewRoundsOld(Instant at) => _run.Cluster.Now - at <= 9 * _run.Options.Rounds.Interval;
 
     // All nodes of the scenario begin the first epoch, unless a command comes before that.
     private bool MayHaveMissedStart(int node) => Epoch == 0
@@ -136,9 +136,9 @@ internal sealed class FigureCaptionJudge
             timed.Command is RestartNode { Node.Index: var node } && _seen.IsUp(node)
             && _seen.StateOf(node) is var state && (state.Start.Weight == 0 || state.Epoch < Epoch)));
         Add("Lost shares have moved the result", _ => Balance.Lost != default);
-        Add("A value has just changed",
+        Add("A value has changed",
             _ => Past.Any(timed => timed.Command is SetValue && IsFewRoundsOld(timed.At)));
-        Add("A new epoch has just begun",
+        Add("A new epoch has begun",
             _ => _run.Cluster.Aggregate is { Epoch: > 0 } census && IsFewRoundsOld(census.EpochBeganAt));
         Add("Sum and weight fell alike, and only their ratio counts", _ => Balance.Lost.Weight > 0
             && Math.Abs(RatioOf(Balance.Lost) / RatioOf(Balance.Start) - 1) < 0.025);

@@ -89,6 +89,17 @@ public sealed class AggregateCensus
     /// <param name="node">The node.</param>
     public double? EstimateOf(NodeId node) => StateOf(node)?.EstimateOf(Function);
 
+    /// <summary>
+    /// Returns the part of <see cref="MassBalance.InFlight"/> that waits at a paused or slow node, or in an uplink.
+    /// </summary>
+    /// <param name="cluster">The cluster of this census.</param>
+    public Mass WaitingIn(SimulatedCluster cluster)
+    {
+        ArgumentNullException.ThrowIfNull(cluster);
+        var moving = cluster.InFlight().Aggregate(default(Mass), (sum, one) => sum + MassOf(one.Message));
+        return cluster.Balance().GetValueOrDefault().InFlight - moving;
+    }
+
     /// <summary>Returns the value that a process of a node has put into the newest epoch; null if none has.</summary>
     internal long? ValuePutInBy(NodeId node) =>
         _parts[node.Index] is { } part && part.Epoch == Epoch ? part.Input : null;

@@ -49,25 +49,49 @@ internal sealed class BroadcastObstacles(
         var cutOff = new CutOffGroup(inquiry, spread, node, moment);
         var isComing = AddStoppedCopies(absence, cutOff, moment);
         isComing |= AddQueuedCopies(absence, cutOff, moment);
-        foreach (var paused in cutOff.Nodes.Where(member => member != node).Order())
+        var paused = cutOff.Nodes.Order()
+            .Where(member => graph.MachineFaultHistory.Find(member, MachineFaultKind.Paused, moment.At) is not null)
+            .ToList();
+        foreach (var member in paused.Where(member => member != node))
         {
-            if (graph.MachineFaultHistory.Find(paused, MachineFaultKind.Paused, moment.At) is not null)
-            {
-                findings.AddStall(absence, paused, spread.Message.At, moment.At);
-            }
+            findings.AddStall(absence, member, spread.Message.At, moment.At);
         }
 
-        if (isComing)
-        {
-            Summary.AddRemark($"by {CausePhrases.Time(moment.At)}, the message was still spreading toward {node}");
-        }
-        else
+        var isSeparated = AddStandingPartitions(absence, cutOff);
+        if (!isComing)
         {
             AddEndedLinks(absence, cutOff, node);
+        }
+        else if (paused.Count == 0 && !isSeparated)
+        {
+            Summary.AddRemark($"by {CausePhrases.Time(moment.At)}, the message was still spreading toward {node}");
         }
     }
 
     private static CauseNode NodeOf(TraceEntry entry) => ItemChains.NodeOf(entry, EventSentence.Of(entry));
+
+    // A partition is a cause also before it has stopped a copy. Returns whether one divides the ways to the node.
+    private bool AddStandingPartitions(CauseNode absence, CutOffGroup cutOff)
+    {
+        var node = absence.Node;
+        var holders = Enumerable.Range(0, census.NodeCount).Select(index => new NodeId(index))
+            .Where(holder => spread.ReceiptOf(holder)?.At <= absence.At).ToList();
+        var partitions = Outages.Of(_record.Commands, graph.MachineFaultHistory)
+            .FindAll(outage => outage.Machine is null && outage.Covers(absence.At));
+        var isSeparated = false;
+        foreach (var partition in partitions)
+        {
+            var isComplete = holders.TrueForAll(holder => partition.Separates(holder, node));
+            if (isComplete || cutOff.Nodes.Any(member => partition.Separates(member, node)))
+            {
+                Summary.AddSeparation(partition.Command, isComplete);
+                findings.AddFault(absence, partition.Command);
+                isSeparated = true;
+            }
+        }
+
+        return isSeparated;
+    }
 
     // Returns whether a copy is on its way to the group, and nothing holds it up.
     private bool AddStoppedCopies(CauseNode absence, CutOffGroup cutOff, (Instant At, long Event) moment)
@@ -91,7 +115,11 @@ internal sealed class BroadcastObstacles(
                     $"the copy from {flight.From} to {flight.To} was {obstacle?.Text ?? "still on its way"}");
             }
 
-            if (obstacle is not null)
+            if (obstacle is { Command.Command: PauseNode } && way.Lost is null)
+            {
+                findings.AddStall(absence, flight.To, spread.Message.At, moment.At);
+            }
+            else if (obstacle is not null)
             {
                 Summary.AddStopped(way, obstacle);
                 findings.AddFault(absence, obstacle.Command);

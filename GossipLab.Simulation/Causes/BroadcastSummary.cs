@@ -23,6 +23,7 @@ internal sealed class BroadcastSummary(NodeId node)
     private readonly List<(NodeId Node, int Others)> _cutOff = [];
     private readonly List<(MessageHistory Way, Obstacle Obstacle)> _stopped = [];
     private readonly List<(TraceEntry End, TraceEntry Fault)> _closed = [];
+    private readonly List<(TraceEntry Partition, bool IsComplete)> _separations = [];
 
     /// <summary>Adds a sentence about what the node has or does.</summary>
     public void AddState(string sentence) => _states.Add(sentence);
@@ -44,6 +45,9 @@ internal sealed class BroadcastSummary(NodeId node)
 
     /// <summary>Adds a link that a fault has closed.</summary>
     public void AddClosed(TraceEntry end, TraceEntry fault) => _closed.Add((end, fault));
+
+    /// <summary>Adds a partition that lay on a way of the message, or even on all ways.</summary>
+    public void AddSeparation(TraceEntry partition, bool isComplete) => _separations.Add((partition, isComplete));
 
     /// <summary>Returns the sentences without their periods.</summary>
     public List<string> ToList()
@@ -94,7 +98,7 @@ internal sealed class BroadcastSummary(NodeId node)
     {
         var stopped = _stopped.Where(copy => IsByPartition(copy.Way)).DistinctBy(copy => copy.Way).ToList();
         var partitions = stopped.Select(copy => copy.Obstacle.Command).Concat(_closed.Select(link => link.Fault))
-            .OfType<TraceEntry>().Where(fault => fault.Command is CreatePartition).Distinct();
+            .OfType<TraceEntry>().Where(fault => fault.Command is CreatePartition).Distinct().ToList();
         foreach (var partition in partitions)
         {
             var copies = stopped.Count(copy => copy.Obstacle.Command == partition);
@@ -107,6 +111,13 @@ internal sealed class BroadcastSummary(NodeId node)
                 _ => "closed links",
             };
             yield return $"the partition at {Time(partition.Stamp.At)} had {effect} on the way to {node}";
+        }
+
+        var others = _separations.DistinctBy(one => one.Partition).Where(one => !partitions.Contains(one.Partition));
+        foreach (var (partition, isComplete) in others)
+        {
+            var ways = isComplete ? "every way" : "a way";
+            yield return $"the partition at {Time(partition.Stamp.At)} blocked {ways} of the message";
         }
     }
 

@@ -110,6 +110,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         AddChanges(epoch, isNewest);
         if (isNewest)
         {
+            AddWaiting();
             AddBiases(epoch);
             AddDissent();
         }
@@ -132,6 +133,14 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 _summary.Add($"{ListOf(nodes)} {(nodes.Count == 1 ? "was" : "were")} {word} during this epoch");
                 AddCommands(faults);
             }
+        }
+    }
+
+    private void AddWaiting()
+    {
+        if (census.WaitingIn(inquiry.Cluster) is { SumValue: not 0 and var sum })
+        {
+            _summary.Add($"messages with a sum of {Amount(sum)} are queued, and no node has added them yet");
         }
     }
 

@@ -62,7 +62,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         _parts["now"] = JsonOf(now);
         var balance = run.Cluster.Balance() ?? default;
         _parts["chart"] = ChartOf(now, balance).ToJsonString();
-        _parts["balance"] = BalanceOf(balance).ToJsonString();
+        _parts["balance"] = BalanceOf(balance, Census.WaitingIn(run.Cluster)).ToJsonString();
         var labeled = Enumerable.Range(0, Census.NodeCount <= FrameBuilder.MaxLabelled ? Census.NodeCount : 0);
         _parts["texts"] = ListOf(labeled, node => TextOf(Census.EstimateOf(new NodeId(node)))).ToJsonString();
         return _parts;
@@ -125,11 +125,16 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         return FormattableString.Invariant($"[{sample.At.Milliseconds},{string.Join(',', texts)}]");
     }
 
-    private static JsonObject BalanceOf(MassBalance balance)
+    private static JsonObject BalanceOf(MassBalance balance, Mass waiting)
     {
         var parts = new JsonArray(
-            PartOf("held", balance.Held.SumValue), PartOf("in flight", balance.InFlight.SumValue),
+            PartOf("held", balance.Held.SumValue), PartOf("in flight", (balance.InFlight - waiting).SumValue),
             PartOf("lost", balance.Lost.SumValue));
+        if (waiting.Sum != 0)
+        {
+            parts.Add(PartOf("queued", waiting.SumValue));
+        }
+
         var copies = balance.Duplicated.Sum == 0 ? "" : $", duplicated {TextOf(balance.Duplicated.SumValue)}";
         return new JsonObject
         {

@@ -25,7 +25,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
     private const int MaxStillRounds = 3;
 
     // For this many rounds, a set or a new epoch explains estimates that differ.
-    private const int EarlyRounds = 4;
+    private const int EarlyRounds = 8;
 
     // Two lost shares are alike if they differ by at most this part of one.
     private const double MaxShareDifference = 0.02;
@@ -183,18 +183,21 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
     // An estimate is a sum divided by a weight.
     private string DescribeDissent(EstimateSummary estimates)
     {
+        var beganAt = run.Aggregate?.EpochBeganAt ?? Instant.Zero;
         var isLight = run.Balance is { } balance && balance.Lost.WeightValue > MostOfWeight * balance.Start.WeightValue;
-        if (isLight && estimates.Highest - estimates.Lowest > Math.Abs(estimates.Truth.GetValueOrDefault()))
+        var truth = estimates.Truth.GetValueOrDefault();
+        var spread = estimates.Highest - estimates.Lowest;
+        var isFar = spread > Math.Abs(truth) || (_setAt >= beganAt && estimates.Lowest - truth > Math.Abs(truth));
+        if (isLight && isFar)
         {
             return "Little weight is left, so a change counts many times.";
         }
 
-        var beganAt = run.Aggregate?.EpochBeganAt ?? Instant.Zero;
         return estimates switch
         {
             _ when run.PartitionSides.Any() => "The network is partitioned.",
-            _ when _setAt >= beganAt && run.Now - _setAt <= EarlyRounds * round => "A value has just changed.",
-            { Epoch: > 0 } when run.Now - beganAt <= EarlyRounds * round => "A new epoch has just begun.",
+            _ when _setAt >= beganAt && run.Now - _setAt <= EarlyRounds * round => "A value has changed.",
+            { Epoch: > 0 } when run.Now - beganAt <= EarlyRounds * round => "A new epoch has begun.",
             _ => "",
         };
     }

@@ -186,6 +186,35 @@ public sealed class BroadcastAnswerTests
         Assert.Contains(Ask(scenario, 1, 10).Graph.Nodes, cause => cause.Text.Contains("2.0 s: partition cut"));
     }
 
+    [Theory]
+    [InlineData(8.001)]
+    [InlineData(8.02)]
+    [InlineData(8.04)]
+    public void A_partition_is_the_cause_also_before_it_has_stopped_a_copy(double seconds)
+    {
+        var scenario = Healing.Then(7.9, new CreatePartition("half", [.. Enumerable.Range(0, 13).Select(N)]))
+            .Then(8, new SetValue(N(0), 9));
+
+        Assert.All(Enumerable.Range(13, 13), node =>
+        {
+            var graph = Ask(scenario, node, seconds).Graph;
+
+            Assert.Contains(graph.Summary, line => line.Contains("the partition at 7.9 s"));
+            Assert.DoesNotContain(graph.Summary, line => line.Contains("still spreading"));
+            Assert.Contains(graph.Trials ?? [], change => change.Text.Contains("partition half"));
+        });
+    }
+
+    [Fact]
+    public void A_pause_is_named_once_however_many_copies_wait()
+    {
+        var scenario = Healing.Then(7.9, new PauseNode(N(1), null)).Then(8, new SetValue(N(0), 9));
+
+        var summary = Ask(scenario, 1, 8.05).Graph.Summary;
+
+        Assert.Equal(["n1 was paused from 7.9 s"], summary);
+    }
+
     [Fact]
     public void A_wrong_count_is_explained_by_the_sum_that_the_rule_has_changed() => Assert.Contains(
         Ask(BuiltIn("wrong-count"), 7, 40).Graph.Summary, line => line.StartsWith("exchanges that overlapped"));

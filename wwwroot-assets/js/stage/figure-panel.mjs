@@ -13,8 +13,8 @@ const Place = Object.freeze({ Time: 0, Truth: 1, Lowest: 2, Highest: 3, FirstLin
 const MinRoomyHeight = 240;
 /** The width of the color scale beside the chart, CSS px. */
 const ScaleWidth = 6;
-/** Held, in flight and lost: gray, hollow, and the color of a killed node. */
-const PartColors = ['none', 'canvas', 'down'];
+/** Held, in flight, lost and queued: gray, hollow, the color of a closed link, and that of a paused node. */
+const PartColors = ['none', 'canvas', 'dead', 'paused'];
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -199,6 +199,7 @@ function drawBalance(sheet, area, { title, due, parts, change }) {
   const xOf = amount => area.left + ((amount - least) / span) * (area.width - 2);
   const height = area.height * 0.22;
   const top = area.top + (area.height - height) / 2;
+  const column = area.width / Math.min(parts.length, PartColors.length);
   let x = area.left;
   parts.slice(0, PartColors.length).forEach(([text, amount], place) => {
     const half = amount < 0 ? height / 2 : 0;
@@ -207,8 +208,8 @@ function drawBalance(sheet, area, { title, due, parts, change }) {
     if (amount !== 0) drawPart(sheet, bar, PartColors[place]);
     const y = area.top + area.height - 0.55 * font;
     drawPart(sheet, { left: x, top: y - 0.35 * font, width: 0.7 * font, height: 0.7 * font }, PartColors[place]);
-    write(sheet, String(text), { x: x + font, y, color: 'text2', maxWidth: area.width / 3 - font - 4 });
-    x += area.width / 3;
+    write(sheet, String(text), { x: x + font, y, color: 'text2', maxWidth: column - font - 4 });
+    x += column;
   });
   if (change !== '') drawHatch(sheet, { left: xOf(due), top, width: xOf(ends.at(-1)) - xOf(due), height });
   ctx.fillStyle = palette.css('text');

@@ -20,7 +20,8 @@
  * @typedef {object} Balance
  * @property {string} title
  * @property {number} due          what the parts add up to under a correct rule
- * @property {[text: string, amount: number][]} parts held, in flight and lost; an amount can be negative
+ * @property {[text: string, amount: number][]} parts held, in flight, lost and, if there is any, queued; an amount
+ *   can be negative
  * @property {string} change       what the rule has created or destroyed, why a loss made the sum grow, the
  *   weight that was lost, or ''
  *

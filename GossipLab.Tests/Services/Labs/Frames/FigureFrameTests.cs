@@ -141,6 +141,17 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void What_waits_at_a_paused_node_is_not_in_flight()
+    {
+        var pause = new TimedCommand(Ms(200), new PauseNode(new NodeId(3), null));
+
+        var parts = PartOf(RunOf(KeyVisits.With("push-sum") with { Commands = [pause] }, 20_200), "balance")["parts"]!;
+
+        Assert.InRange((double)parts[1]![1]!, 0, 100);
+        Assert.Matches(@"^queued [3-7]\d\d$", (string?)parts[3]![0]);
+    }
+
+    [Fact]
     public void The_peak_after_a_set_leaves_the_chart()
     {
         var set = new TimedCommand(Ms(10_000), new SetValue(new NodeId(0), 1_000));
