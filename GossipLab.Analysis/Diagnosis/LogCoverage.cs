@@ -78,12 +78,18 @@ internal static class LogCoverage
         var outward = across.FindAll(found => side.Contains(found.Author));
         if (inward.Count == 0 || outward.Count == 0)
         {
-            return true;
+            return across.Count == 0 || PlacesLateLogs(facts, side, across);
         }
 
         // Each side has to write while the other misses it. Otherwise its members may have ended one after the other.
         if (!outward.TrueForAll(found => WritesUntil(found.Author, inward[0].At))
             || !inward.Exists(found => WritesUntil(found.Author, outward[0].At)))
+        {
+            return false;
+        }
+
+        // If only members that had long fallen silent are missed, they may have ended on either side.
+        if (inward.TrueForAll(found => facts.Log.Members[found.Subject].Last < across[0].At - 3 * Detection))
         {
             return false;
         }
@@ -95,15 +101,22 @@ internal static class LogCoverage
             return false;
         }
 
-        // A log that begins late can lack the suspicions that put its member on another side.
-        var placed = across.SelectMany(BothOf).ToHashSet();
-        placed.ExceptWith(facts.Within(across[0].At - Detection, across[^1].At)
-            .Where(found => found.Kind == LogEventKind.Suspicion && !IsAcross(found)).SelectMany(BothOf));
-        return !facts.Authors.Except(placed).Any(member => BeginsAfter(facts.Log.Members[member], across[0].At));
+        return PlacesLateLogs(facts, side, across);
 
         bool IsAcross(LogEvent found) => side.Contains(found.Author) != side.Contains(found.Subject);
 
         bool WritesUntil(int member, TimeSpan at) => facts.Log.Members[member].Last >= at - Detection;
+    }
+
+    // A log that begins late can lack the suspicions that put its member on another side.
+    private static bool PlacesLateLogs(LogFacts facts, HashSet<int> side, List<LogEvent> across)
+    {
+        var placed = across.SelectMany(BothOf).ToHashSet();
+        placed.ExceptWith(facts.Within(across[0].At - Detection, across[^1].At)
+            .Where(found => found.Kind == LogEventKind.Suspicion && IsWithin(found)).SelectMany(BothOf));
+        return !facts.Authors.Except(placed).Any(member => BeginsAfter(facts.Log.Members[member], across[0].At));
+
+        bool IsWithin(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject);
 
         static int[] BothOf(LogEvent found) => [found.Author, found.Subject];
     }

@@ -13,7 +13,39 @@ internal static class LoneVerdicts
 
     /// <summary>Returns whether the verdicts of an outage cannot show that its member is down.</summary>
     public static bool IsDoubtful(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes && outage.IsOpen
-        && (IsOutdated(facts, outage) || HasLaterContact(facts, outage) || HasOnlyImpairedWitnesses(facts, outage));
+        && (IsOutdated(facts, outage) || HasLaterContact(facts, outage) || HasOnlyImpairedWitnesses(facts, outage)
+            || FindRefusalBehindCut(facts, outage) is not null);
+
+    /// <summary>
+    /// Returns the last refused connection to a member without a log, if only the other side of a cut has listed that
+    /// member as failed. A new start then leaves no line on either side. Returns null otherwise.
+    /// </summary>
+    public static LogEvent? FindRefusalBehindCut(LogFacts facts, LogOutage outage)
+    {
+        if (outage is not { IsOpen: true, FirstFailure: { } verdict } || facts.Log.Members[outage.Member].HasFile)
+        {
+            return null;
+        }
+
+        var lines = facts.About(outage.Member, outage.From, facts.End).ToList();
+        var refusals = lines.Where(found => found.Kind == LogEventKind.ConnectionRefused)
+            .Concat(RaftPort.During(facts, outage)).OrderBy(found => found.At).ToList();
+        return refusals.Count > 0 && refusals.TrueForAll(IsBehindCut) ? refusals[^1] : null;
+
+        bool IsBehindCut(LogEvent refusal) => refusal.At > verdict.At
+            && !lines.Exists(found => found.IsFailure && found.Author == refusal.Author)
+            && facts.OutagesOf(refusal.Author).Any(own => own.IsOpen && own.Listers.Overlaps(outage.Listers));
+    }
+
+    /// <summary>
+    /// Returns whether all accusers of a member lost another one at the same time, and that one ran on. Their probes
+    /// may then have ended at a cut, and tell nothing about the process.
+    /// </summary>
+    public static bool MayBeAcrossCut(LogFacts facts, LogOutage outage) => !outage.IsWithinSide
+        && facts.AllOutages.Any(other => other is { IsOpen: true, First.IsSecondPool: false }
+            && other.Member != outage.Member && (other.From - outage.From).Duration() <= MaxSkew
+            && facts.Log.Members[other.Member].Last > other.To + MaxSkew
+            && outage.Accusers.All(WitnessesOf(other).Contains));
 
     /// <summary>Returns whether the verdicts have no confirmation, and follow an answer of the accused.</summary>
     public static bool IsOutdated(LogFacts facts, LogOutage outage)

@@ -41,13 +41,13 @@ internal sealed record LostQuorum(string Headline, string Reason)
 
         // Servers that count as down only because their logs end can run behind a cut, and have a leader there.
         var inferred = servers.FindAll(SilentMembers.FindInferredEnds(causes).Contains);
-        var verb = inferred.Count > 0 ? "seem to have" : "have";
-        var condition = RaftServers.AreAllKnown(facts) ? "" : $", if there are only these {servers.Count}";
         if (2 * inferred.Count > servers.Count)
         {
-            condition += $", unless {facts.NamesOf(inferred)} are only cut off";
+            return null;
         }
 
+        var verb = inferred.Count > 0 ? "seem to have" : "have";
+        var condition = RaftServers.AreAllKnown(facts) ? "" : $", if there are only these {servers.Count}";
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
         return new LostQuorum(
             $"The servers {verb} lost their quorum{condition}: writes fail.",

@@ -40,12 +40,12 @@ internal static class Onsets
         }
 
         from = FindCredible(facts, outage, from) ?? from;
-        if (facts.Log.Members[outage.Member].HasFile)
+        if (facts.Log.Members[outage.Member].HasFile && !(isFreeze && HasAccusedAtStart(facts, outage)))
         {
             return from;
         }
 
-        // Without its log, it may have run cut off until a connection shows the state of its process.
+        // It may have run cut off until a connection shows the state of its process.
         var telling = isFreeze ? LogEventKind.ConnectionSilent : LogEventKind.ConnectionRefused;
         var until = outage.IsOpen ? facts.End : outage.End;
         var shown = facts.About(outage.Member, outage.From - Moment, until).Where(found => found.Kind == telling)
@@ -113,6 +113,10 @@ internal static class Onsets
     /// <summary>Returns a time at which the fault of a member had begun, but that is not its start.</summary>
     public static StatedTime Bound(LogFacts facts, int member, TimeSpan at) => new(at, BoundOf(facts, [member], at));
 
+    private static bool HasAccusedAtStart(LogFacts facts, LogOutage outage) =>
+        facts.By(outage.Member, outage.From - Noticing, outage.From + Noticing)
+            .Any(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject));
+
     private static TimeSpan? FindCredible(LogFacts facts, LogOutage outage, TimeSpan from)
     {
         // Those who are cut off together with it still know about it.
@@ -178,7 +182,10 @@ internal static class Onsets
             return onset;
         }
 
-        var isLater = onset > own.Min(outage => outage.From) && onset > from;
+        // The other side of a cut can have missed the member long before its process ended.
+        var isOfOtherSide = facts.AllOutages.Any(outage =>
+            outage.From == from && outage.Next is { } next && own.Contains(next) && !own.Contains(outage));
+        var isLater = (isOfOtherSide || onset > own.Min(outage => outage.From)) && onset > from;
         return isLater && !(onset > cause.Period.Until) ? onset : from;
     }
 

@@ -44,9 +44,11 @@ internal static class OverloadedMembers
     }
 
     // A frozen member that wakes up only to shut down fails twice. Without its log, nothing shows that shutdown.
+    // One that has written nothing since it was first missed has not come back.
     private static bool HasFailedOnce(LogFacts facts, List<LogOutage> outages) => outages switch
     {
         [var only] => only.IsFailed || ShowsNoLife(facts, only),
+        [var first, .., { IsOpen: true }] when facts.Log.Members[first.Member].Last < first.From => true,
         [{ IsFailed: true } first, { ReturnedAt: null }] => !facts.Log.Members[first.Member].HasLog,
         [.., { IsOpen: true }] => outages.TrueForAll(outage => outage.ReturnedAt is null),
         _ => false,

@@ -79,6 +79,8 @@ internal static class Partitions
 
         // A member that returns brings false reports about the others, which these refute within seconds.
         var lasting = FindUnrefuted(facts, losses, from, to);
+        var reached = events.Where(found => found.Kind == LogEventKind.ConnectionSilent)
+            .Select(found => (found.Author, found.Subject)).ToHashSet();
         var side = FindSide();
         if (only is null && FindIsolated(facts, side, suspicions) is { } alone
             && losses.FindAll(found => found.Concerns(alone)) is [_, ..] own && FindIn(facts, own, alone) is { } first)
@@ -117,8 +119,11 @@ internal static class Partitions
             && (!found.IsSecondPool || side.Contains(found.Author) != side.Contains(found.Subject))
             && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started);
 
-        HashSet<int> FindSide() =>
-            only is { } member ? [member] : PartitionSides.Find(facts.MemberCount, suspicions, lasting);
+        HashSet<int> FindSide() => only is { } member ? [member]
+            : PartitionSides.Find(facts.MemberCount, suspicions.FindAll(MayCross), lasting.FindAll(MayCross));
+
+        // No cut lies between a member and a machine that accepts its connections.
+        bool MayCross(LogEvent found) => !reached.Contains((found.Author, found.Subject));
 
         bool IsWithin(LogEvent found) => found.At >= from && found.At <= to && found.Concerns(only ?? found.Author);
 
@@ -126,7 +131,8 @@ internal static class Partitions
         bool IsOfOwnSide(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject)
             && facts.AllOutages.Any(outage => outage.Member == found.Subject && outage.Contains(found.At)
                 && outage is { IsOpen: true, First.IsSecondPool: false, Accusers.Count: > 0 }
-                && outage.Accusers.All(accuser => side.Contains(accuser) == side.Contains(outage.Member)));
+                && (outage.IsListening ? outage.Listers : outage.Accusers)
+                    .All(witness => side.Contains(witness) == side.Contains(outage.Member)));
 
         // Reports from the other side arrive for a while. A lasting outage that begins later, or within a side, is
         // another incident.

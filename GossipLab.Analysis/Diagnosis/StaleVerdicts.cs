@@ -73,6 +73,8 @@ internal static class StaleVerdicts
     private static bool HasLostItsWitnesses(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
         && outage is { IsOpen: true, First.IsSecondPool: false, Listers.Count: <= MaxListers }
         && outage.Listers.Union(outage.Accusers).All(witness => IsLost(facts, witness))
+        && facts.OutagesOf(outage.Member).Where(other => other.IsOpen && other.From > outage.From)
+            .SelectMany(other => other.Listers).All(lister => EndsEarly(facts, lister))
         && LastLines.IsWatched(facts, outage.Member, outage.From);
 
     private static bool IsLost(LogFacts facts, int witness) => EndsEarly(facts, witness) && (IsGone(facts, witness)

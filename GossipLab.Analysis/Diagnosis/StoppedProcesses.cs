@@ -59,6 +59,11 @@ internal static class StoppedProcesses
             cause = cause with { Title = $"{cause.Title} {SharedStart}" };
         }
 
+        if (ends is [{ Until: null, Outage: { } only }] && LoneVerdicts.FindRefusalBehindCut(facts, only) is { } last)
+        {
+            cause = cause with { Period = cause.Period with { LastSeen = last.At } };
+        }
+
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
@@ -71,13 +76,14 @@ internal static class StoppedProcesses
 
     private static LogEvidence DescribeDoubt(LogFacts facts, List<ProcessEnd> ends)
     {
+        const string MayRun =
+            "If its log was copied before that time or rotated after it, or if the process hangs, it did not stop.";
         var refusals = facts.Within(ends[0].From, ends.Max(end => end.To))
             .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToHashSet();
         return refusals.Count == 0
-            ? new LogEvidence("No refused connection can be tied to it. If its log was copied before that time or "
-                + "rotated after it, or if the process hangs, it did not stop.", [])
-            : facts.Cite("A replica is refused by its primary, so some process has ended. The line does not "
-                + "name it, and it is not certain that it belongs to this incident.", refusals.Contains);
+            ? new LogEvidence($"No refused connection can be tied to it. {MayRun}", [])
+            : facts.Cite("A replica is refused by its primary, so some process has ended. The line does not name it, "
+                + $"and can be about another node than that of this incident. {MayRun}", refusals.Contains);
     }
 
     private static IEnumerable<LogEvidence> FindReservations(LogFacts facts, List<ProcessEnd> ends) =>
@@ -278,7 +284,7 @@ internal static class StoppedProcesses
 
                 // Only a member's own probe shows whether a connection was accepted.
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
-                    && LogCoverage.CoversProbe(facts, outage);
+                    && LogCoverage.CoversProbe(facts, outage) && !LoneVerdicts.MayBeAcrossCut(facts, outage);
                 var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
                 if (isRefusing || !MayRunInSilence(facts, outage))
                 {
@@ -369,17 +375,20 @@ internal static class StoppedProcesses
             && !((last > outage.From || isHearsay) && facts.End - last < Ending)
             && !outage.First.IsSecondPool
             && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
-            && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
+            && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
+                .Any(found => IsOfOwnFault(facts, found, outage.From))
             && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
     }
 
-    // Logs that were copied soon after a partition began all end there.
+    // Logs that were copied soon after a partition began all end there. And a member that misses those who already
+    // miss it runs behind a cut, where a freeze looks like an end.
     private static bool SuspectsItsAccusers(LogFacts facts, LogOutage outage) =>
         facts.By(outage.Member, outage.From - Ending, TimeSpan.MaxValue)
-            .Any(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject)
-                && facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
+            .Where(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject))
+            .Any(found => found.At >= outage.From
+                || facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
 
     // A member that is cut off lists all others as failed, and these need not write anything.
     private static bool IsListedByMost(LogFacts facts, LogOutage outage) => outage.Listers.Count > ManyMembers
@@ -393,12 +402,14 @@ internal static class StoppedProcesses
             && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count)));
 
     // A member that misses one whom nobody else misses has a fault of its own, which is no end.
-    private static bool IsOfOwnFault(LogFacts facts, LogEvent found) => found.Kind switch
+    private static bool IsOfOwnFault(LogFacts facts, LogEvent found, TimeSpan missedAt) => found.Kind switch
     {
         LogEventKind.Refutation => !facts.Starts.IsStarting(found),
         LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered =>
             !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together)
                 .Any(other => other.Kind == found.Kind && other.Author != found.Author),
+        LogEventKind.PossiblyFailing => missedAt - found.At <= Together
+            && !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together).Any(one => one.IsFailure),
         _ => false,
     };
 

@@ -45,8 +45,10 @@ internal sealed class UnheardNodes(ClusterLog log)
             ];
 
             // If the logs end here, a majority that still runs has had no time to name this node. Then only those
-            // count that have reported their end, if they can have taken the majority.
-            if (silent.Length >= MinMajority && 2 * silent.Length > files && lastLine - loss.At < Together / 2)
+            // count that have reported their end, if they can have taken the majority. Nodes without a log can
+            // belong to that majority.
+            var mayBeMajority = silent.Length >= MinMajority || log.MemberCount > files;
+            if (mayBeMajority && 2 * silent.Length > files && lastLine - loss.At < Together / 2)
             {
                 silent = Array.FindAll(silent, member => HasJustEnded(member, loss.At) && !IsReplica(member, loss.At));
                 if (silent.Length < MinMissing)
