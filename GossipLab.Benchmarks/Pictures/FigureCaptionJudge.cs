@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Aggregates;
 using GossipLab.Simulation.Scenarios;
@@ -136,6 +137,8 @@ internal sealed class FigureCaptionJudge
             timed.Command is RestartNode { Node.Index: var node } && _seen.IsUp(node)
             && _seen.StateOf(node) is var state && (state.Start.Weight == 0 || state.Epoch < Epoch)));
         Add("Lost shares have moved the result", _ => Balance.Lost != default);
+        Add($"The range includes the paused {Node}",
+            parts => _run.Cluster.Condition(new NodeId(IntOf(parts[0]))).IsPaused);
         Add("A value has changed",
             _ => Past.Any(timed => timed.Command is SetValue && IsFewRoundsOld(timed.At)));
         Add("A new epoch has begun",

@@ -198,9 +198,17 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
             _ when run.PartitionSides.Any() => "The network is partitioned.",
             _ when _setAt >= beganAt && run.Now - _setAt <= EarlyRounds * round => "A value has changed.",
             { Epoch: > 0 } when run.Now - beganAt <= EarlyRounds * round => "A new epoch has begun.",
+            _ when FindPausedAtEnd(estimates) is { } paused => $"The range includes the paused {paused}.",
             _ => "",
         };
     }
+
+    // The disc of a paused node does not show its estimate.
+    private NodeId? FindPausedAtEnd(EstimateSummary estimates) => Enumerable.Range(0, run.NodeCount)
+        .Select(index => new NodeId(index))
+        .Where(node => run.ProcessOf(node) == ProcessState.Paused && run.Aggregate?.EstimateOf(node) is { } estimate
+            && (estimate == estimates.Lowest || estimate == estimates.Highest))
+        .Cast<NodeId?>().FirstOrDefault();
 
     // Without this, a bar that shows a loss would contradict estimates that are right.
     private string DescribeHarmlessLoss()

@@ -152,6 +152,16 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void The_caption_names_a_paused_node_whose_hidden_estimate_ends_the_range()
+    {
+        var pause = new TimedCommand(Ms(1_000), new PauseNode(new NodeId(3), null));
+
+        var run = RunOf(KeyVisits.With("push-sum") with { Commands = [pause] }, 20_000);
+
+        Assert.EndsWith("The range includes the paused n3.", run.Narrator.Describe().Sentence.Text);
+    }
+
+    [Fact]
     public void The_peak_after_a_set_leaves_the_chart()
     {
         var set = new TimedCommand(Ms(10_000), new SetValue(new NodeId(0), 1_000));
