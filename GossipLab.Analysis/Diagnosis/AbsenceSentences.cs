@@ -6,7 +6,7 @@ internal static class AbsenceSentences
     /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
     public static IEnumerable<string> Describe(
         LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) => absent
-        .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one), MayBeRemoved(facts, one)))
+        .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
         .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
         .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + DescribeIds(facts, same, absent));
 
@@ -23,9 +23,6 @@ internal static class AbsenceSentences
         var names = ids.Select(id => facts.NameOf(id).Split(' ')[0]);
         return ids.Length == 0 ? "" : $" (perhaps the same as {LogFacts.List([.. names])})";
     }
-
-    private static bool MayBeRemoved(LogFacts facts, AbsentMember absent) =>
-        absent.Kind == Absence.Left && Removals.MayBeForced(facts, absent.Member);
 
     private static string ByWhom(LogFacts facts, AbsentMember absent)
     {
@@ -89,7 +86,7 @@ internal static class AbsenceSentences
             Absence.FailedInSecondPool =>
                 ("is listed as failed in the WAN pool", "are listed as failed in the WAN pool"),
             Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
-            _ when MayBeRemoved(facts, same[0]) =>
+            Absence.LeftOrRemoved =>
                 ("has left, or has failed and was removed", "have left, or have failed and were removed"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };

@@ -21,6 +21,9 @@ public enum Absence
     /// <summary>It has left, or was shut down on request.</summary>
     Left,
 
+    /// <summary>Others report its leave, which can also be its removal after a failure.</summary>
+    LeftOrRemoved,
+
     /// <summary>Others listed it as failed, and then removed it.</summary>
     Removed,
 
@@ -252,7 +255,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
                 Absence.ListedAsFailed,
             { Kind: FaultKind.Partition } when doubted.Contains(outage)
-                || (!member.HasFile && FindLeave(facts, outage.Member)?.Kind == Absence.Left) => Absence.ListedAsFailed,
+                || (!member.HasFile && FindLeave(facts, outage.Member)?.Kind is Absence.Left or Absence.LeftOrRemoved)
+                => Absence.ListedAsFailed,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
@@ -362,6 +366,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             [] => Absence.GoneFromSecondPool,
             var own when Removals.AreForced(facts, own) => Absence.Removed,
+            var own when Removals.MayBeForced(facts, own) => Absence.LeftOrRemoved,
             _ => Absence.Left,
         };
         if (leaves is [.., var first])

@@ -61,7 +61,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     /// <summary>Returns what looks like a problem and is none.</summary>
     public List<LikelyCause> FindHarmless(bool isQuiet)
     {
-        LikelyCause?[] found = [isQuiet ? MemberCauses.StrayTraffic(facts) : null, ReplicaCauses.Planned(facts)];
+        LikelyCause?[] found = [isQuiet ? MemberCauses.StrayTraffic(facts) : null, .. ReplicaCauses.Planned(facts)];
         return [.. found.OfType<LikelyCause>().Select(WithOwnWords)];
     }
 
@@ -83,7 +83,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         var rest = 1 - causes.Sum(cause => cause.Share);
         if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare && !AreOnlyRefusalsLeft(causes))
         {
-            yield return FormattableString.Invariant($"No cause explains {100 * rest:0} % of the reported problems.");
+            yield return FormattableString.Invariant($"{100 * rest:0} % of the lines that report a problem, such as ")
+                + "a suspicion or a failure, remain unexplained by the causes that were found.";
         }
 
         if (causes.Exists(cause => cause.Period.Status == IncidentStatus.Unknown && !cause.IsHarmless))

@@ -48,7 +48,7 @@ internal static class LastLines
     /// <summary>Returns an absence as outdated if the member can be back without any of these lines telling.</summary>
     public static AbsentMember Check(LogFacts facts, AbsentMember absent)
     {
-        if (absent.Kind is not (Absence.Left or Absence.Removed)
+        if (absent.Kind is not (Absence.Left or Absence.LeftOrRemoved or Absence.Removed)
             || facts.About(absent.Member).LastOf(IsLeave) is not { } leave)
         {
             return absent;
@@ -84,7 +84,8 @@ internal static class LastLines
         var inferred = SilentMembers.FindInferredEnds(causes);
         int[] gone =
         [
-            .. absent.Where(one => one.Kind == Absence.Left || (one.Kind == Absence.Down && HasLog(one.Member)))
+            .. absent.Where(one => one.Kind is Absence.Left or Absence.LeftOrRemoved
+                    || (one.Kind == Absence.Down && HasLog(one.Member)))
                 .Where(one => facts.End - one.Since.At > Ending).Select(one => one.Member).Except(inferred),
         ];
         if (mayBeDivided && facts.Log.Program.ReportsProbes && gone.Length > 0)

@@ -72,8 +72,11 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         var end = $"{facts.NameOf(Leader)}, the leader, {freeze}{what} {LogTime.Write(End.At)}";
         if (Election is not { } election)
         {
-            return $"{end}, and no election follows in these logs. Unless a server whose log is missing was elected, "
-                + "the cluster has no leader, and writes fail. An election needs a majority of the servers.";
+            var limit = HasLogsOfAllServers(facts, End.At)
+                ? "They include all servers, so unless one was elected after its log was copied"
+                : "Unless a server whose log is missing was elected";
+            return $"{end}, and no election follows in these logs. {limit}, the cluster has no leader, and writes "
+                + "fail. An election needs a majority of the servers.";
         }
 
         var at = LogTime.Write(election.At);
@@ -98,10 +101,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return this;
         }
 
-        var isVacant = outage.IsFailed && RaftServers.AreAllKnown(facts)
-            && RaftServers.Find(facts).TrueForAll(server => facts.Log.Members[server].First <= outage.From);
+        var isVacant = outage.IsFailed && HasLogsOfAllServers(facts, outage.From);
         return this with { SilentSince = outage.From, IsSilenceVacant = isVacant };
     }
+
+    private static bool HasLogsOfAllServers(LogFacts facts, TimeSpan from) => RaftServers.AreAllKnown(facts)
+        && RaftServers.Find(facts).TrueForAll(server => facts.Log.Members[server].First <= from);
 
     // A member that is cut off misses a healthy leader too.
     private static bool HasWitness(LogFacts facts, LogOutage outage) => outage.Accusers.Union(outage.Listers)

@@ -236,7 +236,8 @@ internal sealed class LogFacts
 
     // Consul removes a failed server within seconds, and writes that it has left.
     private bool IsOnPurpose(LogEvent leave) => leave.Kind == LogEventKind.Stopped
-        || !About(leave.Subject, leave.At - LeaveDuration, leave.At).Any(found => found.IsFailure);
+        || (!About(leave.Subject, leave.At - LeaveDuration, leave.At).Any(found => found.IsFailure)
+            && !Removals.IsDoubtful(this, leave));
 
     // A ping for an earlier name of the same member is a normal result of its restart.
     private bool IsProblem(LogEvent found) => found.Kind switch

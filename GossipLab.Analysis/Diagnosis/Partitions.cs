@@ -42,7 +42,8 @@ internal static class Partitions
     // Some members take a leave for a failure.
     private static bool IsMissedLeave(LogFacts facts, LogEvent loss) => facts.HasLeft(loss.Subject)
         && facts.About(loss.Subject, loss.At - Moment, loss.At + Moment)
-            .Any(found => found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false });
+            .Any(found => found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false }
+                && !Removals.IsDoubtful(facts, found));
 
     // One partition can follow another within seconds, with other sides.
     private static List<List<LogEvent>> SplitWhereHealed(LogFacts facts, List<LogEvent> losses)

@@ -112,7 +112,8 @@ internal sealed class ProcessStarts
         _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);
 
     // Others can remove a member that has failed. That is no leave of its own.
-    private bool IsForced(LogEvent leave) => leave.IsForced || _facts
-        .About(leave.Subject, leave.At - MaxDowntime, leave.At)
-        .LastOrDefault(found => found.IsFailure || found.Kind == LogEventKind.Joined).IsFailure;
+    private bool IsForced(LogEvent leave) => leave.IsForced
+        || (_facts.Log.Members[leave.Subject].First < leave.At - MaxSkew && Removals.IsDoubtful(_facts, leave))
+        || _facts.About(leave.Subject, leave.At - MaxDowntime, leave.At)
+            .LastOrDefault(found => found.IsFailure || found.Kind == LogEventKind.Joined).IsFailure;
 }

@@ -106,15 +106,18 @@ internal static class RaftPort
         var from = loss?.At ?? timeouts[0].At;
         var before = loss is not { } step ? "" : $" The first timeout came at {LogTime.Write(timeouts[0].At)}, but "
             + $"{facts.NameOf(step.Author)} had stepped down as the leader before, which a block causes too.";
+        var election = FindElectionAfter(facts, timeouts, last.At);
+        var after = election is not { } won ? "" : $" {facts.NameOf(won.Author)} was elected at "
+            + $"{LogTime.Write(won.At)}, so it reached a majority again. That does not show that all connections work.";
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
-            Title = $"Connections to the port of Raft timed out between {between}.{before}",
+            Title = $"Connections to the port of Raft timed out between {between}.{before}{after}",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
                 + "network policies. A server that is cut off there cannot vote, and requests to it fail.",
             IsStated = true,
             From = from,
             To = last.At,
-            Period = new IncidentPeriod(from, Until: null) { LastSeen = last.At },
+            Period = new IncidentPeriod(from, election?.At) { LastSeen = last.At },
             For =
             [
                 new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no line near them shows "
@@ -155,7 +158,7 @@ internal static class RaftPort
     /// <summary>Returns a sentence for each block that is seen until the end. Its servers stay in the gossip.</summary>
     public static IEnumerable<string> DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
         from cause in causes
-        where cause.Kind == FaultKind.BlockedRaft && facts.End - cause.To <= MaxPause
+        where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - cause.To <= MaxPause
         select $"Connections of Raft with {facts.NamesOf(cause.Members)} still timed out at {LogTime.Write(cause.To)}.";
 
     /// <summary>Returns refusals as evidence.</summary>
@@ -195,6 +198,20 @@ internal static class RaftPort
         .. events.Where(found => found.Line >= 0).Take(MaxCited)
             .Select(found => $"{facts.NameOf(found.Author)}: {facts.Log.Texts[found.Line]}"),
     ];
+
+    // Servers can elect a leader beside a block. Only a winner that had reached no majority shows a repair.
+    private static LogEvent? FindElectionAfter(LogFacts facts, List<LogEvent> timeouts, TimeSpan last)
+    {
+        var election = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > last);
+        if (election is not { } won || !RaftServers.AreAllKnown(facts))
+        {
+            return null;
+        }
+
+        var unreached = timeouts.Where(one => one.Author == won.Author && last - one.At <= MaxPause)
+            .DistinctBy(one => one.Subject).Count();
+        return 2 * unreached >= RaftServers.Find(facts).Count ? won : null;
+    }
 
     // A leader notices a block within seconds. A new connection is tried only later, and takes 10 s to time out.
     private static LogEvent? FindLossOfLeadership(LogFacts facts, int[] members, LogEvent timeout) =>

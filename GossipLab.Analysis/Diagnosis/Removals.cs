@@ -51,10 +51,40 @@ internal static class Removals
             return null;
         }
 
-        return facts.About(outage.Member, outage.From, TimeSpan.MaxValue)
+        var latestFirst = facts.About(outage.Member, outage.From, TimeSpan.MaxValue)
             .Where(found => !found.IsSecondPool && found.Author != found.Subject).Reverse()
-            .TakeWhile(found => found.Kind is not (LogEventKind.Failed or LogEventKind.Joined))
-            .LastOf(found => found is { Kind: LogEventKind.Left, IsForced: true });
+            .TakeWhile(found => found.Kind != LogEventKind.Joined).ToList();
+
+        // Members that were cut off can list it as failed long after its removal, and then remove it too.
+        var isRemoved = latestFirst.TakeWhile(found => found.Kind != LogEventKind.Failed).Any(IsForcedLeave);
+        return isRemoved ? latestFirst.LastOf(IsForcedLeave) : null;
+    }
+
+    /// <summary>Returns whether a leave can be the removal of a member that had failed or was cut off.</summary>
+    /// <remarks>
+    /// Serf writes "(forced)" only if the author itself lists the member as failed. So a leave shows an orderly exit
+    /// only if the member's own log has it too, or if nobody missed or removed the member at about that time.
+    /// </remarks>
+    public static bool IsDoubtful(LogFacts facts, LogEvent leave)
+    {
+        if (leave.Kind != LogEventKind.Left || leave.Author == leave.Subject || !facts.Log.Program.ReportsProbes)
+        {
+            return false;
+        }
+
+        var before = facts.About(leave.Subject, leave.At - MaxSuspicion, leave.At).Reverse().TakeWhile(IsOfSameRun);
+        var after = facts.About(leave.Subject, leave.At, leave.At + MaxLeave).TakeWhile(IsOfSameRun);
+        var near = before.Concat(after);
+        return near.Any(IsMiss) && !near.Any(IsOwnExit);
+
+        bool IsOfSameRun(LogEvent found) => found.Kind != LogEventKind.Started
+            && !(found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author == leave.Author);
+
+        bool IsMiss(LogEvent found) => (leave.IsSecondPool || !found.IsSecondPool)
+            && (found.Kind == LogEventKind.Suspicion || found.IsFailure || IsForcedLeave(found));
+
+        static bool IsOwnExit(LogEvent found) =>
+            found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped;
     }
 
     /// <summary>Returns whether the leaves of a member are a removal by others, and no act of its own.</summary>
@@ -66,15 +96,16 @@ internal static class Removals
         return leaves.Except(forced).All(found => found.Author != found.Subject && found.At > first);
     }
 
-    /// <summary>Returns whether only members that were just away report a leave, which can be a removal.</summary>
-    public static bool MayBeForced(LogFacts facts, int member)
+    /// <summary>Returns whether the leaves of a member, the latest first, can as well be a removal.</summary>
+    /// <remarks>A member that was just away has missed the failure, and its log has no sign of it.</remarks>
+    public static bool MayBeForced(LogFacts facts, List<LogEvent> leaves)
     {
-        var leaves = facts.About(member).Reverse().Where(found => !found.IsSecondPool)
-            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined))
-            .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
-        return leaves.Count > 0 && leaves.TrueForAll(leave => leave.Author != member
-            && facts.By(leave.Author, leave.At - Waking, leave.At + Waking).Any(IsRefutation));
+        return leaves.TrueForAll(leave => leave.Author != leave.Subject)
+            && (IsDoubtful(facts, leaves[^1]) || leaves.TrueForAll(WasAuthorAway));
 
-        static bool IsRefutation(LogEvent found) => found.Kind == LogEventKind.Refutation;
+        bool WasAuthorAway(LogEvent leave) => facts.By(leave.Author, leave.At - Waking, leave.At + Waking)
+            .Any(found => found.Kind == LogEventKind.Refutation);
     }
+
+    private static bool IsForcedLeave(LogEvent found) => found is { Kind: LogEventKind.Left, IsForced: true };
 }

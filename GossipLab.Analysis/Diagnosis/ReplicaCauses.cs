@@ -185,20 +185,22 @@ internal static class ReplicaCauses
     }
 
     /// <summary>Returns the failovers that were requested, with the planned restarts around them.</summary>
-    public static LikelyCause? Planned(LogFacts facts)
+    /// <remarks>A forced failover is an emergency measure, so it is no part of planned work.</remarks>
+    public static IEnumerable<LikelyCause> Planned(LogFacts facts)
     {
         var requests = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }
             || (found.Kind == LogEventKind.FailoverRequested
                 && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together)).ToList();
-        if (requests.Count == 0)
-        {
-            return null;
-        }
-
-        int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
         var missed = facts.AllOutages.Select(outage => outage.Member).ToHashSet();
         var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !missed.Contains(one.Author))
             .ToList();
+        return requests.GroupBy(found => found.IsForced)
+            .Select(same => DescribeRequests(facts, [.. same], same.Key ? [] : restarts));
+    }
+
+    private static LikelyCause DescribeRequests(LogFacts facts, List<LogEvent> requests, List<LogEvent> restarts)
+    {
+        int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
         var times = requests.Concat(restarts).Select(found => found.At).ToList();
         var title = (restarts.Count, requests.Count) switch
         {

@@ -161,7 +161,8 @@ internal sealed class SequenceJudge
         var faults = _faults.FindAll(fault => absent.Kind switch
         {
             Absence.Down or Absence.Left => fault.Stops(member),
-            Absence.Unreached or Absence.ListedAsFailed => fault.Stops(member) || fault.Step.IsCut,
+            Absence.Unreached or Absence.ListedAsFailed or Absence.LeftOrRemoved =>
+                fault.Stops(member) || fault.Step.IsCut,
             _ => false,
         });
         return faults.Count == 0 || TimeJudge.Fits(absent.Since, faults.Select(fault => fault.Step.At))
@@ -257,6 +258,8 @@ internal sealed class SequenceJudge
         var at = Diagnosis.State?.At ?? _end;
         var isTrue = absent.Kind switch
         {
+            Absence.Left when !_faults.Exists(fault =>
+                fault.Stops(member) && fault.Step.Kind is FaultAction.ShutDown or FaultAction.Remove) => false,
             Absence.Down or Absence.Left when IsExcused(absent) || IsHiddenByCut(member) => true,
             Absence.Down when _excerpt.IsComplete
                 && !_faults.Exists(fault => fault.Stops(member) && fault.Step.At <= absent.Since.At + Moment) => false,

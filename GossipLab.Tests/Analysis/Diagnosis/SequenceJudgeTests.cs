@@ -74,6 +74,18 @@ public sealed class SequenceJudgeTests : IDisposable
         Assert.Equal(isWrong, $"{_output}".Contains("no such fault: n5 cannot join", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void The_judge_rejects_the_leave_of_a_member_that_was_only_cut_off()
+    {
+        Judge("consul-starts-without-sending", hour: 15,
+        [
+            ("Freeze", [4], 15, 43), ("Resume", [4], 16, 29), ("Kill", [4], 16, 57),
+            ("DropOutgoing", [4], 17, 13), ("Start", [4], 17, 49), ("Divide", [5], 18, 11), ("End", [], 19, 2),
+        ]);
+
+        Assert.Contains("only-n1n2n3n4n5-until-6 | not Left: n6", $"{_output}");
+    }
+
     private bool Judge(int[] side, int frozen) => Judge("consul-frozen-before-the-healing", hour: 11,
         [("Divide", side, 40, 48), ("Freeze", [frozen], 41, 15), ("Heal", [], 41, 41), ("End", [], 42, 30)]);
 
