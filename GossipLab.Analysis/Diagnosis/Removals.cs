@@ -60,14 +60,15 @@ internal static class Removals
         return isRemoved ? latestFirst.LastOf(IsForcedLeave) : null;
     }
 
-    /// <summary>Returns whether a leave can be the removal of a member that had failed or was cut off.</summary>
+    /// <summary>Returns whether a plain leave can be the removal of a member that had failed or was cut off.</summary>
     /// <remarks>
     /// Serf writes "(forced)" only if the author itself lists the member as failed. So a leave shows an orderly exit
     /// only if the member's own log has it too, or if nobody missed or removed the member at about that time.
     /// </remarks>
     public static bool IsDoubtful(LogFacts facts, LogEvent leave)
     {
-        if (leave.Kind != LogEventKind.Left || leave.Author == leave.Subject || !facts.Log.Program.ReportsProbes)
+        if (leave is not { Kind: LogEventKind.Left, IsForced: false } || leave.Author == leave.Subject
+            || !facts.Log.Program.ReportsProbes)
         {
             return false;
         }

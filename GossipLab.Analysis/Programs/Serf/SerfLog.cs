@@ -48,7 +48,7 @@ internal static class SerfLog
             "The member is now listed as failed: it stopped answering without leaving. If it joins again and "
             + "again, it runs but cannot be reached."),
         new(Source, "EventMemberLeave: <member>", Harmless,
-            "The member left on purpose, or was removed by force-leave."),
+            "The member left on purpose, or was removed after a failure: by force-leave or automatically."),
         new(Source, "EventMemberReap: <member>", Harmless,
             "A member that failed or left long ago is removed from the list."),
         new(Source, "EventMemberUpdate: <member>", Harmless,

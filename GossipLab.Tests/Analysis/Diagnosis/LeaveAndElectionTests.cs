@@ -50,6 +50,7 @@ public sealed class LeaveAndElectionTests
         var block = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.BlockedRaft);
         Assert.Equal(IncidentStatus.Over, block.Period.Status);
         Assert.Contains("s1 was elected at 08:08:01", block.Title);
+        Assert.All(diagnosis.Incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
         Assert.DoesNotContain("still timed out", diagnosis.State?.Text);
     }
 
