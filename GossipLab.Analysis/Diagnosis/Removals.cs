@@ -75,8 +75,8 @@ internal static class Removals
 
         var before = facts.About(leave.Subject, leave.At - MaxSuspicion, leave.At).Reverse().TakeWhile(IsOfSameRun);
         var after = facts.About(leave.Subject, leave.At, leave.At + MaxLeave).TakeWhile(IsOfSameRun);
-        var near = before.Concat(after);
-        return near.Any(IsMiss) && !near.Any(IsOwnExit);
+        var near = before.Concat(after).ToList();
+        return near.Exists(IsMiss) && !near.Exists(IsOwnExit);
 
         bool IsOfSameRun(LogEvent found) => found.Kind != LogEventKind.Started
             && !(found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author == leave.Author);

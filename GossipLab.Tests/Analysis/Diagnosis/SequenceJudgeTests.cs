@@ -77,13 +77,9 @@ public sealed class SequenceJudgeTests : IDisposable
     [Fact]
     public void The_judge_rejects_the_leave_of_a_member_that_was_only_cut_off()
     {
-        Judge("consul-starts-without-sending", hour: 15,
-        [
-            ("Freeze", [4], 15, 43), ("Resume", [4], 16, 29), ("Kill", [4], 16, 57),
-            ("DropOutgoing", [4], 17, 13), ("Start", [4], 17, 49), ("Divide", [5], 18, 11), ("End", [], 19, 2),
-        ]);
+        Judge("consul-killed-in-an-earlier-partition", hour: 12, [("Divide", [3], 9, 10), ("End", [], 12, 5)]);
 
-        Assert.Contains("only-n1n2n3n4n5-until-6 | not Left: n6", $"{_output}");
+        Assert.Contains("only-n1n2n3n5n6-until-1 | not Left: n4", $"{_output}");
     }
 
     private bool Judge(int[] side, int frozen) => Judge("consul-frozen-before-the-healing", hour: 11,
