@@ -126,7 +126,9 @@ internal sealed class LogFacts
     public bool IsOfLeave(LogEvent found) => (found.IsConnectionError || found.Kind is LogEventKind.FailedPing
             or LogEventKind.Suspicion or LogEventKind.UnexpectedPing or LogEventKind.Refutation)
         && _leaves.Has(found.Subject)
-        && _leaves.Of(found.Subject, found.At - LeaveDuration, found.At + LeaveDuration).Take(1).Any(IsOnPurpose);
+        && _leaves.Of(found.Subject, found.At - LeaveDuration, found.At + LeaveDuration).Take(1)
+            .Any(leave => IsOnPurpose(leave)
+                && !(found.Kind == LogEventKind.Suspicion && Removals.IsDoubtful(this, leave)));
 
     /// <summary>Returns the first event of a kind that a member wrote from a time on; null if there is none.</summary>
     public LogEvent? Next(int member, LogEventKind kind, TimeSpan from) => By(member, from, TimeSpan.MaxValue)

@@ -35,7 +35,10 @@ internal static class UnreachedVoters
         var lasting = causes.FindAll(cause => cause.Period.Until is null);
         var known = lasting.SelectMany(cause => cause.Members).ToHashSet();
         var impaired = lasting.Where(cause => !Consistency.IsEnd(cause)).SelectMany(cause => cause.Members).ToHashSet();
-        var attempts = lines.Where(found => !impaired.Contains(found.Author)).TakeLast(MaxAttempts);
+        var blocks = causes.FindAll(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: not null });
+        var attempts = lines.Where(found => !impaired.Contains(found.Author))
+            .Where(found => !blocks.Exists(block => found.At <= block.To && block.Members.Any(found.Concerns)))
+            .TakeLast(MaxAttempts);
         foreach (var same in attempts.GroupBy(found => found.Subject).TakeLast(MaxVoters))
         {
             var voter = MemberOf(facts, same.Last());

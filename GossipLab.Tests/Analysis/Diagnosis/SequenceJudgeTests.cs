@@ -74,6 +74,14 @@ public sealed class SequenceJudgeTests : IDisposable
         Assert.Equal(isWrong, $"{_output}".Contains("no such fault: n5 cannot join", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void The_judge_rejects_the_leave_of_a_member_that_was_only_cut_off()
+    {
+        Judge("consul-killed-in-an-earlier-partition", hour: 12, [("Divide", [3], 9, 10), ("End", [], 12, 5)]);
+
+        Assert.Contains("only-n1n2n3n5n6-until-1 | not Left: n4", $"{_output}");
+    }
+
     private bool Judge(int[] side, int frozen) => Judge("consul-frozen-before-the-healing", hour: 11,
         [("Divide", side, 40, 48), ("Freeze", [frozen], 41, 15), ("Heal", [], 41, 41), ("End", [], 42, 30)]);
 
