@@ -157,7 +157,13 @@ public sealed class LabRun : IStageSource
     public Narrator Narrator => Narration.Narrator;
 
     /// <inheritdoc/>
-    public NodeId? Lens { get => FindNode(Narration.Lens); set => Narration.Lens = value; }
+    public NodeId? Lens
+    {
+        get => FindNode(Narration.Lens);
+
+        // Without beliefs, the view of a node would show the truth as if the node knew it.
+        set => Narration.Lens = Options.Node.MembershipKind.DetectsFailures ? value : null;
+    }
 
     /// <summary>The node that is selected for the inspector; null also while it does not exist.</summary>
     public NodeId? Selected { get => Narration.Selected; set => Narration.Selected = value; }

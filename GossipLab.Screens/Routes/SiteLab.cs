@@ -156,7 +156,7 @@ internal sealed class SiteLab : SiteScreen
             };
         }
 
-        if ((view.Lens ?? view.Selected?.Id) is { } observer)
+        if (view.Membership.DetectsFailures && (view.Lens ?? view.Selected?.Id) is { } observer)
         {
             var label = StageText.AsSeenByNode(view.Names.Of(observer));
             NodeId? next = view.Lens is null ? observer : null;

@@ -70,12 +70,22 @@ internal sealed class BroadcastObstacles(
 
     private static CauseNode NodeOf(TraceEntry entry) => ItemChains.NodeOf(entry, EventSentence.Of(entry));
 
+    private IEnumerable<NodeId> HoldersAt(Instant at) => Enumerable.Range(0, census.NodeCount)
+        .Select(index => new NodeId(index)).Where(node => spread.ReceiptOf(node)?.At <= at);
+
+    // A node that has restarted can have got the message a second time.
+    private bool IsStillHeld(NodeId holder, Instant at)
+    {
+        var stops = findings.StallsOf(holder, spread.ReceiptOf(holder).GetValueOrDefault().At, at)
+            .Where(period => period.Kind == MachineFaultKind.Down).ToList();
+        return stops.Count == 0 || (!stops[^1].Covers(at) && census.Has(spread, holder));
+    }
+
     // A partition is a cause also before it has stopped a copy. Returns whether one divides the ways to the node.
     private bool AddStandingPartitions(CauseNode absence, CutOffGroup cutOff)
     {
         var node = absence.Node;
-        var holders = Enumerable.Range(0, census.NodeCount).Select(index => new NodeId(index))
-            .Where(holder => spread.ReceiptOf(holder)?.At <= absence.At).ToList();
+        var holders = HoldersAt(absence.At).ToList();
         var partitions = Outages.Of(_record.Commands, graph.MachineFaultHistory)
             .FindAll(outage => outage.Machine is null && outage.Covers(absence.At));
         var isSeparated = false;
@@ -169,9 +179,13 @@ internal sealed class BroadcastObstacles(
         var since = good?.ReceiptOf(node)?.At ?? Instant.Zero;
         var ends = cutOff.EndedLinks(since)
             .OrderByDescending(end => end.Stamp.Timer == TimerKind.ConnectionClosed).ToList();
-        if (ends.Count > 0)
+        if (!HoldersAt(absence.At).Any(holder => IsStillHeld(holder, absence.At)))
         {
-            Summary.AddCutOff(node, cutOff.Nodes.Count - 1);
+            Summary.AddState("no running node had it");
+        }
+        else if (ends.Count > 0)
+        {
+            Summary.AddCutOff(node);
         }
         else if (absence.Causes.Count == 0)
         {

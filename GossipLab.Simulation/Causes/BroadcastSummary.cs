@@ -20,7 +20,7 @@ internal sealed class BroadcastSummary(NodeId node)
     private readonly List<string> _causes = [];
     private readonly List<string> _remarks = [];
     private readonly List<TraceEntry> _requests = [];
-    private readonly List<(NodeId Node, int Others)> _cutOff = [];
+    private readonly List<NodeId> _cutOff = [];
     private readonly List<(MessageHistory Way, Obstacle Obstacle)> _stopped = [];
     private readonly List<(TraceEntry End, TraceEntry Fault)> _closed = [];
     private readonly List<(TraceEntry Partition, bool IsComplete)> _separations = [];
@@ -37,8 +37,8 @@ internal sealed class BroadcastSummary(NodeId node)
     /// <summary>Adds a request on the way of the message. The one nearest to the node comes first.</summary>
     public void AddRequest(TraceEntry sent) => _requests.Add(sent);
 
-    /// <summary>Adds a node to which no link for whole messages led, with the size of the rest of its group.</summary>
-    public void AddCutOff(NodeId member, int others) => _cutOff.Add((member, others));
+    /// <summary>Adds a node to which no link for whole messages led.</summary>
+    public void AddCutOff(NodeId member) => _cutOff.Add(member);
 
     /// <summary>Adds a copy that was lost or held up.</summary>
     public void AddStopped(MessageHistory way, Obstacle obstacle) => _stopped.Add((way, obstacle));
@@ -67,26 +67,19 @@ internal sealed class BroadcastSummary(NodeId node)
 
     private static bool IsByPartition(MessageHistory way) => way.Lost?.Reason == LossReason.Partition;
 
-    private static string CutOffWith(int others) => others switch
-    {
-        0 => "was cut off",
-        1 => "was cut off, on a branch with one other node",
-        _ => $"was cut off, on a branch with {Number(others)} other nodes",
-    };
-
     private IEnumerable<string> DescribeWay()
     {
         if (_requests.Count == 0)
         {
-            return _cutOff.Take(1).Select(group => $"{group.Node} {CutOffWith(group.Others)}");
+            return _cutOff.Take(1).Select(member => $"{member} was cut off");
         }
 
         var askers = _requests.ConvertAll(request => request.Flight.From);
-        var isCutOff = askers.TrueForAll(asker => _cutOff.Exists(group => group.Node == asker));
+        var isCutOff = askers.TrueForAll(_cutOff.Contains);
         var kind = _requests[0].Message.Type?.NameWithArticle;
         if (askers is [var only])
         {
-            var state = isCutOff ? $"{CutOffWith(_cutOff[0].Others)}, and " : "";
+            var state = isCutOff ? "was cut off, and " : "";
             return [$"{only} {state}had to ask {_requests[0].Flight.To} for it with {kind}"];
         }
 

@@ -89,7 +89,7 @@ internal sealed partial class CauseGraphBuilder
                 new Obstacle($"sent to an old address of {flight.To}", CauseForm.ActualState),
             LossReason.UplinkFull => new Obstacle($"lost: the uplink of {flight.From} was full", CauseForm.ActualState),
             LossReason.SenderDown =>
-                new Obstacle($"lost: {flight.From} was killed before it had left", CauseForm.ActualState),
+                new Obstacle($"lost: {flight.From} was killed while sending it", CauseForm.ActualState),
             _ => new Obstacle($"lost: {flight.To} does not exist", CauseForm.ActualState),
         };
     }

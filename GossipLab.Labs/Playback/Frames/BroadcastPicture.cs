@@ -30,6 +30,9 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
     private const byte HasMessage = 1;
     private const string Unknown = "–";
 
+    private readonly bool _isDirected = run.Options.Node.MembershipKind is ProtocolDefinition { Links: var styles }
+        && styles.Any(one => one.IsDirected);
+
     private (LinkCensus? Census, long Revision, NodeId Author) _linked;
     private (BroadcastCensus? Census, long Revision, HopRows? Rows, long Event, Instant At, int Waiting) _described;
     private HopRows? _distances;
@@ -125,10 +128,14 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
 
     private string LinksOf(NodeId node, NodeId author)
     {
-        var peers = Shown.Links.Of(node).Select(link => link.Peer)
+        var peers = Shown.Links.Of(node).Select(link => link.Peer).Where(peer => !HasDropped(peer, node))
             .ToLookup(peer => StrongLinks.Leads(Shown.Links, node, peer, author), peer => peer.Index);
         return $"[{ListOf(peers[true])},{ListOf(peers[false])}]";
     }
+
+    // A paused or cut-off node still keeps such a link, but no message can come over it.
+    private bool HasDropped(NodeId peer, NodeId node) =>
+        !_isDirected && Shown.Links.IsRunning(peer) && Shown.Links.StyleOf(peer, node) is null;
 
     private string SummaryOf(HopRows rows)
     {
@@ -192,7 +199,7 @@ internal sealed class BroadcastPicture(LabRun run, PayloadDefinition payload)
 
         return (Shown.Links.StyleOf(parent, node, author), Shown.Links.StyleOf(node, parent, author)) switch
         {
-            (null, null) => Edge.Closed,
+            (null, _) => Edge.Closed,
             ({ IsFaint: false }, _) or (_, { IsFaint: false }) => Edge.Strong,
             _ => Edge.Faint,
         };

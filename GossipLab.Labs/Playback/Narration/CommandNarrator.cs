@@ -9,7 +9,7 @@ namespace GossipLab.Labs.Playback.Narration;
 /// <summary>Tells the commands that write no data. Kills, starts or restarts at once share a sentence.</summary>
 internal sealed class CommandNarrator(IClusterFacts facts)
 {
-    // No remark replaces that of a join that changes nothing, or that of a restart in a broadcast.
+    // No remark replaces that of a join that changes nothing, or that of a restart or a heal in a broadcast.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(3);
 
     private (ProcessChange Kind, int Remark, int Count) _repeated;
@@ -62,7 +62,8 @@ internal sealed class CommandNarrator(IClusterFacts facts)
             sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
         }
 
-        if (command is JoinNode || IsRestartInBroadcast(change))
+        var isRepairInBroadcast = facts.Broadcast is not null && command is HealNetwork or RemovePartition;
+        if (command is JoinNode || isRepairInBroadcast || IsRestartInBroadcast(change))
         {
             condition = condition.And(later => later.Now - at <= MaxAge);
         }

@@ -1,5 +1,6 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
@@ -32,7 +33,11 @@ internal static class MeshScenarios
 
     private static LibraryScenario LargeMessage()
     {
+        const int Bytes = 128 * 1024;
         var scenario = Of("mesh-large-message", nodes: 50, peers: 45);
+
+        // The setting is for the messages that a visitor sends.
+        var node = BroadcastSettings.MessageBytes.With(scenario.Node, Bytes);
         return new()
         {
             Title = "Broadcast: a large message",
@@ -40,9 +45,9 @@ internal static class MeshScenarios
                 + "them wait more than 2 s.",
             Scenario = scenario with
             {
-                Node = MeshProtocol.FloodPublish.With(MeshProtocol.SendsDontWant.With(scenario.Node, true), true),
+                Node = MeshProtocol.FloodPublish.With(MeshProtocol.SendsDontWant.With(node, true), true),
                 Network = new NetworkOptions { UplinkKbit = 20_000 },
-                Commands = [AtSecond(2, new SetValue(Author, 1) { Bytes = 128 * 1024 })],
+                Commands = [AtSecond(2, new SetValue(Author, 1) { Bytes = Bytes })],
             },
         };
     }

@@ -206,6 +206,15 @@ public sealed class BroadcastAnswerTests
     }
 
     [Fact]
+    public void A_message_that_died_with_its_author_has_cut_nobody_off()
+    {
+        var summary = Ask(BuiltIn("mesh-large-message").Then(3, new KillNode(N(0))), 30, 7).Graph.Summary;
+
+        Assert.Equal("no running node had it", summary[0]);
+        Assert.DoesNotContain(summary, line => line.Contains("cut off"));
+    }
+
+    [Fact]
     public void A_pause_is_named_once_however_many_copies_wait()
     {
         var scenario = Healing.Then(7.9, new PauseNode(N(1), null)).Then(8, new SetValue(N(0), 9));

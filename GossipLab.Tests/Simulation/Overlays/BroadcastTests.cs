@@ -46,6 +46,14 @@ public sealed class BroadcastTests
     }
 
     [Fact]
+    public void A_further_message_in_the_built_in_large_message_is_large_too()
+    {
+        var cluster = BuiltIn("mesh-large-message").Then(8, new SetValue(N(0), 2)).After(14);
+
+        Assert.InRange(cluster.GotAt(7, message: 2) ?? 0, 10, 11);
+    }
+
+    [Fact]
     public void A_node_whose_whole_mesh_is_frozen_gets_a_message_by_asking_for_it()
     {
         var scenario = Mesh(40, 20, 1);

@@ -32,6 +32,23 @@ public sealed class BroadcastFrameTests
     }
 
     [Fact]
+    public void A_link_that_only_a_paused_node_still_keeps_is_not_drawn()
+    {
+        TimedCommand[] faults =
+        [
+            new(Ms(8_000), new PauseNode(new(7), null)), new(Ms(8_000), new KillNode(new(0))),
+            new(Ms(9_000), new RestartNode(new(0), KeepDisk: true)),
+        ];
+        var run = RunOf(Tree with { Commands = [.. Tree.Commands, .. faults] }, 11_000);
+
+        var strong = JsonNode.Parse(((IStageSource)run).DescribeBroadcast()!.Links[7])![0]!.AsArray();
+
+        Assert.NotNull(run.Cluster.PayloadLinks!.StyleOf(new(7), new(0)));
+        Assert.DoesNotContain(0, strong.Select(peer => (int)peer!));
+        Assert.Equal(Closed, (int?)NodesOf(run)[7][Edge]);
+    }
+
+    [Fact]
     public void A_node_that_a_finished_message_has_not_reached_is_in_no_row_of_a_hop() =>
         Assert.Equal(-1, RowsOf(NodesOf(RunOf(Tree, 5_900)))[12]);
 

@@ -161,6 +161,19 @@ public sealed class FigureFrameTests
         Assert.EndsWith("The range includes the paused n3.", run.Narrator.Describe().Sentence.Text);
     }
 
+    [Theory]
+    [InlineData("push-sum")]
+    [InlineData("cyclon")]
+    [InlineData("plumtree-heals")]
+    public void Nodes_without_beliefs_have_no_view_of_their_own(string name)
+    {
+        var run = RunOf(KeyVisits.With(name), 1_000);
+
+        run.Lens = new NodeId(1);
+
+        Assert.Null(run.Lens);
+    }
+
     [Fact]
     public void The_peak_after_a_set_leaves_the_chart()
     {
