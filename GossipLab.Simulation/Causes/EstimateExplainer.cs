@@ -53,7 +53,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 AddCommands(FaultsOf(MachineFaultKind.Down, inquiry.At).Where(fault => fault.Node == _node));
                 break;
             case { Epoch: < 0 }:
-                _summary.Add($"{_node} has started anew, and no message has told it of the running epoch");
+                _summary.Add($"{_node} started during a running epoch, and only a new epoch would let it take part");
                 AddCommands(FindStarts([_node]));
                 break;
             case { } state:

@@ -249,6 +249,11 @@ public sealed class Inquiry
             return $"{QuestionSubject.Of(Question, _cluster)} since the start of the run, without a change";
         }
 
+        if (Question.Node.Index < _cluster.NodeCount && QuestionSubject.HoldsNothing(Question.Node, _cluster))
+        {
+            return $"{Question.Node} holds no value";
+        }
+
         // After "Why not?", "it" would be the newest value.
         var value = Question.Kind == CauseQuestionKind.NotInformed ? "its present value" : "it";
         return _record.DroppedCount > 0

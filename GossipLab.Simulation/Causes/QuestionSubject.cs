@@ -42,6 +42,10 @@ internal static class QuestionSubject
             ? OfValue(question.Node, cluster) : OfBelief(question, cluster);
     }
 
+    /// <summary>Returns whether no value has reached a node of a protocol that has no initial value.</summary>
+    internal static bool HoldsNothing(NodeId node, SimulatedCluster cluster) =>
+        cluster.Scenario.Protocol is not null && !cluster.Node(node).Store.IsWritten;
+
     private static string OfBelief(CauseQuestion question, SimulatedCluster cluster)
     {
         var node = cluster.Node(question.Node);
@@ -57,9 +61,11 @@ internal static class QuestionSubject
 
     private static string OfValue(NodeId node, SimulatedCluster cluster)
     {
-        var value = cluster.Node(node).Store.Current;
-        return cluster.Condition(node).IsUp
-            ? FormattableString.Invariant($"{node} holds {value.Value}, generation {value.Generation}")
-            : $"{node} is not running";
+        return cluster.Node(node).Store.Current switch
+        {
+            _ when !cluster.Condition(node).IsUp => $"{node} is not running",
+            _ when HoldsNothing(node, cluster) => $"{node} holds no value",
+            var value => FormattableString.Invariant($"{node} holds {value.Value}, generation {value.Generation}"),
+        };
     }
 }

@@ -125,8 +125,15 @@ internal sealed class AveragingNode(PayloadContext context) : IAggregateNode
         new("Estimate", State.EstimateOf(_function) is { } estimate ? Invariant($"{estimate:0.###}") : "none yet"),
         new("Sum", Invariant($"{State.Held.SumValue:G4}")),
         new("Weight", Invariant($"{State.Held.WeightValue:G4}")),
-        new("Epoch", TakesPart ? Invariant($"{State.Epoch}") : "waits for the next one"),
+        new("Epoch", DescribeEpoch()),
     ];
+
+    private string DescribeEpoch() => _epochRounds switch
+    {
+        _ when TakesPart => Invariant($"{State.Epoch}"),
+        0 => "missed the only one",
+        _ => "waits for the next one",
+    };
 
     private TimeSpan FirstDelay(in Turn<DriverEffects> turn)
     {

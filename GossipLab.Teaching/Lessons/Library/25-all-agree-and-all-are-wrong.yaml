@@ -48,7 +48,7 @@ steps:
       count: 1 divided by its number. Messages now take 100 to 300 ms.
     show:
       count:
-        Nodes with a count: estimators
+        Nodes with an estimate: estimators
     until: estimators == 12 && estimate_spread < 0.0001
     at_most: 60
     ask:
@@ -80,7 +80,7 @@ steps:
     change: { payload: { averaging: push-pull } }
     show:
       count:
-        Nodes with a count: estimators
+        Nodes with an estimate: estimators
     until: estimators == 12 && estimate_spread < 0.002 && estimate_error < 0.0002
     at_most: 60
     ask:

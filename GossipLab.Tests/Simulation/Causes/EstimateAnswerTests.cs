@@ -91,6 +91,16 @@ public sealed class EstimateAnswerTests
     }
 
     [Fact]
+    public void A_restarted_node_that_ignores_offers_is_not_said_to_have_got_none()
+    {
+        var scenario = BuiltIn("wrong-count").Then(2, new RestartNode(N(0), KeepDisk: true));
+
+        Assert.Equal(
+            "n0 started during a running epoch, and only a new epoch would let it take part",
+            Ask(scenario, 0, 16).Summary);
+    }
+
+    [Fact]
     public void A_restarted_node_counts_for_the_truth_again()
     {
         var scenario = PushSum.Then(5, new KillNode(N(8))).Then(6, new RestartNode(N(8), KeepDisk: true));

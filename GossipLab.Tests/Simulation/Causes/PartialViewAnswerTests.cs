@@ -42,7 +42,7 @@ public sealed class PartialViewAnswerTests
 
         Assert.Equal("", answer.Model);
         Assert.Contains("Nodes gossip only with those in their views.", answer.Text);
-        Assert.Equal("n9 has held its present value since the start of the run", inquiry.Explain()?.Root.Text);
+        Assert.Equal("n9 holds no value", inquiry.Explain()?.Root.Text);
     }
 
     [Fact]

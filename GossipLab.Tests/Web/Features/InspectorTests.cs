@@ -69,6 +69,20 @@ public sealed class InspectorTests : MudContext
         Assert.DoesNotContain(InspectorText.AtStart, text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_node_of_a_partial_view_that_has_no_value_says_so_and_offers_the_question()
+    {
+        await using var lab = await LabRig.OpenAtAsync(KeyVisits.With("hyparview"), Instant.FromMilliseconds(2_300));
+        await lab.SelectAsync(new NodeId(9));
+
+        var inspector = Render<NodeInspector>(parameters => parameters
+            .Add(one => one.View, lab.View).Add(one => one.WhyAsked, _ => { }));
+
+        var text = Find(inspector, "node-store").TextContent;
+        Assert.Contains(InspectorText.NotReceived(7), text, StringComparison.Ordinal);
+        Assert.DoesNotContain(InspectorText.AtStart, text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("swim", true)]
     [InlineData("redis5", false)]

@@ -44,7 +44,7 @@ internal static class NodeFacts
         var ofPayload = node switch
         {
             { StaleKeys: { } stale } => OfKeys(node, stale),
-            _ when view is { Broadcast: null, Estimates: null } => OfValue(node, state),
+            { Value: not null } when view is { Broadcast: null, Estimates: null } => OfValue(node, state),
             _ => [],
         };
         foreach (var fact in ofPayload)
