@@ -156,6 +156,9 @@ public sealed record LogMember(string Name)
     /// <summary>The times at which its lines begin to have the id of another process.</summary>
     internal IReadOnlyList<TimeSpan> NewProcesses { get; init; } = [];
 
+    /// <summary>Whether its log has a line that a filter for trouble would have dropped.</summary>
+    internal bool IsUnfiltered { get; init; }
+
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];
 }

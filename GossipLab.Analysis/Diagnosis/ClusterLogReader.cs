@@ -259,6 +259,7 @@ public sealed class ClusterLogReader
         }
 
         source.Advance(now);
+        source.IsUnfiltered = source.IsUnfiltered || !FilteredLogs.PassesFilter(line);
         source.Trail.AddLine(process, now, isNewRole);
         return source;
     }

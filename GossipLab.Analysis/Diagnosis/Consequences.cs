@@ -82,8 +82,9 @@ internal static class Consequences
             return $"{text}. A node is flagged only after it has been silent for cluster-node-timeout.";
         }
 
-        var bound = loss.Kind == LogEventKind.PrimaryLost ? "" : "at least ";
-        return $"{text}, and {bound}{LogFacts.Seconds(won.At - loss.At)} after it had lost the connection to it.";
+        var delay = won.At - loss.At;
+        var time = loss.Kind == LogEventKind.PrimaryLost ? LogFacts.Seconds(delay) : LogFacts.AtLeast(delay);
+        return $"{text}, and {time} after it had lost the connection to it.";
     }
 
     // A primary can be away for longer than a timeout before a majority agrees. Then only its replica shows the time.

@@ -30,6 +30,20 @@ internal sealed class FilteredLogs
         facts.Log.IsFiltered && incident.Period is { Until: null, LastSeen: null }
             ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;
 
+    /// <summary>Returns whether a filter for trouble can have kept a line.</summary>
+    public static bool PassesFilter(ReadOnlySpan<char> line)
+    {
+        foreach (var word in Words)
+        {
+            if (line.Contains(word, StringComparison.OrdinalIgnoreCase))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>Looks at a line that has a time.</summary>
     public void Add(ReadOnlySpan<char> line)
     {
@@ -39,15 +53,7 @@ internal sealed class FilteredLogs
         }
 
         _lines++;
-        foreach (var word in Words)
-        {
-            if (line.Contains(word, StringComparison.OrdinalIgnoreCase))
-            {
-                return;
-            }
-        }
-
-        _hasOtherLine = true;
+        _hasOtherLine = !PassesFilter(line);
     }
 
     /// <summary>Returns whether the lines of some logs seem to be filtered.</summary>

@@ -41,7 +41,8 @@ internal static class HeldFlags
                 outage.Member)));
         var from = outage.FirstFailure?.At ?? outage.From;
         var isBound = isLonger || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
-        return $"for {(isBound ? "at least " : "")}{LogFacts.Seconds(outage.End - from)}";
+        var duration = outage.End - from;
+        return isBound ? $"for {LogFacts.AtLeast(duration)}" : $"for {LogFacts.Seconds(duration)}";
     }
 
     /// <summary>Adds to an incident how its flags differ from the time of its fault.</summary>

@@ -101,16 +101,23 @@ internal static class InterruptionSearch
             }
             else if (found.Kind == LogEventKind.Available && first is { } start)
             {
-                yield return new Report(start, found.At, found.At, IsOngoing: false);
+                yield return WithCut(facts, new Report(start, found.At, found.At, IsOngoing: false));
                 first = null;
             }
         }
 
         if (first is { } open)
         {
-            yield return new Report(open, facts.End, Until: null, IsOngoing: true);
+            yield return WithCut(facts, new Report(open, facts.End, Until: null, IsOngoing: true));
         }
     }
+
+    private static Report WithCut(LogFacts facts, Report refusal) => refusal with
+    {
+        IsCutOff = facts.By(refusal.First.Author, refusal.First.At + Moment, refusal.Last)
+            .TakeWhile(found => found.Kind != LogEventKind.Started)
+            .Any(found => found.Kind == LogEventKind.LostMajority),
+    };
 
     // These nodes are missed and write nothing more, so no line tells whether their refusal lasts.
     private static IEnumerable<Interruption> FindLastRefusals(LogFacts facts, HashSet<int> doubted)
@@ -181,8 +188,33 @@ internal static class InterruptionSearch
         }
 
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
-            .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) });
+            .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) })
+            .Select(gap => WithLaterElection(facts, gap));
     }
+
+    // The news of an election is gossip, which a member can miss although it follows the new leader.
+    private static Report WithLaterElection(LogFacts facts, Report gap)
+    {
+        if (gap is not { IsOngoing: true, First: { Kind: LogEventKind.LeaderMissing, Author: var member } })
+        {
+            return gap;
+        }
+
+        var last = facts.Log.Members[member].Last;
+        var election = facts.Log.Elections.FirstOf(found => found.IsElection && found.At > gap.Last);
+        if (election is not { } news || last < news.At - Moment || MayBeApart(facts, member, news.Author))
+        {
+            return gap;
+        }
+
+        return gap with { IsOngoing = false, LaterElection = news };
+    }
+
+    private static bool MayBeApart(LogFacts facts, int member, int other) =>
+        facts.OutagesOf(member).Any(IsOpen) || facts.OutagesOf(other).Where(IsOpen)
+            .Any(outage => outage.Accusers.Contains(member) || outage.Listers.Contains(member));
+
+    private static bool IsOpen(LogOutage outage) => outage.IsOpen && !outage.First.IsSecondPool;
 
     // A server that wakes up misses the leader for a moment, and a leader writes its lines in any order.
     private static bool IsOfWaking(LogFacts facts, LogEvent miss) => facts.OutagesOf(miss.Author).Any(outage =>
@@ -269,7 +301,7 @@ internal static class InterruptionSearch
     }
 
     // A node that has just learned of a failure refuses commands for a reason that holds for all.
-    private static bool IsForAll(Report report) => report.First.Kind == LogEventKind.Unavailable;
+    private static bool IsForAll(Report report) => report is { First.Kind: LogEventKind.Unavailable, IsCutOff: false };
 
     // Nodes that are declared failed meanwhile are on the side without the majority.
     private static bool IsWide(LogFacts facts, List<Report> same)
@@ -403,6 +435,8 @@ internal static class InterruptionSearch
             { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
             { IsOngoing: true } => ". No line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
+            _ when same[^1].LaterElection is { } news => $". {facts.NameOf(news.Author)} knew a new one at "
+                + $"{LogTime.Write(news.At)}. No line tells when {facts.NamesOf(all.Members)} learned of it.",
             _ => ". No line tells when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)
@@ -437,5 +471,11 @@ internal static class InterruptionSearch
     {
         /// <summary>Time at which the member had last found what it misses; null if no line tells.</summary>
         public TimeSpan? LastFound { get; init; }
+
+        /// <summary>Whether the member lost the majority while it already refused commands.</summary>
+        public bool IsCutOff { get; init; }
+
+        /// <summary>An election after its last sign that only other members report; null if there is none.</summary>
+        public LogEvent? LaterElection { get; init; }
     }
 }

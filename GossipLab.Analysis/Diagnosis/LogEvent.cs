@@ -35,7 +35,10 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a loss of the majority that no other log confirms.</summary>
     internal bool IsUnconfirmed { get; init; }
 
-    /// <summary>Whether it is a return that the author has not reported, and only the subject's log shows.</summary>
+    /// <summary>
+    /// Whether it is a return that the author has not reported, and only the subject's log shows, or a shutdown of
+    /// which the log has only the last line.
+    /// </summary>
     internal bool IsInferred { get; init; }
 
     /// <summary>Whether the address is the one that the subject announces.</summary>
@@ -325,4 +328,7 @@ public enum LogEventKind
 
     /// <summary>The author's process has completed a shutdown.</summary>
     Exited,
+
+    /// <summary>The author gives the lack of a majority as its reason to refuse requests.</summary>
+    InMinority,
 }

@@ -18,6 +18,7 @@ internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Expla
 internal sealed class LogFacts
 {
     private const int MaxCited = 3;
+    private const double MinSeconds = 0.05;
     private static readonly TimeSpan LeaveDuration = TimeSpan.FromSeconds(10);
 
     private readonly int _total;
@@ -229,8 +230,12 @@ internal sealed class LogFacts
     }
 
     /// <summary>Returns a duration in seconds, with its unit.</summary>
-    public static string Seconds(TimeSpan span) => span.TotalSeconds is >= 0 and < 0.05
+    public static string Seconds(TimeSpan span) => span.TotalSeconds is >= 0 and < MinSeconds
         ? "less than 0.1 s" : span.TotalSeconds.ToString("0.# s", CultureInfo.InvariantCulture);
+
+    /// <summary>Returns a lower bound of a duration. One that is nearly zero tells nothing.</summary>
+    public static string AtLeast(TimeSpan span) =>
+        span.TotalSeconds < MinSeconds ? "an unknown time" : $"at least {Seconds(span)}";
 
     /// <summary>Returns a number and a noun in singular or plural.</summary>
     public static string Count(int count, string noun) =>

@@ -37,6 +37,9 @@ internal sealed class LogSource(int index, string path)
     /// </summary>
     public string? LikelyName { get; set; }
 
+    /// <summary>Whether it has a line that a filter for trouble would have dropped.</summary>
+    public bool IsUnfiltered { get; set; }
+
     /// <summary>What shows that the lines have more than one author.</summary>
     public AuthorTrail Trail { get; } = new();
 
@@ -122,6 +125,7 @@ internal sealed class LogSource(int index, string path)
         Warnings.Append(later.Warnings);
         Unexplained.Append(later.Unexplained);
         IsVerbose |= later.IsVerbose;
+        IsUnfiltered |= later.IsUnfiltered;
         later.First = TimeSpan.MaxValue;
         later.Last = TimeSpan.MinValue;
         later.HasEmptyFile = false;

@@ -14,6 +14,7 @@ internal static class MajorityLosses
     /// <summary>Returns the log with <see cref="LogEventKind.LostMajority"/> and its missing nodes.</summary>
     public static ClusterLog Infer(ClusterLog log)
     {
+        log = WithLossesDuringRefusals(log);
         if (!log.Events.Any(found => found.Kind == LogEventKind.Unavailable))
         {
             return log;
@@ -44,6 +45,46 @@ internal static class MajorityLosses
     /// <summary>Returns whether the author of a line begins to refuse requests.</summary>
     public static bool IsRefusal(LogEvent found) =>
         found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
+
+    // A node that refuses requests already has no change of its state to report, but can report its new reason. That
+    // counts as a loss if a node that has a majority declares it failed. The other such lines are dropped.
+    private static ClusterLog WithLossesDuringRefusals(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.InMinority))
+        {
+            return log;
+        }
+
+        var reasons = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.InMinority);
+        var verdicts = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.DeclaredFailed);
+        var refusingSince = new TimeSpan?[log.Members.Count];
+        var events = new List<LogEvent>(log.Events.Count);
+        foreach (var found in log.Events)
+        {
+            if (found.Kind == LogEventKind.Unavailable)
+            {
+                refusingSince[found.Author] = found.At;
+            }
+            else if (found.Kind is LogEventKind.Available or LogEventKind.Started)
+            {
+                refusingSince[found.Author] = null;
+            }
+
+            if (found.Kind != LogEventKind.InMinority)
+            {
+                events.Add(found);
+            }
+            else if (found.At - refusingSince[found.Author] > Moment && IsConfirmed(found))
+            {
+                events.Add(found with { Kind = LogEventKind.LostMajority });
+            }
+        }
+
+        return log with { Events = events.ToArray() };
+
+        bool IsConfirmed(LogEvent reason) => verdicts.Of(reason.Author, reason.At - Together, reason.At + Together)
+            .Take(1).Any(verdict => !reasons.Of(verdict.Author, reason.At - Together, verdict.At).Any());
+    }
 
     // A node that refuses requests without having just learned of a failure has lost the majority.
     private static LogEvent[] Classify(ClusterLog log)

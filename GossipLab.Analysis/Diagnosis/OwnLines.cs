@@ -69,8 +69,11 @@ internal static class OwnLines
         .By(stop.Author, stop.At - MaxShutdown, stop.At).Reverse().TakeWhile(one => one.Kind != LogEventKind.Started)
         .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
 
-    /// <summary>Takes the last line of a shutdown for its first, if the log lacks that and a start follows.</summary>
-    /// <remarks>Other such lines are dropped: a filter for warnings keeps them, but not the next start.</remarks>
+    /// <summary>Takes the last line of a shutdown for its first, if the log lacks that.</summary>
+    /// <remarks>
+    /// A filter for warnings keeps that line, but not the next start. So it counts only before a start, or at the end
+    /// of a log that has other lines too. At the end of a log with only warnings, it gets a note.
+    /// </remarks>
     public static ClusterLog WithExitsAsStops(ClusterLog log)
     {
         if (!log.Events.Any(found => found.Kind == LogEventKind.Exited))
@@ -85,7 +88,7 @@ internal static class OwnLines
             var before = previous[found.Author];
             if (found.Kind == LogEventKind.Started && before is { } exit && events[exit].Kind == LogEventKind.Exited)
             {
-                events[exit] = events[exit] with { Kind = LogEventKind.Stopped };
+                events[exit] = events[exit] with { Kind = LogEventKind.Stopped, IsInferred = true };
             }
 
             var isStopping = before is { } stop && events[stop].Kind == LogEventKind.Stopped;
@@ -95,7 +98,31 @@ internal static class OwnLines
             }
         }
 
-        return log with { Events = Array.FindAll(events, found => found.Kind != LogEventKind.Exited) };
+        var notes = new List<string>();
+        foreach (var index in previous.OfType<int>().Where(index => events[index].Kind == LogEventKind.Exited))
+        {
+            var member = log.Members[events[index].Author];
+            if (member.Last - events[index].At > Moment)
+            {
+                continue;
+            }
+
+            if (member.IsUnfiltered)
+            {
+                events[index] = events[index] with { Kind = LogEventKind.Stopped, IsInferred = true };
+            }
+            else if (notes.Count < MaxTold)
+            {
+                notes.Add($"{member.Name} was shut down: its log ends with that. The log has only warnings, so it "
+                    + "may be filtered and lack a later start.");
+            }
+        }
+
+        return log with
+        {
+            Events = Array.FindAll(events, found => found.Kind != LogEventKind.Exited),
+            Assumptions = [.. log.Assumptions, .. notes],
+        };
     }
 
     /// <summary>Returns a shutdown that came when the member was already missed, so that it is not the cause.</summary>

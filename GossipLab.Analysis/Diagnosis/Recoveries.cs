@@ -125,9 +125,12 @@ internal static class Recoveries
         }
 
         var from = outages.Min(one => one.From);
-        return facts.AllOutages.All(one => missed.Contains(one.Member) || (!one.IsOpen && one.End < from))
+        return facts.AllOutages.All(one => missed.Contains(one.Member) || WasOver(one))
             && !facts.Within(from, facts.End).Any(found => found.Kind == LogEventKind.Started)
             && !facts.Within(outages.Max(one => one.End), facts.End).Any(MajorityLosses.IsRefusal);
+
+        // The old id of a node stays failed.
+        bool WasOver(LogOutage outage) => outage.End < from && (!outage.IsOpen || EndState.HasNewId(facts, outage));
     }
 
     /// <summary>Returns whether the end of an outage is only inferred, so that no line has cleared the flag.</summary>

@@ -21,6 +21,7 @@ internal sealed class RepeatedWarnings
     private const int LettersOfMessage = 40;
     private const int UsualPauses = 3;
     private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Voting = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(15);
     private static readonly PhraseSearch Search = new(Marks);
@@ -97,7 +98,18 @@ internal sealed class RepeatedWarnings
         var silence = facts.End - warning.Last;
         var isRecent = silence <= MinPause || silence <= UsualPauses * (span / (warning.Count - 1));
         return isRecent && span >= MinSpan && !HasRecovered(facts, author, warning.Last)
+            && !IsOfElections(facts, author, warning)
             && !facts.By(author, warning.Last - StartDuration, facts.End).Any(OwnLines.IsStartOrStop);
+    }
+
+    // Each election can have such a line just before its result, as in a rolling restart.
+    private static bool IsOfElections(LogFacts facts, int author, RepeatedWarning warning)
+    {
+        var results = facts.Log.Elections
+            .Where(found => found.Kind == LogEventKind.LeaderElected && found.Author == author)
+            .Where(found => found.At >= warning.First && found.At <= warning.Last + Voting).ToList();
+        return results.Count >= warning.Count && results[0].At - warning.First <= Voting
+            && results[^1].At >= warning.Last;
     }
 
     // It serves again, or it was waiting for its contacts and has met the first of them.

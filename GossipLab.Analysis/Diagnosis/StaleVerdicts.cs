@@ -66,7 +66,7 @@ internal static class StaleVerdicts
         }
 
         return facts.By(outage.Member, last, facts.End).Any(found => found.At > last && IsSignOfLife(facts, found))
-            && outage.Listers.All(lister => IsGone(facts, lister));
+            && outage.Listers.All(lister => IsGone(facts, lister) || MayRefuseConnections(facts, lister));
     }
 
     // A member that really is down is also missed by those that go on.
@@ -87,11 +87,15 @@ internal static class StaleVerdicts
     // Without probes, a verdict needs the word of a majority.
     private static bool IsSignOfLife(LogFacts facts, LogEvent found) => found.Kind switch
     {
-        LogEventKind.Started => true,
+        LogEventKind.Started or LogEventKind.Resumed => true,
         LogEventKind.Joined => found.Subject != found.Author && !found.IsInferred,
         LogEventKind.Failed or LogEventKind.DeclaredFailed => !facts.Log.Program.ReportsProbes,
         _ => false,
     };
+
+    // Without a majority, nobody declares the witnesses failed. Only their replicas show that they have ended.
+    private static bool MayRefuseConnections(LogFacts facts, int member) =>
+        EndsEarly(facts, member) && LastEvidence.FindRefusing(facts).Contains(member);
 
     private static bool IsGone(LogFacts facts, int member) => OwnLines.FindFinalShutdown(facts, member) is not null
         || facts.OutagesOf(member).Any(outage => outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard }

@@ -267,7 +267,7 @@ internal static class StoppedProcesses
             // A member that was cut off writes on until somebody restarts it.
             if (restart is { } start && !facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any())
             {
-                var settled = BeforeNextOutage(facts, start, start.At + notice);
+                var settled = BeforeNextOutage(facts, start, BeforeNextRestart(restarts, start, start.At + notice));
                 var back = settled > outage.To ? settled : outage.To;
                 yield return end with { To = back, Restart = start, Shutdown = facts.Starts.ShutdownBefore(start) };
             }
@@ -317,6 +317,9 @@ internal static class StoppedProcesses
     // A node that is back under its id is reached at once. So a verdict after its start is about another failure.
     private static bool IsExact(LogFacts facts, int member) => !facts.Log.Program.ReportsProbes
         && !facts.Log.Members[member].IsRenamed && facts.By(member).Any(found => found.Kind == LogEventKind.Resumed);
+
+    private static TimeSpan BeforeNextRestart(EventIndex restarts, LogEvent start, TimeSpan latest) => restarts
+        .Of(start.Author, start.At + Moment, latest).Select(next => next.At - Moment).FirstOrDefault(latest);
 
     private static TimeSpan BeforeNextOutage(LogFacts facts, LogEvent start, TimeSpan latest) => facts.AllOutages
         .Where(outage => outage.Member == start.Author && outage.From > start.At + Moment && outage.From <= latest

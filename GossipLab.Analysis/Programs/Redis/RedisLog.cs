@@ -121,6 +121,7 @@ internal static class RedisLog
             OfAuthor("IP address for this node updated to ", LogEventKind.OwnHost) with { Read = ReadAddress },
             OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
             OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
+            OfAuthor("I am part of a minority partition", LogEventKind.InMinority),
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
             OfAuthor("Cluster reset (user request", LogEventKind.Reset),
             OfAuthor("Forced failover user request", LogEventKind.FailoverRequested) with { IsForced = true },
