@@ -107,7 +107,9 @@ internal sealed class FigureCaptionJudge
     {
         Add($"^{Count} of {Count} within 1 % of the truth$", parts => IsShare(
             parts, _seen.Estimates.Count(estimate => Math.Abs(_seen.ErrorOf(estimate)) <= 0.01)));
-        Add("No node has an estimate yet", _ => _seen.Estimates.Count == 0);
+        Add("No node has an estimate", _ => _seen.Estimates.Count == 0);
+        Add("Nothing of the sum is left", _ => Balance.InFlight.Sum
+            == -States.Where(state => state.Epoch == Epoch).Aggregate(Int128.Zero, (sum, one) => sum + one.Held.Sum));
         Add($"The only node estimates {Number}", parts => Agree(1, parts[0]));
         Add($"Both nodes agree on {Number}", parts => Agree(2, parts[0]));
         Add($"All {Count} nodes agree on {Number}", parts => Agree(IntOf(parts[0]), parts[1]));

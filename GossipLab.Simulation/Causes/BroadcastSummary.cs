@@ -99,8 +99,8 @@ internal sealed class BroadcastSummary(NodeId node)
             var links = _closed.Exists(link => link.Fault == partition);
             var effect = (copies > 0, links) switch
             {
-                (true, true) => $"stopped {count} and closed links",
-                (true, false) => $"stopped {count}",
+                (true, true) => $"blocked {count} and closed links",
+                (true, false) => $"blocked {count}",
                 _ => "closed links",
             };
             yield return $"the partition at {Time(partition.Stamp.At)} had {effect} on the way to {node}";

@@ -72,6 +72,12 @@ internal sealed partial class CauseGraphBuilder
             {
                 Command = way.Draw is { } draw ? LossCommand(way, draw) : null, Removal = RunChange.Protect(flight),
             },
+            LossReason.Partition when way.Sent.Message.Type is { IsOrdered: true } => new Obstacle(
+                $"blocked by a partition between {flight.From} and {flight.To}; a connection that outlasts the "
+                    + "partition sends it again", CauseForm.ActualState)
+            {
+                Command = PartitionBefore(lost), Removal = RunChange.Protect(flight),
+            },
             LossReason.Partition => new Obstacle(
                 $"stopped by a partition between {flight.From} and {flight.To}", CauseForm.ActualState)
             {

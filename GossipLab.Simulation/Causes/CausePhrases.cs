@@ -1,3 +1,4 @@
+using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Observers;
@@ -25,13 +26,15 @@ internal static class CausePhrases
     public static string Chance(double chance) => chance is > 0 and < 0.001
         ? FormattableString.Invariant($"{chance:0.0e0}") : FormattableString.Invariant($"{chance:0.###}");
 
-    /// <summary>Returns an estimate, a sum or a weight, which is written as 0 only if it is 0.</summary>
-    public static string Amount(double amount) => Math.Abs(amount) switch
+    /// <summary>Returns an estimate, a sum or a weight with two decimals, or with more to show enough digits.</summary>
+    /// <param name="amount">The number.</param>
+    /// <param name="digits">The least number of significant digits, apart from zeros at the end.</param>
+    public static string Amount(double amount, int digits = 3)
     {
-        >= 1 => FormattableString.Invariant($"{amount:#,0.##}"),
-        >= 0.001 or 0 => FormattableString.Invariant($"{amount:0.###}"),
-        _ => FormattableString.Invariant($"{amount:0.0e0}"),
-    };
+        var magnitude = amount == 0 ? 0 : (int)Math.Floor(Math.Log10(Math.Abs(amount)));
+        var decimals = Math.Max(2, digits - 1 - magnitude);
+        return amount.ToString("#,0." + new string('#', decimals), CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Returns the name of a message with its article.</summary>
     public static string Message(in Message message) => message.Kind switch

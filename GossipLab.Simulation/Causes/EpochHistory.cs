@@ -46,7 +46,7 @@ internal sealed class EpochHistory(Instant beganAt)
             case SetValue set when state.Start.Weight > 0 && set.Value != state.Input:
                 _changes.Add(new ChangedInput(entry, census.WeightLeft, census.Running));
                 break;
-            case KillNode or RestartNode when state.Held != default:
+            case KillNode when state.Held != default:
                 _stops.Add(entry);
                 break;
         }

@@ -21,6 +21,9 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     // For this many rounds, the age of an epoch is the first reason for an estimate that is off.
     private const int EarlyRounds = 8;
 
+    // With these, a reader who divides gets the estimate.
+    private const int DigitsOfRatio = 5;
+
     // A bias below this share of the truth is not given as a number.
     private const double MinShift = 0.000_5;
 
@@ -53,7 +56,8 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 AddCommands(FaultsOf(MachineFaultKind.Down, inquiry.At).Where(fault => fault.Node == _node));
                 break;
             case { Epoch: < 0 }:
-                _summary.Add($"{_node} started during a running epoch, and only a new epoch would let it take part");
+                _summary.Add($"{_node} started during a running epoch, so it began without a share");
+                _summary.Add("a new epoch would give it one");
                 AddCommands(FindStarts([_node]));
                 break;
             case { } state:
@@ -302,8 +306,8 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
     private void AddRatio(AggregateState state)
     {
-        var sum = $"its sum of {Amount(state.Held.SumValue)}";
-        var weight = $"its weight of {Amount(state.Held.WeightValue)}";
+        var sum = $"its sum of {Amount(state.Held.SumValue, DigitsOfRatio)}";
+        var weight = $"its weight of {Amount(state.Held.WeightValue, DigitsOfRatio)}";
         if (state.EstimateOf(census.Function) is not null)
         {
             _summary.Add(census.Function == AggregateFunction.Count
@@ -317,10 +321,9 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     // Added nodes get the numbers after those of the scenario, in the order of their commands.
     private IEnumerable<TraceEntry> FindStarts(IEnumerable<NodeId> nodes)
     {
-        var commands = inquiry.Record.Commands;
-        var additions = commands.Where(entry => entry.Command is AddNode).ToList();
-        return nodes.Select(node =>
-                commands.LastOrDefault(entry => entry.Command is RestartNode restart && restart.Node == node)
+        var additions = inquiry.Record.Commands.Where(entry => entry.Command is AddNode).ToList();
+        var restarts = graph.MachineFaultHistory.Periods.Where(period => period.End is not null).ToList();
+        return nodes.Select(node => restarts.FindLast(period => period.Node == node)?.End
                 ?? additions.ElementAtOrDefault(node.Index - inquiry.Scenario.Nodes))
             .OfType<TraceEntry>();
     }

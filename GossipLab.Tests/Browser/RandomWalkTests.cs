@@ -80,7 +80,8 @@ public sealed class RandomWalkTests(BrowserFixture browser) : IAsyncDisposable
         await context.Pages[0].EvaluateAsync($$"""
             lab = () => document.querySelector("[data-testid=lab]");
             erase = () => document.querySelector("[data-layer=nodes]").getContext("2d").reset();
-            miscount = () => document.querySelector(".caption b").firstChild.data = "15 of 16 nodes have 7.";
+            miscount = () => [...document.querySelector(".caption b").childNodes]
+              .find(node => node.nodeType === Node.TEXT_NODE).data = "15 of 16 nodes have 7.";
             {{script}}
             """);
         visit.Patience = TimeSpan.FromSeconds(1);

@@ -144,7 +144,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
             ["change"] = ChangeOf(balance),
         };
 
-        static JsonArray PartOf(string name, double amount) => new($"{name} {TextOf(amount)}", amount);
+        static JsonNode PartOf(string name, double amount) => new JsonArray($"{name} {TextOf(amount)}", amount);
     }
 
     private static string ChangeOf(MassBalance balance)

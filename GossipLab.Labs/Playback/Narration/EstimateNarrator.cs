@@ -151,7 +151,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         var have = estimates.Estimating == 1 ? "has" : "have";
         return estimates switch
         {
-            { Estimating: 0 } => "No node has an estimate yet.",
+            { Estimating: 0 } => "No node has an estimate.",
             { Agreed: { } agreed, Running: 1 } => $"The only node estimates {agreed}.",
             { Agreed: { } agreed, Running: 2 } => $"Both nodes agree on {agreed}.",
             { Agreed: { } agreed } => $"All {Quantity.Of(estimates.Running)} nodes agree on {agreed}.",
@@ -172,6 +172,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         var truth = TextOf(estimates.Truth);
         var reason = estimates.Agreed switch
         {
+            null when estimates.Estimating == 0 => DescribeLack(),
             null => DescribeDissent(estimates),
             var agreed when agreed == truth => DescribeHarmlessLoss(),
             _ => DescribeLargestBias(),
@@ -179,6 +180,9 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         var detail = $"The truth is {truth}. {reason}".TrimEnd();
         return new(new(LeadOf(estimates), Tone.Plain, detail), detail);
     }
+
+    private string DescribeLack() => run.Balance is { } balance && balance.Held.Sum + balance.InFlight.Sum == 0
+        ? "Nothing of the sum is left." : "";
 
     // An estimate is a sum divided by a weight.
     private string DescribeDissent(EstimateSummary estimates)

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Papers;
 using GossipLab.Simulation.Aggregates;
 using GossipLab.Simulation.Causes;
@@ -30,6 +32,18 @@ public sealed class EstimateAnswerTests
     [Fact]
     public void Just_after_the_start_of_an_epoch_its_age_is_the_first_reason() =>
         Assert.StartsWith("the nodes began from their own values only 1.86 s ago", Ask(PushSum, 2, 32).Summary);
+
+    [Fact]
+    public void The_division_of_a_tiny_sum_and_weight_gives_the_estimate()
+    {
+        var scenario = PushSum.Then(2, Halves);
+        var estimate = Play(scenario, 12, 23).Cluster.Estimates().EstimateOf(N(12));
+
+        var ratio = Regex.Match(Ask(scenario, 12, 23).Summary, @"its sum of ([\d.]+) by its weight of ([\d.]+)$");
+        double PartOf(int group) => double.Parse(ratio.Groups[group].Value, CultureInfo.InvariantCulture);
+
+        Assert.Equal(estimate.GetValueOrDefault(), PartOf(1) / PartOf(2), 0.01);
+    }
 
     [Fact]
     public void A_set_is_named_and_a_run_without_it_confirms_that()
@@ -93,12 +107,17 @@ public sealed class EstimateAnswerTests
     [Fact]
     public void A_restarted_node_that_ignores_offers_is_not_said_to_have_got_none()
     {
-        var scenario = BuiltIn("wrong-count").Then(2, new RestartNode(N(0), KeepDisk: true));
+        var scenario = BuiltIn("wrong-count").Then(2, new KillNode(N(0)))
+            .Then(4, new RestartNode(N(0), KeepDisk: true));
 
         Assert.Equal(
-            "n0 started during a running epoch, and only a new epoch would let it take part",
+            "n0 started during a running epoch, so it began without a share. a new epoch would give it one",
             Ask(scenario, 0, 16).Summary);
     }
+
+    [Fact]
+    public void The_restart_of_a_running_node_has_no_effect_and_is_no_cause() =>
+        Assert.Empty(Ask(PushSum.Then(5, new RestartNode(N(8), KeepDisk: true)), 2, 29).Commands);
 
     [Fact]
     public void A_restarted_node_counts_for_the_truth_again()

@@ -175,6 +175,18 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void A_count_that_died_with_its_first_node_promises_no_estimate()
+    {
+        var kill = new TimedCommand(Ms(0.001), new KillNode(new NodeId(0)));
+
+        var run = RunOf(KeyVisits.With("wrong-count") with { Commands = [kill] }, 25_000);
+
+        Assert.Equal(
+            "No node has an estimate. The truth is 199. Nothing of the sum is left.",
+            run.Narrator.Describe().Sentence.Text);
+    }
+
+    [Fact]
     public void The_peak_after_a_set_leaves_the_chart()
     {
         var set = new TimedCommand(Ms(10_000), new SetValue(new NodeId(0), 1_000));
