@@ -199,10 +199,11 @@ public sealed class VisitorActionTests : MudContext
     }
 
     [Theory]
-    [InlineData("mesh-100")]
-    [InlineData("cyclon")]
-    [InlineData("crash-detection")]
-    public async Task Restart_starts_all_stopped_nodes_of_a_cluster_of_any_size_and_counts_them(string name)
+    [InlineData("mesh-100", "3 nodes restart. Their messages were only in memory.")]
+    [InlineData("cyclon", "3 nodes restart.")]
+    [InlineData("crash-detection", "3 nodes restart.")]
+    public async Task Restart_starts_all_stopped_nodes_of_a_cluster_of_any_size_and_counts_them(
+        string name, string caption)
     {
         var scenario = OverlayRuns.BuiltIn(name) with
         {
@@ -215,7 +216,7 @@ public sealed class VisitorActionTests : MudContext
         await actions.InvokeAsync(() => Find(actions, "quick-restart").ClickAsync(new()));
 
         Assert.Equal(scenario.Nodes, lab.View.Running);
-        Assert.Equal("3 nodes restart.", lab.View.Caption);
+        Assert.Equal(caption, lab.View.Caption);
     }
 
     private ClusterCommands CommandsOf(Lab lab) => new(
