@@ -52,7 +52,7 @@ internal sealed class BroadcastObstacles(
         var paused = cutOff.Nodes.Order()
             .Where(member => graph.MachineFaultHistory.Find(member, MachineFaultKind.Paused, moment.At) is not null)
             .ToList();
-        foreach (var member in paused.Where(member => member != node))
+        foreach (var member in paused.Where(member => member != node && !IsBeyond(member, absence)))
         {
             findings.AddStall(absence, member, spread.Message.At, moment.At);
         }
@@ -70,6 +70,13 @@ internal sealed class BroadcastObstacles(
 
     private static CauseNode NodeOf(TraceEntry entry) => ItemChains.NodeOf(entry, EventSentence.Of(entry));
 
+    private List<Outage> PartitionsAt(Instant at) => Outages.Of(_record.Commands, graph.MachineFaultHistory)
+        .FindAll(outage => outage.Machine is null && outage.Covers(at));
+
+    // The pause of such a node is no cause: it could not pass the message on anyway.
+    private bool IsBeyond(NodeId member, CauseNode absence) =>
+        PartitionsAt(absence.At).Exists(partition => partition.Separates(member, absence.Node));
+
     private IEnumerable<NodeId> HoldersAt(Instant at) => Enumerable.Range(0, census.NodeCount)
         .Select(index => new NodeId(index)).Where(node => spread.ReceiptOf(node)?.At <= at);
 
@@ -86,10 +93,8 @@ internal sealed class BroadcastObstacles(
     {
         var node = absence.Node;
         var holders = HoldersAt(absence.At).ToList();
-        var partitions = Outages.Of(_record.Commands, graph.MachineFaultHistory)
-            .FindAll(outage => outage.Machine is null && outage.Covers(absence.At));
         var isSeparated = false;
-        foreach (var partition in partitions)
+        foreach (var partition in PartitionsAt(absence.At))
         {
             var isComplete = holders.TrueForAll(holder => partition.Separates(holder, node));
             if (isComplete || cutOff.Nodes.Any(member => partition.Separates(member, node)))
@@ -118,6 +123,12 @@ internal sealed class BroadcastObstacles(
             var flight = way.Sent.Flight;
             var isOnItsWay = way.Lost is null && flight.DueAt >= moment.At;
             var obstacle = isOnItsWay ? null : graph.FindObstacle(way, moment.Event, moment.At);
+            var isAtPausedNode = obstacle is { Command.Command: PauseNode } && way.Lost is null;
+            if (isAtPausedNode && IsBeyond(flight.To, absence))
+            {
+                continue;
+            }
+
             isComing |= isOnItsWay;
             if (place < MaxReasons)
             {
@@ -125,7 +136,7 @@ internal sealed class BroadcastObstacles(
                     $"the copy from {flight.From} to {flight.To} was {obstacle?.Text ?? "still on its way"}");
             }
 
-            if (obstacle is { Command.Command: PauseNode } && way.Lost is null)
+            if (isAtPausedNode)
             {
                 findings.AddStall(absence, flight.To, spread.Message.At, moment.At);
             }

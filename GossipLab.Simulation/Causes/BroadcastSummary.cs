@@ -103,7 +103,7 @@ internal sealed class BroadcastSummary(NodeId node)
                 (true, false) => $"blocked {count}",
                 _ => "closed links",
             };
-            yield return $"the partition at {Time(partition.Stamp.At)} had {effect} on the way to {node}";
+            yield return $"the partition at {Time(partition.Stamp.At)} had {effect} on ways that lead to {node}";
         }
 
         var others = _separations.DistinctBy(one => one.Partition).Where(one => !partitions.Contains(one.Partition));

@@ -110,7 +110,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 + "and need some rounds to come close");
         }
 
-        AddStalls(epoch);
+        AddStalls(epoch, isEarly);
         AddChanges(epoch, isNewest);
         if (isNewest)
         {
@@ -126,11 +126,12 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         AddRatio(state);
     }
 
-    private void AddStalls(EpochHistory epoch)
+    // In the first rounds, the stall of another node has hardly had an effect.
+    private void AddStalls(EpochHistory epoch, bool isEarly)
     {
         foreach (var (kind, word) in new[] { (MachineFaultKind.Paused, "paused"), (MachineFaultKind.Slow, "slow") })
         {
-            var faults = FaultsOf(kind, epoch.BeganAt).ToList();
+            var faults = FaultsOf(kind, epoch.BeganAt).Where(fault => !isEarly || fault.Node == _node).ToList();
             if (faults.Count > 0)
             {
                 var nodes = faults.Select(fault => fault.Node).Distinct().ToList();

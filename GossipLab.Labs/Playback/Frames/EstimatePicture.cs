@@ -44,7 +44,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
     {
         MassMessage { IsMoved: false } body => $"value {TextOf(body.Mass.SumValue)}",
         MassMessage { Mass.WeightValue: 0 } body => $"add {TextOf(body.Mass.SumValue)}",
-        MassMessage body => $"sum {TextOf(body.Mass.SumValue)}, weight {TextOf(body.Mass.WeightValue)}",
+        MassMessage body => $"sum {ShareOf(body.Mass.SumValue)}, weight {ShareOf(body.Mass.WeightValue)}",
         _ => "",
     };
 
@@ -70,6 +70,9 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
 
     public NodeMark Complete(NodeMark mark, NodeId node) =>
         mark with { Fill = (byte)(mark.Fill & NodeMark.ShutDown | FillOf(node)) };
+
+    // A share that is written as 0 would make sum / weight meaningless.
+    private static string ShareOf(double share) => share > 0 && TextOf(share) == "0" ? "< 0.001" : TextOf(share);
 
     // The estimates of a count begin between 1 and billions, and would leave no room for the truth.
     private static (double Low, double High) RangeOf(List<EstimateSummary> shown, List<EstimateSummary> recent)

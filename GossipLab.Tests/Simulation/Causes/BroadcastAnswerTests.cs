@@ -121,9 +121,9 @@ public sealed class BroadcastAnswerTests
     }
 
     [Theory]
-    [InlineData(4, 5, "copies on the way to n30")]
-    [InlineData(4, 11, "copies and closed links on the way to n30")]
-    [InlineData(12, 14, "the partition at 3.0 s had closed links on the way to n30")]
+    [InlineData(4, 5, "copies on ways that lead to n30")]
+    [InlineData(4, 11, "copies and closed links on ways that lead to n30")]
+    [InlineData(12, 14, "the partition at 3.0 s had closed links on ways that lead to n30")]
     [InlineData(15.5, 16, "the partition had ended at 15.0 s, but no mesh link joined its sides at 16.0 s")]
     [InlineData(30, 31, "the partition had ended at 15.0 s, but no mesh link joined its sides at 30.")]
     public void What_a_partition_has_done_is_said_once(double sent, double asked, string words)
@@ -212,6 +212,18 @@ public sealed class BroadcastAnswerTests
 
         Assert.Equal("no running node had it", summary[0]);
         Assert.DoesNotContain(summary, line => line.Contains("cut off"));
+    }
+
+    [Fact]
+    public void A_pause_beyond_a_partition_is_no_cause()
+    {
+        var scenario = BuiltIn("flood")
+            .Then(8, new PauseNode(N(6), null), new CreatePartition("half", [.. Enumerable.Range(0, 13).Select(N)]))
+            .Then(8.1, new SetValue(N(0), 9));
+
+        var commands = Ask(scenario, 20, 9).Graph.Nodes.Where(cause => cause.Form == CauseForm.Command);
+
+        Assert.Contains("partition half", Assert.Single(commands).Text);
     }
 
     [Fact]

@@ -46,6 +46,10 @@ public sealed class EstimateAnswerTests
     }
 
     [Fact]
+    public void The_pause_of_another_node_is_no_cause_in_an_epoch_that_has_just_begun() =>
+        Assert.Empty(Ask(PushSum.Then(22, new PauseNode(N(3), null)), 1, 31.5).Commands);
+
+    [Fact]
     public void A_set_is_named_and_a_run_without_it_confirms_that()
     {
         var answer = Ask(PushSum.Then(20, new SetValue(N(3), 1_000)), 3, 20.1);
