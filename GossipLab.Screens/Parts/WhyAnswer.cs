@@ -103,7 +103,8 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
         Blocks.Text(graph.Path.Count > 1 ? WhyText.Path(string.Join(" → ", graph.Path)) : null),
         graph.ActualState.Length > 0 ? DescribeTruth(graph) : null,
         .. graph.LaterRefutations.Select(line => Blocks.Text(WhyText.Since(line), "note")),
-        Blocks.Group("causes", CauseOutline.Of(graph).Select(Describe)) with { Id = WhyTestIds.Lines },
+        Blocks.Group("causes", CauseOutline.Of(graph).Select(line => Describe(line, graph)))
+            with { Id = WhyTestIds.Lines },
         Blocks.Text(graph.IsTruncated ? WhyText.Truncated : null, "note"),
     ]);
 
@@ -119,11 +120,11 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
         Style = graph.IsOrWasFalse ? "callout error" : "callout holds",
     };
 
-    private static GroupBlock Describe(OutlineLine line) => Blocks.Group($"cause depth-{line.Depth}",
+    private static GroupBlock Describe(OutlineLine line, CauseGraph graph) => Blocks.Group($"cause depth-{line.Depth}",
     [
         new TextBlock([new(WhyText.SignOf(line.Node.Form), "sign muted"), new(UiSentence.Of(line.Node.Text))]),
         .. line.Details.Select(detail => Blocks.Text(UiSentence.Of(detail), "note")),
-        Blocks.Text(line.Needs > 1 ? WhyText.AllOf : null, "note"),
+        Blocks.Text(line.Needs > 1 ? WhyText.SeveralCausesOf(graph) : null, "note"),
     ]);
 
     private static List<PageBlock> DescribeChanges(WhyRun run) => Blocks.Of(

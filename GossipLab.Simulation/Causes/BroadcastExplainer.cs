@@ -78,6 +78,7 @@ internal sealed class BroadcastExplainer(
             Summary = Summary.ToList(),
             Path = path,
             Trials = _findings.Trials,
+            HasPossibleCauses = true,
             Related = RelatedTo(node),
         };
     }

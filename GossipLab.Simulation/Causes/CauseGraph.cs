@@ -5,7 +5,8 @@ namespace GossipLab.Simulation.Causes;
 
 /// <summary>
 /// The causes of an event, a belief, a value or a message, followed back to the commands, settings and random draws
-/// that led to it. The graph is acyclic, because causes precede effects. Every cause of a node was necessary for it.
+/// that led to it. The graph is acyclic, because causes precede effects. Every cause of a node was necessary for it,
+/// unless the graph <see cref="HasPossibleCauses"/>.
 /// </summary>
 public sealed record CauseGraph
 {
@@ -33,6 +34,9 @@ public sealed record CauseGraph
 
     /// <summary>The questions that fit the node and its item; null if the run has no items.</summary>
     public IReadOnlyList<CauseQuestion>? Related { get; init; }
+
+    /// <summary>Whether the graph lists what may have contributed, so that only a trial shows what mattered.</summary>
+    public bool HasPossibleCauses { get; init; }
 
     /// <summary>Whether causes were left out because the graph reached its maximum size.</summary>
     public bool IsTruncated { get; init; }

@@ -65,7 +65,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 break;
         }
 
-        return graph.Graph() with { Summary = _summary, Trials = _trials, Related = [] };
+        return graph.Graph() with { Summary = _summary, Trials = _trials, Related = [], HasPossibleCauses = true };
     }
 
     private static string ListOf(IEnumerable<NodeId> nodes) =>

@@ -19,7 +19,6 @@ internal static class WhyText
     public const string Others = "Related questions";
     public const string ShowAll = "Show all causes";
     public const string ShowNearest = "Show only the nearest causes";
-    public const string AllOf = "because of all of these:";
     public const string WasFalse = "The verdict was wrong.";
     public const string WasTrue = "The verdict was right.";
     public const string IsOutdated = "The belief is out of date.";
@@ -124,6 +123,10 @@ internal static class WhyText
         CauseQuestionKind.LostWrite => "Why lost?",
         _ => UiText.Why.Ask,
     };
+
+    /// <summary>Returns the words above several causes of one effect.</summary>
+    public static string SeveralCausesOf(CauseGraph graph) =>
+        graph.HasPossibleCauses ? "each of these may have contributed:" : "because of all of these:";
 
     /// <summary>Returns the short answer as one paragraph; empty if there is none.</summary>
     public static string SummaryOf(CauseGraph graph) => string.Join(' ', graph.Summary.Select(UiSentence.Of));
