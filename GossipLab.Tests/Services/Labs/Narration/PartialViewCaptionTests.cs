@@ -1,0 +1,35 @@
+using GossipLab.Benchmarks.Pictures;
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Playback;
+using GossipLab.Simulation.Scenarios;
+using static GossipLab.Simulation.Scenarios.TimedCommand;
+using static GossipLab.Tests.TestKit.KeyRuns;
+
+namespace GossipLab.Tests.Services.Labs.Narration;
+
+/// <summary>What a visitor reads about the faults of partial views.</summary>
+public sealed class PartialViewCaptionTests
+{
+    [Fact]
+    public void A_node_that_stays_alone_after_a_partition_is_told() => Assert.Equal("n10 has no link.",
+        LastCaptionOf(40, AtSecond(6, new CreatePartition("one", [N(10)])), AtSecond(30, new HealNetwork())));
+
+    [Fact]
+    public void Links_across_a_partition_are_not_said_to_connect_the_nodes()
+    {
+        var half = new CreatePartition("half", [.. Enumerable.Range(10, 10).Select(N)]);
+
+        var caption = LastCaptionOf(12, AtSecond(6, half), AtSecond(6.5, new JoinNode(N(1), N(2))));
+
+        Assert.EndsWith("A partition blocks some of their links.", caption);
+    }
+
+    private static string LastCaptionOf(int seconds, params TimedCommand[] commands)
+    {
+        var scenario = KeyVisits.With("cyclon") with { Commands = commands };
+        var scene = new Scene(scenario) { End = Instant.FromMilliseconds(1_000 * seconds), Pace = Pace.At(1) };
+        var captions = KeyCaptionTests.Play(new LabPlayer(scene, new LabStart())).ToList();
+        Assert.All(captions, caption => Assert.Null(caption.FalseWords));
+        return captions[^1].Text;
+    }
+}
