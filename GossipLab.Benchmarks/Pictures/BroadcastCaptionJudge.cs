@@ -84,6 +84,8 @@ internal sealed class BroadcastCaptionJudge
         Add($@"Clients send {Count} messages? in [\d.]+\sm?s", said => Cluster.Scenario.Commands.Any(
             timed => timed.At <= Cluster.Now && timed.Command is ApplyLoad load && load.Writes == (int)said[0]));
         Add("The stage follows one message at a time|A crash closes connections", _ => true);
+        Add("Behind a partition, a crash is noticed late",
+            _ => Cluster.Scenario.Commands.Any(timed => timed.At <= Cluster.Now && timed.Command is CreatePartition));
     }
 
     private void AddCounts()

@@ -165,6 +165,7 @@ internal sealed class FigureCaptionJudge
             && (parts.Length == 1 || GroupSizes.SequenceEqual(parts[1..].Select(IntOf))));
         Add($"No link connects the {Count} groups", parts => GroupSizes.Count == IntOf(parts[0]));
         Add("There is no partition, but", _ => _run.Cluster.Network.Partitions.Count == 0);
+        Add("The network is partitioned", _ => _run.Cluster.Network.Partitions.Count > 0);
         Add("[Nn]o link connects them", _ => GroupSizes.Count > 1);
         Add($"{Count} nodes? still lists? {Node}, which has stopped",
             parts => !_seen.IsUp(IntOf(parts[1])) && _seen.CountListing(IntOf(parts[1])) == IntOf(parts[0]));

@@ -14,6 +14,7 @@ internal static class FaultText
     public const string QuickKill = "Kill a node";
     public const string QuickKillHint = "Kills a random running node. To choose one, click it on the stage.";
     public const string QuickRestartHint = "Restarts all stopped nodes";
+    public const string QuickHeal = "Heal";
     public const string SetValue = "Set value…";
     public const string Kill = "Kill";
     public const string Restart = "Restart";
@@ -177,6 +178,7 @@ internal static class FaultTestIds
     public const string QuickSet = "quick-set";
     public const string QuickKill = "quick-kill";
     public const string QuickRestart = "quick-restart";
+    public const string QuickHeal = "quick-heal";
     public const string SetValue = "set-value";
     public const string Kill = "kill";
     public const string Restart = "restart";

@@ -29,9 +29,9 @@ internal sealed class CommandNarrator(IClusterFacts facts)
     {
         var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
         var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart, facts.Storage);
-        if (facts.Broadcast is not null && command is KillNode or PauseNode)
+        if (facts.Broadcast is { } broadcast && command is KillNode or PauseNode)
         {
-            sentence = sentence with { Detail = command is KillNode ? "A crash closes connections." : "" };
+            sentence = sentence with { Detail = command is KillNode ? DetailOfCrash(broadcast.Shown, node) : "" };
         }
         else if (facts.Broadcast is not null && command is RestartNode && !isFirstStart)
         {
@@ -121,6 +121,10 @@ internal sealed class CommandNarrator(IClusterFacts facts)
 
         log.Amend(new StageSentence($"{count} {verb}.", ofOne.Lead[0].Tone, ofOne.Detail), undone, $"{action} {count}");
     }
+
+    private string DetailOfCrash(ShownBroadcast shown, NodeId node) =>
+        shown.Links.Of(node).Any(link => shown.Links.IsRunning(link.Peer) && facts.AreSeparated(node, link.Peer))
+            ? "Behind a partition, a crash is noticed late." : "A crash closes connections.";
 
     private string? DetailOfConnections(ClusterCommand command) => command switch
     {

@@ -154,21 +154,23 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
         var apart = run.PartitionSides.Any() ? "No" : "There is no partition, but no";
         var views = Quantity.Of(links.StaleEntries, "node still lists", "nodes still list");
         var unlinked = links.Isolated.Count == 0 ? "" : $", and {Quantity.Of(links.Isolated.Count, "node")} alone";
+        var isPartitioned = IsPartitioned();
+        var network = isPartitioned ? "The network is partitioned." : "";
         return links switch
         {
             { Running: 0 } => Plain("none", "No node runs."),
             { IsSplit: true, GroupSizes: var sizes } => Plain("split",
                 $"There are {Quantity.Of(sizes.Count)} groups{SizesOf(sizes)}{unlinked}.",
                 $"{apart} link connects them."),
-            { StalePeers: [var peer] } => Plain("stale", $"{views} {peer}, which has stopped."),
+            { StalePeers: [var peer] } => Plain("stale", $"{views} {peer}, which has stopped.", network),
             { StalePeers.Count: > 1 and var count } =>
-                Plain("stale", $"{Quantity.Of(count)} nodes that have stopped are still listed."),
-            { Entries: 0 } => Plain("empty", "No node has a link."),
-            { Isolated: [var alone] } => Plain("isolated", $"{alone} has no link."),
+                Plain("stale", $"{Quantity.Of(count)} nodes that have stopped are still listed.", network),
+            { Entries: 0 } => Plain("empty", "No node has a link.", network),
+            { Isolated: [var alone] } => Plain("isolated", $"{alone} has no link.", network),
             { Isolated.Count: > 1 and var count } =>
-                Plain("isolated", $"{Quantity.Of(count)} of {running} nodes have no link."),
+                Plain("isolated", $"{Quantity.Of(count)} of {running} nodes have no link.", network),
             _ => Plain("whole", $"Each of the {running} nodes lists at most {Quantity.Of(links.MaxView, "other")}.",
-                IsPartitioned() ? "A partition blocks some of their links." : "Their links connect them all."),
+                isPartitioned ? "A partition blocks some of their links." : "Their links connect them all."),
         };
     }
 

@@ -60,12 +60,12 @@ steps:
         - { text: "no, never", when: estimate_spread >= 0.001 }
     explain: >-
       While a node waits for an answer, another exchange can change its number, and so the sum. Here the sum became
-      {1 + sum_created}, so all count 12 / {1 + sum_created} = {rounded(10 * mean_estimate) / 10}. Without latency, the
-      count is right.
+      {1 + sum_created}. Each node ends with a twelfth of it, and 1 divided by that is
+      {rounded(10 * mean_estimate) / 10}. Without latency, the count is right.
     claims:
       - says: While a node waits
         when: sum_created != 0 && sum_lost == 0 && lost == 0
-      - says: Here the sum became
+      - says: Here the sum became ... 1 divided by that is
         when: abs(mean_estimate - 12 / (1 + sum_created)) < 0.01
       - says: Without latency
         when: estimate_error < 0.002
@@ -112,8 +112,9 @@ steps:
         - { text: "yes, on a count that differs by run", when: estimate_spread < 0.001 && sum_lost != 0 }
         - { text: "no, never", when: estimate_spread >= 0.001 }
     explain: >-
-      A lost answer leaves an exchange half done. Here the sum became {1 - sum_lost}, so all count 12 / {1 - sum_lost} =
-      {rounded(10 * mean_estimate) / 10}, for good. The sum can fall or grow, so a count can be too high or too low.
+      A lost answer leaves an exchange half done. Here the sum became {1 - sum_lost}, and 1 divided by a twelfth of it
+      is {rounded(10 * mean_estimate) / 10}, for good. A sum that falls makes the count too high, and one that grows
+      too low.
     claims:
       - says: A lost answer
         when: lost > 0 && sum_lost != 0 && sum_created == 0
@@ -122,9 +123,9 @@ steps:
       - says: for good
         when: abs(mean_estimate - {mean_estimate}) < 0.01
         until: now >= 50
-      - says: The sum can fall
+      - says: A sum that falls
         when: sum_lost > 0 && mean_estimate > 12
         percent: 30
-      - says: or grow
+      - says: one that grows
         when: sum_lost < 0 && mean_estimate < 12
         percent: 30

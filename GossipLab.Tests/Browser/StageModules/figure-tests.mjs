@@ -1,3 +1,4 @@
+import { hasRoomForText } from '/js/stage/disc.mjs';
 import { divideForFigure, Figure, FigureKind } from '/js/stage/figure.mjs';
 import { layOutGroups } from '/js/stage/group-layout.mjs';
 import { layOut } from '/js/stage/layouts.mjs';
@@ -5,6 +6,11 @@ import { marksOfLinks } from '/js/stage/view-links.mjs';
 import { equal, isTrue } from './check.mjs';
 
 const Phone = { width: 390, height: 360 };
+
+export function A_disc_that_few_nodes_list_keeps_a_digit_if_the_larger_ones_have_theirs() {
+  const discs = [{ fullRadius: 13, text: '7' }, { fullRadius: 13, text: '700' }, { fullRadius: 9, text: '7' }];
+  equal(discs.map(disc => hasRoomForText({ ...disc, r: 8 })), [true, false, false]);
+}
 
 export function Groups_stand_apart_and_on_the_stage() {
   for (const sizes of [[16, 16], [30, 2], [9, 5, 2], [4, 4, 4, 4, 4, 4], [700, 300]]) {

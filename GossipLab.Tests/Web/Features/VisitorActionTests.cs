@@ -219,6 +219,35 @@ public sealed class VisitorActionTests : MudContext
         Assert.Equal(caption, lab.View.Caption);
     }
 
+    [Fact]
+    public async Task The_bar_above_the_stage_offers_to_heal_only_while_there_is_a_partition()
+    {
+        await using var lab = await LabRig.OpenAtAsync(
+            OverlayRuns.BuiltIn("split-stays"), Instant.FromMilliseconds(6_000));
+        var actions = Render<QuickActions>(parameters => parameters
+            .Add(one => one.Commands, CommandsOf(lab)).Add(one => one.View, lab.View));
+
+        await actions.InvokeAsync(() => Find(actions, "quick-heal").ClickAsync(new()));
+        actions.Render(parameters => parameters.Add(one => one.View, lab.View));
+
+        Assert.Empty(lab.View.Partitions);
+        Assert.DoesNotContain("quick-heal", actions.Markup);
+    }
+
+    [Fact]
+    public async Task The_own_value_of_a_paused_node_is_not_given_to_another()
+    {
+        await using var lab = await LabRig.OpenAtAsync(OverlayRuns.BuiltIn("push-sum"), Instant.FromMilliseconds(900));
+        await lab.PostAsync(new PauseNode(new NodeId(3), null));
+        await lab.SendAsync(new SelectNode(new NodeId(3)));
+
+        var asked = CommandsOf(lab).SetValueAsync();
+
+        var notice = Assert.Single(Services.GetRequiredService<ISnackbar>().ShownSnackbars);
+        Assert.StartsWith("n3 is stopped or paused.", notice.Message);
+        await asked;
+    }
+
     private ClusterCommands CommandsOf(Lab lab) => new(
         lab, Services.GetRequiredService<IDialogService>(), Services.GetRequiredService<ISnackbar>());
 }

@@ -79,8 +79,12 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Removes all partitions, cut links and changes of single links and nodes.</summary>
     public Task HealAsync() => PostAsync(new HealNetwork());
 
-    /// <summary>Sets a value or puts a key at the selected node, or else at the first node that can take it.</summary>
-    public Task SetValueAsync() => ExecuteAsync(NodeActionKind.SetValue, Chosen());
+    /// <summary>
+    /// Sets a value or puts a key at the selected node, or else at the first node that can take it. The own value of a
+    /// selected node is never given to another.
+    /// </summary>
+    public Task SetValueAsync() => ExecuteAsync(NodeActionKind.SetValue,
+        session.View is { Estimates: not null, Selected: { } owner } ? owner.Id : Chosen());
 
     /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
     public bool IsUp(NodeId node) => session.View.IsUp(node);

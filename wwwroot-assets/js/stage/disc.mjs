@@ -18,6 +18,8 @@ const MinRadiusWithGeneration = 17;
 /** From this radius on, a disc has room for a word. */
 export const MinRadiusWithWord = 15;
 export const MinRadiusWithText = 10;
+/** A disc that was shrunk keeps a text of one character down to this radius. */
+const MinRadiusWithDigit = 6;
 const MinRadiusWithSign = 4;
 
 /**
@@ -54,7 +56,12 @@ export const isUnseen = (fill, ring) => ring === Ring.Unknown && (fill & FillBit
  * @property {string} [below]     the second line, in place of the generation
  * @property {number} [level]     the share up to which a pale disc is filled, 0..1
  * @property {boolean} [isMissing] whether the node lacks the key that is the subject
+ * @property {number} [fullRadius] the radius of the largest disc, where their sizes differ
  */
+
+/** Among discs with a text, one without it would seem to have no value. @param {Disc} disc */
+export const hasRoomForText = ({ r, fullRadius = r, text }) => r >= MinRadiusWithText
+  || (fullRadius >= MinRadiusWithText && r >= MinRadiusWithDigit && text.length === 1);
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -79,7 +86,7 @@ export function drawDisc(ctx, palette, disc) {
     const slot = disc.fill & FillMask;
     const ink = isSolid(slot) ? palette.ink(palette.fills[slot]) : palette.css('text2');
     if (disc.gauge && hasRoomForGauge(disc.r)) drawGaugeArc(ctx, ink, disc, disc.gauge);
-    if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, disc);
+    if (hasRoomForText(disc)) drawTexts(ctx, palette, disc);
   }
 }
 
@@ -124,7 +131,7 @@ function drawBody(ctx, palette, disc, fill) {
   ctx.setLineDash([]);
   if (slot === Fill.Stale && disc.level > 0) drawLevel(ctx, palette, disc);
   if (fill & FillBit.Quiet) drawInnerRing(ctx, palette, disc, name);
-  if (r >= MinRadiusWithText && disc.text !== '') return;
+  if (hasRoomForText(disc) && disc.text !== '') return;
   ctx.save();
   circle(ctx, x, y, r - 1.5);
   ctx.clip();

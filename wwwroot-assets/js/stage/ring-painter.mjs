@@ -93,6 +93,7 @@ export class RingPainter {
     const isAnimated = !picture.isReduced && (cluster.fill[index] & FillMask) !== Fill.None;
     const disc = discOf(picture, index, { x: layout.x[index], y: layout.y[index], r: radiusOf(picture, index) });
     disc.hasArc = hasArc;
+    disc.fullRadius = layout.r;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
     if (layout.isSquare) {
       drawTile(ctx, picture, index);

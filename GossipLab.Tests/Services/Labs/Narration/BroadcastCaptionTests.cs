@@ -1,5 +1,6 @@
 using GossipLab.Benchmarks.Pictures;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Protocols;
@@ -116,6 +117,17 @@ public sealed class BroadcastCaptionTests
         var captions = KeyCaptionTests.Play(new LabPlayer(new Scene(scenario) { End = Ms(12_000) }, new LabStart()));
 
         Assert.Equal("No running node has message\u00A01.", captions.Last().Text);
+    }
+
+    [Fact]
+    public void A_crash_behind_a_partition_is_not_said_to_close_its_connections()
+    {
+        var half = new CreatePartition("half", [.. Enumerable.Range(0, 13).Select(index => new NodeId(index))]);
+        var run = new LabRun(Tree with { Commands = [new(Ms(3_000), half), new(Ms(3_500), new KillNode(new(12)))] });
+
+        run.RunWhile(Ms(3_600), static () => true);
+
+        Assert.Equal("n12 is killed. Behind a partition, a crash is noticed late.", run.Narrator.Remark?.Sentence.Text);
     }
 
     [Fact]

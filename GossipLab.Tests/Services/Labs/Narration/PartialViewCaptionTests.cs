@@ -24,6 +24,16 @@ public sealed class PartialViewCaptionTests
         Assert.EndsWith("A partition blocks some of their links.", caption);
     }
 
+    [Fact]
+    public void A_partition_is_named_while_a_stopped_node_is_still_listed()
+    {
+        var half = new CreatePartition("half", [.. Enumerable.Range(10, 10).Select(N)]);
+
+        var caption = LastCaptionOf(9, AtSecond(5, half), AtSecond(5.5, new KillNode(N(5))));
+
+        Assert.EndsWith("n5, which has stopped. The network is partitioned.", caption);
+    }
+
     private static string LastCaptionOf(int seconds, params TimedCommand[] commands)
     {
         var scenario = KeyVisits.With("cyclon") with { Commands = commands };
