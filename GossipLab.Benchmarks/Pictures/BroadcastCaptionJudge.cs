@@ -131,6 +131,8 @@ internal sealed class BroadcastCaptionJudge
         Add($"{Node} has started since, without earlier messages",
             said => Others is [var only] && only == IdOf(said[0]) && StartedSince(only));
         Add("The others have started since, without earlier messages", _ => Others.TrueForAll(StartedSince));
+        Add("No copy is on its way to the others", _ => !Cluster.InFlight().Any(
+            one => one.Message.Body == new BroadcastCopy(Spread.Message) && Others.Contains(one.Flight.To)));
         Add("Only paused nodes lack it", _ => Others.TrueForAll(node => Cluster.Condition(node).IsPaused));
         Add($"A partition separates (?:the rest|that part) from {Node}",
             said => Others.TrueForAll(node => IsApart(node, said[0])));

@@ -191,7 +191,9 @@ internal static class BroadcastSentences
     {
         if (shown.IsDone)
         {
-            return "";
+            // A copy can wait at a paused node.
+            var hasPaused = NodesOf(shown).Any(node => shown.Cluster.Condition(node).IsPaused && !shown.Has(node));
+            return hasPaused ? "" : "No copy is on its way to the others.";
         }
 
         var needsRequests = wasCutOff || NodesOf(shown).Any(spread.CameOnRequest);

@@ -161,6 +161,15 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
         };
     }
 
+    // The nodes are closer to each other than to the truth, so more rounds will not bring them there.
+    private static bool AreBesideTruth(EstimateSummary estimates)
+    {
+        var spread = estimates.Highest - estimates.Lowest;
+        var isAbove = estimates.Lowest - estimates.Truth > spread;
+        var isBelow = estimates.Truth - estimates.Highest > spread;
+        return estimates.Estimating == estimates.Running && (isAbove || isBelow);
+    }
+
     private StateSentence Describe()
     {
         var estimates = Estimates;
@@ -203,6 +212,7 @@ internal sealed class EstimateNarrator(RunNarration run, TimeSpan round) : IFigu
             _ when _setAt >= beganAt && run.Now - _setAt <= EarlyRounds * round => "A value has changed.",
             { Epoch: > 0 } when run.Now - beganAt <= EarlyRounds * round => "A new epoch has begun.",
             _ when FindPausedAtEnd(estimates) is { } paused => $"The range includes the paused {paused}.",
+            _ when AreBesideTruth(estimates) => DescribeLargestBias(),
             _ => "",
         };
     }

@@ -131,6 +131,16 @@ public sealed class BroadcastCaptionTests
     }
 
     [Fact]
+    public void A_message_that_has_passed_before_the_others_joined_is_said_to_have_stopped()
+    {
+        var run = new LabRun(Tree with { Commands = [new(Ms(300), new SetValue(new(1), 1))] });
+
+        run.RunWhile(Ms(2_000), static () => true);
+
+        Assert.EndsWith("No copy is on its way to the others.", run.Narrator.Describe().Sentence.Text);
+    }
+
+    [Fact]
     public void Of_a_load_one_message_is_shown_every_two_seconds()
     {
         var load = new ApplyLoad(100, TimeSpan.FromSeconds(5), Keys: 0, Writers: 5);

@@ -45,6 +45,16 @@ public sealed class FigureCaptionTests
     public void A_run_that_is_paused_at_any_moment_shows_a_true_caption() =>
         Faults.AssertNone(Enumerable.Range(101, 24).SelectMany(FalsePausedCaptionsOf));
 
+    [Fact]
+    public void Estimates_that_gather_beside_the_truth_get_their_reason_before_they_agree()
+    {
+        var run = new LabRun(KeyVisits.With("push-sum") with { Commands = [AtSecond(0.5, new KillNode(new(9)))] });
+
+        run.RunWhile(Instant.FromMilliseconds(12_000), static () => true);
+
+        Assert.Matches(@"^The estimates range .* The truth is [\d.]+\. \w", run.Narrator.Describe().Sentence.Text);
+    }
+
     [Theory]
     [InlineData("push-sum", "All 16 nodes agree on 53.5.")]
     [InlineData("push-sum", "The truth is 50.")]
