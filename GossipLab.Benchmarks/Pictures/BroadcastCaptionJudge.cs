@@ -4,6 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Broadcasts;
 using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols.Plumtree;
 using GossipLab.Simulation.Scenarios;
 
@@ -133,6 +134,11 @@ internal sealed class BroadcastCaptionJudge
         Add("The others have started since, without earlier messages", _ => Others.TrueForAll(StartedSince));
         Add("No copy is on its way to the others", _ => !Cluster.InFlight().Any(
             one => one.Message.Body == new BroadcastCopy(Spread.Message) && Others.Contains(one.Flight.To)));
+        Add($"No link at all is left to a node that has {Message}", said => IsShown(said[0])
+            && !Others.Exists(node => Holders.Exists(peer => Cluster.PayloadLinks?.StyleOf(node, peer) is not null)));
+        Add("Packet loss has stalled a copy", _ => Cluster.Counters.LostTo(LossReason.Network) > 0);
+        Add($@"The network loses {Count}\s% of all packets",
+            said => Math.Abs(100 * Cluster.Network.Loss.Value - said[0]) < 0.5);
         Add("Only paused nodes lack it", _ => Others.TrueForAll(node => Cluster.Condition(node).IsPaused));
         Add($"A partition separates (?:the rest|that part) from {Node}",
             said => Others.TrueForAll(node => IsApart(node, said[0])));

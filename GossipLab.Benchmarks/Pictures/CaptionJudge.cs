@@ -21,7 +21,7 @@ public sealed class CaptionJudge
 
     // Explanations and reports of the past, which no later state contradicts.
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
-        + "|Connections that are still open go on|Connections repeat lost packets"
+        + @"|Connections that are still open go on|A connection repeats a lost packet after 200\sms"
         + @"|It tells the others before it stops|It reaches no other node|They cannot reach the rest"
         + @"|A partition stops that|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+|^At [\d.]+ s:"

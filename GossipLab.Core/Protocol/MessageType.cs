@@ -45,8 +45,8 @@ public sealed class MessageType
 
     /// <summary>
     /// Whether the message uses the one lasting connection between two nodes, which the first such message opens. It
-    /// is a stream whose messages arrive in order. What a partition stops is sent again when that ends, unless the
-    /// connection has closed; see <see cref="Nodes.INode.Closed"/>. Default false.
+    /// is a stream whose messages arrive in order, and are delayed by loss. What a partition stops is sent again when
+    /// that ends, unless the connection has closed; see <see cref="Nodes.INode.Closed"/>. Default false.
     /// </summary>
     public bool IsOrdered { get; init; }
 

@@ -223,7 +223,8 @@ internal sealed class CommandRunner
             case DuplicateMessage duplicate: WithMessage(duplicate.Message, _router.Duplicate); break;
         }
 
-        if (command is CreatePartition or RemovePartition or HealNetwork or CutLink)
+        if (command is CreatePartition or RemovePartition or HealNetwork or CutLink or SetLink or SetNodeLoss
+            or SetNetwork)
         {
             _router.Connections.AfterNetworkChange();
         }

@@ -248,7 +248,7 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
     {
         var from = new NodeId(sender);
         if (Network.HasMaxDelay && !HasMovedNodes
-            && (Network.IsCalm || Network.IsSpared(from, to, Now, placeInTurn, message.Kind)))
+            && (Network.IsCalm || (!message.IsOrdered && Network.IsSpared(from, to, Now, placeInTurn, message.Kind))))
         {
             var delay = Network.DelayWhenCalm(from, to, Now, placeInTurn, message.Kind);
             if (message.IsOrdered)
@@ -263,7 +263,8 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
             return;
         }
 
-        var outcome = Network.Decide(from, to, Now, placeInTurn, message.Kind);
+        var outcome = message.IsOrdered
+            ? Connections.Decide(from, to, placeInTurn) : Network.Decide(from, to, Now, placeInTurn, message.Kind);
         var reason = FindObstacle(from, to, message.Kind) ?? (outcome.IsLost ? LossReason.Network : null);
         if (reason is null || cluster.Commands.IsProtected(from, to, Now))
         {

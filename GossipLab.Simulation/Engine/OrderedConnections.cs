@@ -2,19 +2,20 @@ using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Simulation.Engine;
 
 /// <summary>
 /// The lasting connections of <see cref="MessageType.IsOrdered"/>. They keep messages in order, send again what a
-/// partition has stopped, and tell a node when they have ended. Each of the two nodes has an end of its own.
+/// partition or loss has stopped, and tell a node when they have ended. Each of the two nodes has an end of its own.
 /// </summary>
 /// <param name="cluster">The cluster.</param>
 /// <param name="router">The router, which launches and loses the messages.</param>
 internal sealed class OrderedConnections(SimulatedCluster cluster, MessageRouter router)
 {
-    /// <summary>The time for which a connection outlasts a partition or a cut link.</summary>
+    /// <summary>The time for which a connection outlasts a partition, a cut link, or the loss of its packets.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
@@ -23,6 +24,14 @@ internal sealed class OrderedConnections(SimulatedCluster cluster, MessageRouter
     private List<Dictionary<int, ConnectionEnd>> _farEnds = [];
 
     private Instant Now => cluster.Now;
+
+    /// <summary>Decides what loss and latency do to a message. It cannot pass one that loss has stopped.</summary>
+    public SimulatedNetwork.DeliveryOutcome Decide(NodeId from, NodeId to, int placeInTurn)
+    {
+        var outcome = cluster.Network.DecideOrdered(from, to, Now, placeInTurn, Timeout);
+        var isStalled = FindEnd(from, to)?.Unsent is not null;
+        return isStalled ? outcome with { IsLost = true } : outcome;
+    }
 
     /// <summary>Sends a message after all earlier ones of the same sender to the same receiver.</summary>
     /// <param name="from">The sender.</param>
@@ -61,7 +70,7 @@ internal sealed class OrderedConnections(SimulatedCluster cluster, MessageRouter
         }
 
         router.Launch(from.Index, to, message, delay, reason ?? LossReason.ReceiverDown);
-        if (reason is LossReason.Partition or LossReason.Cut)
+        if (reason is LossReason.Partition or LossReason.Cut or LossReason.Network)
         {
             KeepUnsent(from, to, message);
             return;
@@ -93,7 +102,8 @@ internal sealed class OrderedConnections(SimulatedCluster cluster, MessageRouter
     {
         foreach (var peer in PeersOf(node))
         {
-            var latency = cluster.Network.Decide(node, peer, Now, 0, MessageKind.StreamAck).Delay;
+            var notice = cluster.Network.DecideOrdered(node, peer, Now, placeInTurn: 0, Timeout);
+            var latency = notice.IsLost ? Timeout : notice.Delay;
             End(peer, node, EndOf(peer, node).TimesOutAt ?? Now + latency);
             EndOf(node, peer) = default;
         }
@@ -108,7 +118,7 @@ internal sealed class OrderedConnections(SimulatedCluster cluster, MessageRouter
         }
     }
 
-    /// <summary>Stops and releases messages after a partition or a cut was made or removed.</summary>
+    /// <summary>Stops and releases messages after a partition, a cut or a rate of loss has changed.</summary>
     public void AfterNetworkChange()
     {
         foreach (var (arrival, envelope) in OnTheirWay())
@@ -266,7 +276,7 @@ internal sealed class OrderedConnections(SimulatedCluster cluster, MessageRouter
         /// <summary>The time at which a blocked connection ends; null if nothing blocks it.</summary>
         public Instant? TimesOutAt;
 
-        /// <summary>What a partition or a cut has stopped, in order; null for nothing.</summary>
+        /// <summary>What a partition, a cut or loss has stopped, in order; null for nothing.</summary>
         public ImmutableQueue<Message>? Unsent;
 
         /// <summary>Returns the time of the next arrival, which follows all earlier ones.</summary>

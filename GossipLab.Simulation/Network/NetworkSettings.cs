@@ -72,7 +72,8 @@ public static class NetworkSettings
         {
             Label = "Loss delays streams",
             Help = "Whether loss also hits the packets of streams (TCP), which are repeated after a timeout: 1 s for "
-                + "a connection, 200 ms for data. If off, streams arrive in time whatever the loss.",
+                + "a connection, 200 ms for data. If off, they arrive in time whatever the loss. It always hits "
+                + "the lasting connections of HyParView and of broadcasts.",
         },
         Share(nameof(NetworkOptions.Duplicate),
             from => from.Duplicate, (to, share) => to with { Duplicate = share }) with

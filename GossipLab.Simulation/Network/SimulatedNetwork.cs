@@ -240,6 +240,21 @@ public sealed partial class SimulatedNetwork
     }
 
     /// <summary>
+    /// Decides what happens to a message of a lasting connection. Loss always delays it, because a run with such
+    /// connections may have no other messages. It counts as lost if its packets do not pass within a time.
+    /// </summary>
+    internal DeliveryOutcome DecideOrdered(NodeId from, NodeId to, Instant now, int placeInTurn, TimeSpan maxWait)
+    {
+        const MessageKind OnOpenConnection = MessageKind.StreamAck;
+        var key = KeyOf(from, to, placeInTurn);
+        var link = _links.GetValueOrDefault((from.Index, to.Index));
+        var delay = Delay(from, to, now, key, OnOpenConnection) + link.ExtraLatency;
+        return new TcpRetransmission(this, from, to, now, key).Wait(OnOpenConnection) is { } waited && waited < maxWait
+            ? new DeliveryOutcome(delay + waited, IsLost: false, SecondDelay: null)
+            : new DeliveryOutcome(delay, IsLost: true, SecondDelay: null);
+    }
+
+    /// <summary>
     /// Returns whether the network, one of two nodes or their zones lose a datagram at random that is sent now.
     /// </summary>
     internal bool IsLostAtRandom(NodeId from, NodeId to, Instant now, int placeInTurn)

@@ -62,7 +62,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         _parts["now"] = JsonOf(now);
         var balance = run.Cluster.Balance() ?? default;
         _parts["chart"] = ChartOf(now, balance).ToJsonString();
-        _parts["balance"] = BalanceOf(balance, Census.WaitingIn(run.Cluster)).ToJsonString();
+        _parts["balance"] = BalanceOf(balance, Census.WaitingIn(run.Cluster), Census.Running).ToJsonString();
         var labeled = Enumerable.Range(0, Census.NodeCount <= FrameBuilder.MaxLabelled ? Census.NodeCount : 0);
         _parts["texts"] = ListOf(labeled, node => TextOf(Census.EstimateOf(new NodeId(node)))).ToJsonString();
         return _parts;
@@ -128,7 +128,7 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         return FormattableString.Invariant($"[{sample.At.Milliseconds},{string.Join(',', texts)}]");
     }
 
-    private static JsonObject BalanceOf(MassBalance balance, Mass waiting)
+    private static JsonObject BalanceOf(MassBalance balance, Mass waiting, int running)
     {
         var parts = new JsonArray(
             PartOf("held", balance.Held.SumValue), PartOf("in flight", (balance.InFlight - waiting).SumValue),
@@ -139,9 +139,13 @@ internal sealed class EstimatePicture(LabRun run, EstimateRecorder recorder) : I
         }
 
         var copies = balance.Duplicated.Sum == 0 ? "" : $", duplicated {TextOf(balance.Duplicated.SumValue)}";
+
+        // Each node puts in the weight 1. A sum of other nodes than the running ones does not fit the truth.
+        var givers = (int)Math.Round(balance.Start.WeightValue);
+        var name = givers == running ? "Sum put in" : $"Sum of {Quantity.Of(givers, "node")}";
         return new JsonObject
         {
-            ["title"] = $"Sum put in: {TextOf(balance.Start.SumValue)}{copies}",
+            ["title"] = $"{name}: {TextOf(balance.Start.SumValue)}{copies}",
             ["due"] = (balance.Start + balance.Duplicated).SumValue,
             ["parts"] = parts,
             ["change"] = ChangeOf(balance),

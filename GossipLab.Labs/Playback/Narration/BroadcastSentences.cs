@@ -24,6 +24,8 @@ internal static class BroadcastSentences
 {
     public const string OneAtATime = "The stage follows one message at a time.";
 
+    private const string Waiting = "Those with a ring have heard of the message, and wait for it.";
+
     /// <summary>Returns the state of the shown message.</summary>
     /// <param name="shown">The message.</param>
     /// <param name="facts">The cluster.</param>
@@ -112,12 +114,9 @@ internal static class BroadcastSentences
                 return new(BroadcastPhase.Asking, new(cut, Tone.Suspect, request));
             }
 
-            var reason = shown.Waiting.Any()
-                ? "Those with a ring have heard of the message, and wait for it."
-                : $"No {shown.Links.Styles[0].Name} leads there from a node that has {NameOf(shown.Number)}.";
             var author = spread.Message.Author;
             var isPartitioned = others.TrueForAll(node => facts.AreSeparated(author, node));
-            var cause = isPartitioned ? PartitionOf(author, "that part") : reason;
+            var cause = isPartitioned ? PartitionOf(author, "that part") : ReasonOfCut(shown, others);
             return new(BroadcastPhase.CutOff, new(cut, Tone.Suspect, cause));
         }
 
@@ -127,6 +126,21 @@ internal static class BroadcastSentences
             ? CountOf(shown) : $"Message\u00A0{Quantity.Of(shown.Number)} is on its way.";
         var detail = ObstacleOf(shown, spread, facts, others) ?? ProgressOf(shown, spread, wasCutOff);
         return new(BroadcastPhase.Other, new(lead, Tone.Value, detail));
+    }
+
+    // Where not even a faint link is left, no request will bring the message.
+    private static string ReasonOfCut(ShownBroadcast shown, List<NodeId> others)
+    {
+        if (shown.Waiting.Any())
+        {
+            return Waiting;
+        }
+
+        var hasLink = others.Exists(
+            node => shown.Links.Of(node).Any(link => shown.Links.IsRunning(link.Peer) && shown.Has(link.Peer)));
+        return hasLink
+            ? $"No {shown.Links.Styles[0].Name} leads there from a node that has {NameOf(shown.Number)}."
+            : $"No link at all is left to a node that has {NameOf(shown.Number)}.";
     }
 
     private static IEnumerable<NodeId> NodesOf(ShownBroadcast shown) =>
@@ -177,6 +191,16 @@ internal static class BroadcastSentences
             return PartitionOf(author, separated == others.Count ? "the rest" : "some nodes");
         }
 
+        if (shown.HasStalled)
+        {
+            return "Packet loss has stalled a copy.";
+        }
+
+        if (!shown.IsDone && !cluster.Network.Loss.IsZero)
+        {
+            return $"The network loses {cluster.Network.Loss} of all packets.";
+        }
+
         var queued = cluster.UplinkOf(author).Count(transfer => shown.IsCopy(transfer.Message));
         if (shown.TransferTime is not null && queued > 1)
         {
@@ -194,6 +218,11 @@ internal static class BroadcastSentences
             // A copy can wait at a paused node.
             var hasPaused = NodesOf(shown).Any(node => shown.Cluster.Condition(node).IsPaused && !shown.Has(node));
             return hasPaused ? "" : "No copy is on its way to the others.";
+        }
+
+        if (!shown.HasFlights && shown.Waiting.Any(node => shown.WaitOf(node) is { HasAsked: false }))
+        {
+            return Waiting;
         }
 
         var needsRequests = wasCutOff || NodesOf(shown).Any(spread.CameOnRequest);

@@ -130,7 +130,7 @@ internal sealed class CommandNarrator(IClusterFacts facts)
     {
         HealNetwork when facts.HasConnections => "Connections that are still open go on.",
         SetNodeLoss { Loss.IsZero: false } or SetNetwork { Loss.IsZero: false, Latency: null }
-            when facts.HasConnections => "Connections repeat lost packets.",
+            when facts.HasConnections => "A connection repeats a lost packet after 200 ms.",
         _ => null,
     };
 

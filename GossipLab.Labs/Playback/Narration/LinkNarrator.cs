@@ -141,6 +141,10 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
     private static StateSentence Plain(string claim, string lead, string detail = "") =>
         new(new(lead, Tone.Plain, detail), claim + detail);
 
+    // A split or a partition matters more than a remark about one node.
+    private static bool IsWhole(IClusterFacts facts) =>
+        facts.Links is { IsSplit: false } && !facts.PartitionSides.Any();
+
     private static string SizesOf(IReadOnlyList<int> sizes)
     {
         var texts = sizes.Select(size => Quantity.Of(size)).ToList();
@@ -219,7 +223,8 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
 
         var what = stopped is [var only] ? only.ToString() : "a stopped node";
         var isForgotten = RemarkCondition.Until(static later => later is RestartNode)
-            .And(static facts => facts.Links is { StaleEntries: 0 });
+            .And(static facts => facts.Links is { StaleEntries: 0 })
+            .And(facts => facts.Now - at <= Rest || IsWhole(facts));
         var sentence = new StageSentence($"No node lists {what} any more.", Tone.Plain);
         log.Add(new Remark(at, RemarkRank.Essential, sentence, isForgotten), "not listed");
     }

@@ -250,6 +250,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <inheritdoc/>
     public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
     {
+        Broadcast?.Shown.OnLost(flight, message, reason);
         Broadcast?.OnEnded(flight);
         Narrator.Items?.Exchanges.OnLost(flight, message, lostAt);
         if (reason is LossReason.Network or LossReason.Partition or LossReason.Cut or LossReason.Dropped)

@@ -88,6 +88,9 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     /// <summary>Whether a node has answered a duplicate of the message by making its link faint.</summary>
     public bool HasPruned { get; private set; }
 
+    /// <summary>Whether packet loss has stalled a copy for a node that lacked the message.</summary>
+    public bool HasStalled { get; private set; }
+
     /// <summary>The name of the network message with which nodes ask for the message.</summary>
     public string RequestName { get; private set; } = "request";
 
@@ -244,6 +247,9 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
         }
     }
 
+    internal void OnLost(in Flight flight, in Message message, LossReason reason) =>
+        HasStalled |= reason == LossReason.Network && RoleOf(flight, message) == BroadcastRole.Copy;
+
     /// <summary>Takes a network message that has arrived or is lost, and returns whether it mattered.</summary>
     internal bool OnEnded(in Flight flight) => _flights.Remove(flight.Id);
 
@@ -298,6 +304,7 @@ public sealed class ShownBroadcast(Func<SimulatedCluster> cluster)
     {
         Number = message.Number;
         HasPruned = false;
+        HasStalled = false;
         _isNew = true;
         IsRoutine = _isNextOfLoad && !_isLoadNew;
         _isLoadNew &= !_isNextOfLoad;

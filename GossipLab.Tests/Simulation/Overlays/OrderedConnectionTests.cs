@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Papers;
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
@@ -85,6 +86,49 @@ public sealed class OrderedConnectionTests
     }
 
     [Fact]
+    public void Loss_delays_messages_by_the_timeouts_of_TCP_and_keeps_their_order()
+    {
+        var cluster = Of(2, 1, "payload.kind=flood network.loss=0.2").Publishing(1, 30, interval: 0.1, senders: 1)
+            .After(10);
+
+        var arrivals = Enumerable.Range(1, 30).Select(message => cluster.GotAt(1, message)).ToList();
+        var delays = arrivals.Select((at, index) => at - 1 - 0.1 * index).ToList();
+        Assert.DoesNotContain(null, arrivals);
+        Assert.Equal(arrivals.Order(), arrivals);
+        Assert.Contains(delays, delay => delay < 0.031);
+        Assert.Contains(delays, delay => delay > 0.2);
+    }
+
+    [Fact]
+    public void Nothing_crosses_a_network_that_loses_all_packets_and_the_connection_ends_after_5_seconds()
+    {
+        var scenario = Connected.Then(2, LossOf(100)).Then(3, new SetValue(N(0), 2));
+
+        Assert.Equal((2, 0), (scenario.After(7.99).Links().Count, scenario.After(8.01).Links().Count));
+        Assert.Null(scenario.After(60).GotAt(1, message: 2));
+    }
+
+    [Fact]
+    public void What_a_short_loss_of_all_packets_stops_arrives_in_order_when_it_ends()
+    {
+        var cluster = Connected.Then(2, LossOf(100)).Then(3, new SetValue(N(0), 2)).Then(4, new SetValue(N(0), 3))
+            .Then(6, LossOf(0)).After(20);
+
+        Assert.InRange(cluster.GotAt(1, message: 2) ?? 0, 6.01, 6.03);
+        Assert.True(cluster.GotAt(1, message: 3) > cluster.GotAt(1, message: 2));
+        Assert.Single(cluster.Links().Of(N(0)));
+    }
+
+    [Fact]
+    public void A_kill_is_noticed_only_by_the_timeout_while_all_packets_are_lost()
+    {
+        var scenario = Connected.Then(2, LossOf(100)).Then(3, new KillNode(N(1)));
+
+        Assert.Single(scenario.After(7.99).Links().Of(N(0)));
+        Assert.Empty(scenario.After(8.01).Links().Of(N(0)));
+    }
+
+    [Fact]
     public void A_kill_behind_a_partition_is_noticed_only_by_the_timeout()
     {
         var scenario = Connected.Then(2, new CreatePartition("cut", [N(1)])).Then(3, new KillNode(N(1)));
@@ -103,4 +147,6 @@ public sealed class OrderedConnectionTests
         Assert.Equal(1, rig.Cluster.Counters.LostTo(LossReason.ReceiverDown));
         Assert.NotNull(rig.Cluster.GotAt(1, message: 3));
     }
+
+    private static SetNetwork LossOf(uint percent) => new(Ratio.Percent(percent), Latency: null);
 }

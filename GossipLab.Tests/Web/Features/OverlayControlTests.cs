@@ -64,12 +64,12 @@ public sealed class OverlayControlTests
     }
 
     [Fact]
-    public async Task A_caption_says_that_loss_does_not_stop_the_messages_of_a_connection()
+    public async Task A_caption_says_what_loss_does_to_the_messages_of_a_connection()
     {
         await using var lab = await LabRig.OpenAtAsync(KeyVisits.With("flood"), Instant.FromMilliseconds(4_000));
 
         await lab.PostAsync(new SetNodeLoss(new NodeId(1), Ratio.Percent(30)));
 
-        Assert.EndsWith("Connections repeat lost packets.", lab.View.Caption);
+        Assert.Matches(@"A connection repeats a lost packet after 200\sms\.$", lab.View.Caption);
     }
 }

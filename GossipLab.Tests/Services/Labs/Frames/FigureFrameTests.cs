@@ -95,6 +95,15 @@ public sealed class FigureFrameTests
     }
 
     [Fact]
+    public void A_sum_that_includes_a_stopped_node_says_of_how_many_nodes_it_is()
+    {
+        var scenario = KeyVisits.With("push-sum") with { Commands = [new(Ms(2_000), new KillNode(new(1)))] };
+
+        Assert.Equal("Sum put in: 856", (string?)PartOf(RunOf(scenario, 1_900), "balance")["title"]);
+        Assert.Equal("Sum of 16 nodes: 856", (string?)PartOf(RunOf(scenario, 2_100), "balance")["title"]);
+    }
+
+    [Fact]
     public void A_loss_that_leaves_the_estimates_right_is_explained_by_the_weight()
     {
         var restart = new RestartNode(new(1), KeepDisk: true);

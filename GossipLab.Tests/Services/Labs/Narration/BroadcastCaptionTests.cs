@@ -140,6 +140,50 @@ public sealed class BroadcastCaptionTests
         Assert.EndsWith("No copy is on its way to the others.", run.Narrator.Describe().Sentence.Text);
     }
 
+    [Theory]
+    [InlineData(100, 9_000, "Packet loss has stalled a copy.")]
+    [InlineData(30, 8_100, "of all packets.")]
+    public void A_message_that_loss_holds_up_gets_that_reason(uint percent, int atMs, string ending)
+    {
+        TimedCommand loss = new(Ms(7_000), new SetNetwork(Ratio.Percent(percent), Latency: null));
+        TimedCommand send = new(Ms(8_000), new SetValue(new(0), 5));
+        var run = new LabRun(Tree with { Commands = [.. Tree.Commands, loss, send] });
+
+        run.RunWhile(Ms(atMs), static () => true);
+
+        Assert.EndsWith(ending, run.Narrator.Describe().Sentence.Text);
+    }
+
+    [Fact]
+    public void Halves_that_have_no_link_left_are_not_told_like_a_tree_that_can_heal()
+    {
+        var half = new CreatePartition("half", [.. Enumerable.Range(0, 13).Select(index => new NodeId(index))]);
+        var run = new LabRun(Tree with
+        {
+            Commands =
+            [
+                new(Ms(7_000), half), new(Ms(24_000), new HealNetwork()), new(Ms(25_000), new SetValue(new(0), 5)),
+            ],
+        });
+
+        run.RunWhile(Ms(26_000), static () => true);
+
+        Assert.Contains("No link at all is left", run.Narrator.Describe().Sentence.Text);
+    }
+
+    [Fact]
+    public void Nodes_that_wait_below_a_paused_one_are_said_to_wait()
+    {
+        var run = new LabRun(Tree with
+        {
+            Commands = [.. Tree.Commands.Take(2), new(Ms(4_000), new PauseNode(new(12), null)), Tree.Commands[3]],
+        });
+
+        run.RunWhile(Ms(4_900), static () => true);
+
+        Assert.EndsWith("have heard of the message, and wait for it.", run.Narrator.Describe().Sentence.Text);
+    }
+
     [Fact]
     public void Of_a_load_one_message_is_shown_every_two_seconds()
     {

@@ -1,6 +1,7 @@
 using GossipLab.Benchmarks.Pictures;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
 using static GossipLab.Simulation.Scenarios.TimedCommand;
 using static GossipLab.Tests.TestKit.KeyRuns;
@@ -32,6 +33,22 @@ public sealed class PartialViewCaptionTests
         var caption = LastCaptionOf(9, AtSecond(5, half), AtSecond(5.5, new KillNode(N(5))));
 
         Assert.EndsWith("n5, which has stopped. The network is partitioned.", caption);
+    }
+
+    [Fact]
+    public void A_kill_within_a_split_does_not_hide_the_split_for_long()
+    {
+        var half = new CreatePartition("half", [.. Enumerable.Range(13, 13).Select(N)]);
+        var run = new LabRun(KeyVisits.With("hyparview") with
+        {
+            Commands = [AtSecond(5, half), AtSecond(20, new KillNode(N(12)))],
+        });
+        var captions = new CaptionWriter();
+
+        run.RunWhile(Instant.FromMilliseconds(23_000), static () => true);
+        captions.Update(run.Narrator, TimeSpan.Zero, isPaused: true);
+
+        Assert.StartsWith("There are 2 groups", captions.Sentence.Text);
     }
 
     private static string LastCaptionOf(int seconds, params TimedCommand[] commands)
