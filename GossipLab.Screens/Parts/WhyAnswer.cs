@@ -73,7 +73,7 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
             Blocks.Text(WhyText.AskedAt(TimeText.Of(run.Moment.At)), "note"),
             new TextBlock(status) { IsStatus = true },
             .. run.WhyNot is { } not ? Describe(not) : [],
-            .. run.Graph is { } graph ? Describe(graph) : [],
+            .. run.Graph is { } graph ? Describe(run.Question, graph) : [],
             .. run.Stage == WhyStage.Answered ? DescribeChanges(run) : [],
             run.Stage == WhyStage.Playing ? null : Blocks.Group("row", others) with { Label = WhyText.Others },
         ]);
@@ -96,11 +96,12 @@ internal sealed class WhyAnswer(ScreenHost host) : IDisposable
             $"{TimeText.Of(one.At)}: {one.Text}: {one.Result}{(one.IsOpen ? WhyText.StillOpen : "")}", "small")),
     ]);
 
-    private static List<PageBlock> Describe(CauseGraph graph) => Blocks.Of(
+    private static List<PageBlock> Describe(CauseQuestion question, CauseGraph graph) => Blocks.Of(
     [
         Blocks.Text(UiSentence.Of(graph.Root.Text), "semibold"),
         graph.Summary.Count > 0 ? new TextBlock(WhyText.SummaryOf(graph)) { Id = WhyTestIds.Summary } : null,
-        Blocks.Text(graph.Path.Count > 1 ? WhyText.Path(string.Join(" → ", graph.Path)) : null),
+        .. graph.Contributions.Select(line => Blocks.Text(UiSentence.Of(line), "small")),
+        Blocks.Text(graph.Path.Count > 1 ? WhyText.PathOf(question, graph) : null),
         graph.ActualState.Length > 0 ? DescribeTruth(graph) : null,
         .. graph.LaterRefutations.Select(line => Blocks.Text(WhyText.Since(line), "note")),
         Blocks.Group("causes", CauseOutline.Of(graph).Select(line => Describe(line, graph)))

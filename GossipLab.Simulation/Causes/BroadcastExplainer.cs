@@ -42,8 +42,8 @@ internal sealed class BroadcastExplainer(
         }
 
         var delay = CausePhrases.Span(receipt.At - message.Message.At);
-        var way = NeededRequest(message, question.Node) ? "with" : "without";
-        return $"{question.Node} gets {name} after {delay}, {way} a request on its way";
+        var way = NeededRequest(message, question.Node) ? ", and a node on its way has to ask for it" : "";
+        return $"{question.Node} gets {name} after {delay}{way}";
     }
 
     /// <summary>Returns whether a node on the way of a message to a node that has it has asked for it.</summary>
@@ -163,10 +163,7 @@ internal sealed class BroadcastExplainer(
 
         if (trigger is { Command: HealNetwork or RemovePartition or CreatePartition })
         {
-            Summary.AddCause($"{flight.From} could send it to {flight.To} only when a partition or a cut had ended");
-            graph.AddCommand(copy, trigger);
-            _findings.AddFault(copy, _record.Commands.LastOrDefault(entry => entry.Stamp.Id < trigger.Stamp.Id
-                && ClosedConnections.Separates(entry.Command, flight.From, flight.To)));
+            AddEndedBlock(copy, flight, trigger);
         }
 
         _findings.AddStall(copy, flight.To, flight.DueAt, got.Stamp.At);
@@ -176,6 +173,25 @@ internal sealed class BroadcastExplainer(
         }
 
         return copy;
+    }
+
+    // The copy was sent again in the turn of a command that ended a partition or a cut.
+    private void AddEndedBlock(CauseNode copy, Flight flight, TraceEntry end)
+    {
+        var partition = Outages.Of(_record.Commands, graph.MachineFaultHistory).FindLast(outage =>
+            outage.Machine is null && outage.Until == end.Stamp.At && outage.Separates(flight.From, flight.To));
+        var block = partition?.Command ?? _record.Commands.LastOrDefault(entry => entry.Stamp.Id < end.Stamp.Id
+            && entry.Command is CutLink && ClosedConnections.Separates(entry.Command, flight.From, flight.To));
+        graph.AddCommand(copy, end);
+        if (block is null)
+        {
+            return;
+        }
+
+        var kind = partition is null ? "cut" : "partition";
+        Summary.AddCause($"the {kind} at {CausePhrases.Time(block.Stamp.At)} held back the copy from {flight.From} "
+            + $"to {flight.To} until {CausePhrases.Time(end.Stamp.At)}");
+        _findings.AddFault(copy, block);
     }
 
     private void AddSendDelay(CauseNode copy, in Flight flight, TraceEntry trigger)
@@ -240,13 +256,16 @@ internal sealed class BroadcastExplainer(
         }, null);
         var got = spread.ReceiptOf(node).GetValueOrDefault().At;
         Summary.AddState($"it had it at {CausePhrases.Time(got)}, but a broadcast keeps nothing on disk");
-        if (_record.Commands.LastOrDefault(entry => entry.Command is RestartNode restart && restart.Node == node)
-            is { } start)
+        if (graph.MachineFaultHistory.LastRestarted(node) is { End: { } start } stop)
         {
-            _findings.AddStall(root, node, start.Stamp.At - TimeSpan.FromMicroseconds(1), start.Stamp.At);
+            _findings.AddStalls(root, [stop]);
             graph.AddCommand(root, start);
         }
     }
+
+    // The timer of a wait ends with its process, and does not fire in a pause.
+    private bool IsWaiting(NodeId node, MessageWait wait) =>
+        inquiry.At <= wait.Until && !_findings.StallsOf(node, wait.Since, inquiry.At).Any();
 
     private void ExplainLack(NodeId node)
     {
@@ -261,8 +280,12 @@ internal sealed class BroadcastExplainer(
 
         // If the node was away while the message spread, a later fault is no cause.
         var wasAway = _findings.StallsOf(node, spread.Message.At, spread.LastDeliveryAt).Any();
-        _findings.AddStall(root, node, spread.Message.At, wasAway ? spread.LastDeliveryAt : inquiry.At);
-        if (spread.WaitOf(node) is { } wait)
+        var stalls = _findings.StallsOf(node, spread.Message.At, wasAway ? spread.LastDeliveryAt : inquiry.At);
+
+        // Nor is a later pause that is over: the node has then handled what had waited.
+        _findings.AddStalls(root, stalls.Where(
+            period => wasAway || period.Kind != MachineFaultKind.Paused || period.Covers(inquiry.At)));
+        if (spread.WaitOf(node) is { } wait && (wait.HasAsked || IsWaiting(node, wait)))
         {
             Summary.AddState(wait.HasAsked ? $"it asked {wait.Peer} for it at {CausePhrases.Time(wait.Since)}"
                 : $"{wait.Peer} has announced it, and {node} waits until {CausePhrases.Time(wait.Until)}");

@@ -28,10 +28,15 @@ internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph
             && period.Kind != MachineFaultKind.Left && period.From <= until && period.Until > from && from < until);
 
     /// <summary>Adds these periods as causes of an effect.</summary>
-    public void AddStall(CauseNode effect, NodeId node, Instant from, Instant until)
+    public void AddStall(CauseNode effect, NodeId node, Instant from, Instant until) =>
+        AddStalls(effect, StallsOf(node, from, until));
+
+    /// <summary>Adds the last of some periods as causes of an effect.</summary>
+    public void AddStalls(CauseNode effect, IEnumerable<MachineFaultPeriod> periods)
     {
-        foreach (var period in StallsOf(node, from, until).TakeLast(MaxReasons))
+        foreach (var period in periods.TakeLast(MaxReasons))
         {
+            var node = period.Node;
             var state = period.Kind switch
             {
                 MachineFaultKind.Down => "not running",

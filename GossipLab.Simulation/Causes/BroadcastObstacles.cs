@@ -58,13 +58,26 @@ internal sealed class BroadcastObstacles(
         }
 
         var isSeparated = AddStandingPartitions(absence, cutOff);
-        if (!isComing)
+        if (isComing)
+        {
+            if (paused.Count == 0 && !isSeparated)
+            {
+                Summary.AddRemark($"by {CausePhrases.Time(moment.At)}, the message was still spreading toward {node}");
+            }
+
+            return;
+        }
+
+        if (!IsHeldAt(moment.At))
+        {
+            Summary.AddState("no running node had it");
+        }
+
+        // No link is missing for a copy that waits at the node, or for a process that began after the message.
+        var isTooYoung = moment.Event == long.MaxValue && census.StartedAfter(spread, node);
+        if (!isTooYoung && !(paused.Contains(node) && HasWaitingCopy(node, moment.Event)))
         {
             AddEndedLinks(absence, cutOff, node);
-        }
-        else if (paused.Count == 0 && !isSeparated)
-        {
-            Summary.AddRemark($"by {CausePhrases.Time(moment.At)}, the message was still spreading toward {node}");
         }
     }
 
@@ -79,6 +92,11 @@ internal sealed class BroadcastObstacles(
 
     private IEnumerable<NodeId> HoldersAt(Instant at) => Enumerable.Range(0, census.NodeCount)
         .Select(index => new NodeId(index)).Where(node => spread.ReceiptOf(node)?.At <= at);
+
+    private bool IsHeldAt(Instant at) => HoldersAt(at).Any(holder => IsStillHeld(holder, at));
+
+    private bool HasWaitingCopy(NodeId node, long before) => _record.Messages.Values.Any(way =>
+        IsCopy(way.Sent.Message) && way.Sent.Flight.To == node && way.Sent.Stamp.Id < before && way.Lost is null);
 
     // A node that has restarted can have got the message a second time.
     private bool IsStillHeld(NodeId holder, Instant at)
@@ -190,18 +208,9 @@ internal sealed class BroadcastObstacles(
         var since = good?.ReceiptOf(node)?.At ?? Instant.Zero;
         var ends = cutOff.EndedLinks(since)
             .OrderByDescending(end => end.Stamp.Timer == TimerKind.ConnectionClosed).ToList();
-        if (!HoldersAt(absence.At).Any(holder => IsStillHeld(holder, absence.At)))
-        {
-            Summary.AddState("no running node had it");
-        }
-        else if (ends.Count > 0)
+        if (ends.Count > 0 && IsHeldAt(absence.At))
         {
             Summary.AddCutOff(node);
-        }
-        else if (absence.Causes.Count == 0)
-        {
-            graph.AddLeaf(absence, CauseForm.ActualState,
-                $"when its peers got the message, none had a link for whole messages to {node}");
         }
 
         foreach (var end in ends.Take(MaxReasons))

@@ -109,8 +109,9 @@ internal sealed class BroadcastSummary(NodeId node)
         var others = _separations.DistinctBy(one => one.Partition).Where(one => !partitions.Contains(one.Partition));
         foreach (var (partition, isComplete) in others)
         {
-            var ways = isComplete ? "every way" : "a way";
-            yield return $"the partition at {Time(partition.Stamp.At)} blocked {ways} of the message";
+            var effect = isComplete
+                ? "blocked every way of the message" : $"lay across some ways to {node}, which need not be a cause";
+            yield return $"the partition at {Time(partition.Stamp.At)} {effect}";
         }
     }
 

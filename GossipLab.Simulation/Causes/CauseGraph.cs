@@ -27,6 +27,9 @@ public sealed record CauseGraph
     /// <summary>The answer in a few sentences without their periods; empty if the root says enough.</summary>
     public IReadOnlyList<string> Summary { get; init; } = [];
 
+    /// <summary>What has contributed to the answer, one line each without its period; often empty.</summary>
+    public IReadOnlyList<string> Contributions { get; init; } = [];
+
     /// <summary>
     /// The changes that verify the answer, in their order; null if they follow from the causes and their rules.
     /// </summary>
@@ -71,6 +74,14 @@ public sealed record CauseGraph
 
     /// <summary>Later events that contradict the belief, one sentence each.</summary>
     public IReadOnlyList<string> LaterRefutations { get; init; } = [];
+
+    /// <summary>Returns whether a node is a command that counts as a cause only if a run without it differs.</summary>
+    /// <param name="node">One of <see cref="Nodes"/>.</param>
+    public bool NeedsTrial(CauseNode node)
+    {
+        ArgumentNullException.ThrowIfNull(node);
+        return HasPossibleCauses && Trials is { } trials && trials.Any(trial => trial.Text == node.Removal?.Text);
+    }
 
     /// <summary>
     /// Returns the graph as an indented list: the root, then each cause followed by its own causes. A node that is

@@ -29,6 +29,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
     private readonly NodeId _node = inquiry.Question.Node;
     private readonly List<string> _summary = [];
+    private readonly List<string> _contributions = [];
     private readonly List<RunChange> _trials = [];
 
     private readonly CauseNode _root = graph.Add(null, new CauseNode
@@ -65,7 +66,11 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 break;
         }
 
-        return graph.Graph() with { Summary = _summary, Trials = _trials, Related = [], HasPossibleCauses = true };
+        return graph.Graph() with
+        {
+            Summary = _summary, Contributions = _contributions, Trials = _trials, Related = [],
+            HasPossibleCauses = true,
+        };
     }
 
     private static string ListOf(IEnumerable<NodeId> nodes) =>
@@ -87,6 +92,16 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         };
     }
 
+    private static string DescribeBriefly(EstimateBias bias) => bias.Source switch
+    {
+        BiasSource.OldValue => $"this epoch keeps what {ListOf(bias.Nodes)} had put in before a restart",
+        BiasSource.StoppedNode => $"the truth no longer counts {ListOf(bias.Nodes)}",
+        BiasSource.MissingNode => $"the truth counts {ListOf(bias.Nodes)}, and this epoch does not",
+        BiasSource.Loss => "of what this epoch has lost",
+        BiasSource.Duplication => "messages were delivered twice",
+        _ => "the exchanges have changed the sum",
+    };
+
     private static string DescribeLostMass(MassBalance balance) => balance.Lost.Weight == 0
         ? $", which has changed the sum by {Amount(-balance.Lost.SumValue)}"
         : $": {Amount(balance.Lost.SumValue)} of the sum of {Amount(balance.Start.SumValue)}, and "
@@ -96,20 +111,11 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     {
         graph.AddLeaf(_root, CauseForm.Start, $"epoch {Number(state.Epoch)} began at {Time(epoch.BeganAt)}");
         var isNewest = state.Epoch == census.Epoch;
-        if (!isNewest)
-        {
-            _summary.Add($"{_node} is still in epoch {Number(state.Epoch)}, while epoch {Number(census.Epoch)} "
-                + "has begun elsewhere");
-        }
-
-        var age = inquiry.At - epoch.BeganAt;
-        var isEarly = age < EarlyRounds * inquiry.Scenario.Rounds.Interval && !census.IsClose(state);
-        if (isEarly)
-        {
-            _summary.Add($"the nodes began from their own values only {Amount(Math.Round(age.TotalSeconds, 2))} s ago, "
-                + "and need some rounds to come close");
-        }
-
+        var isEarly = inquiry.At - epoch.BeganAt < EarlyRounds * inquiry.Scenario.Rounds.Interval
+            && !census.IsClose(state);
+        _summary.Add(isNewest ? DescribeMainReason(state, epoch, isEarly)
+            : $"{_node} is still in epoch {Number(state.Epoch)}, while epoch {Number(census.Epoch)} has begun "
+                + "elsewhere");
         AddStalls(epoch, isEarly);
         AddChanges(epoch, isNewest);
         if (isNewest)
@@ -120,10 +126,42 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         }
         else if (ListLosses(epoch) is { Length: > 0 } losses)
         {
-            _summary.Add($"that epoch has lost {losses}");
+            _contributions.Add($"that epoch has lost {losses}");
         }
 
         AddRatio(state);
+    }
+
+    // The error of an estimate is the sum of the biases and of its distance from the result of the whole epoch.
+    private string DescribeMainReason(AggregateState state, EpochHistory epoch, bool isEarly)
+    {
+        if (census.IsClose(state))
+        {
+            return $"the estimate is within {Amount(100 * AggregateCensus.Tolerance)} % of the truth";
+        }
+
+        var biases = EstimateBias.Of(census, inquiry.Cluster.Balance().GetValueOrDefault());
+        if (state.EstimateOf(census.Function) - census.Truth is not { } error)
+        {
+            return $"{_node} is in the newest epoch, which began at {Time(epoch.BeganAt)}";
+        }
+
+        var unmixed = error - biases.Sum(bias => bias.Shift);
+        var sign = Math.Sign(error);
+        var verdict = error > 0 ? "the estimate is too high" : "the estimate is too low";
+        if (!double.IsFinite(unmixed))
+        {
+            return verdict;
+        }
+
+        if (biases.MaxBy(bias => sign * bias.Shift) is { } main && sign * main.Shift > sign * unmixed)
+        {
+            return $"{verdict}, mainly because {DescribeBriefly(main)}";
+        }
+
+        var age = Amount(Math.Round((inquiry.At - epoch.BeganAt).TotalSeconds, 2));
+        return isEarly ? $"the nodes began from their own values only {age} s ago, and have not mixed them yet"
+            : $"{verdict}, mainly because the values of the nodes are not fully mixed";
     }
 
     // In the first rounds, the stall of another node has hardly had an effect.
@@ -135,7 +173,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
             if (faults.Count > 0)
             {
                 var nodes = faults.Select(fault => fault.Node).Distinct().ToList();
-                _summary.Add($"{ListOf(nodes)} {(nodes.Count == 1 ? "was" : "were")} {word} during this epoch");
+                _contributions.Add($"{ListOf(nodes)} {(nodes.Count == 1 ? "was" : "were")} {word} during this epoch");
                 AddCommands(faults);
             }
         }
@@ -145,7 +183,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     {
         if (census.WaitingIn(inquiry.Cluster) is { SumValue: not 0 and var sum })
         {
-            _summary.Add($"messages with a sum of {Amount(sum)} are queued, and no node has added them yet");
+            _contributions.Add($"messages with a sum of {Amount(sum)} are queued, and no node has added them yet");
         }
     }
 
@@ -157,15 +195,15 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         }
 
         var stamp = last.Command.Stamp;
-        _summary.Add(epoch.Changes.Count == 1
+        _contributions.Add(epoch.Changes.Count == 1
             ? $"at {Time(stamp.At)} a client changed the value of {stamp.Node}, and {stamp.Node} added the whole "
                 + "difference to its sum"
             : $"clients changed {Number(epoch.Changes.Count)} values, the last at {Time(stamp.At)}, and each node "
                 + "added the whole difference to its sum");
         if (isNewest && last.WeightLeft < MinUsualWeight * last.Running)
         {
-            _summary.Add($"the {Number(last.Running)} nodes had a weight of only {Amount(last.WeightLeft)} then, so "
-                + "that difference counts too much");
+            _contributions.Add($"the {Number(last.Running)} nodes had a weight of only {Amount(last.WeightLeft)} "
+                + "then, so that difference counts too much");
         }
 
         var sets = epoch.Changes.Select(change => change.Command)
@@ -195,34 +233,37 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
                 BiasSource.Duplication => "the network has delivered messages twice",
                 _ => AddRule(balance),
             };
-            _summary.Add(cause);
-            _summary.AddRange(DescribeShift(bias));
+            _contributions.Add(cause + DescribeShift(bias));
         }
 
         if (losses.Length > 0 && !biases.Any(bias => bias.Source == BiasSource.Loss))
         {
-            _summary.Add($"this epoch has lost {losses}, but nothing of its sum");
+            _contributions.Add($"this epoch has lost {losses}, but nothing of its sum");
         }
     }
 
     // While nodes still enter the epoch its sum is not complete, and in a partition each side has its own result.
-    private IEnumerable<string> DescribeShift(EstimateBias bias)
+    private string DescribeShift(EstimateBias bias)
     {
         var isEntering = Nodes.Any(node => census.StateOf(node) is { Start.Weight: var weight } state && weight > 0
             && state.Epoch < census.Epoch);
         if (isEntering || inquiry.Cluster.Network.Partitions.Count > 0 || !double.IsFinite(bias.Shift))
         {
-            return [];
+            return "";
         }
 
-        var isSmall = Math.Abs(bias.Shift) < MinShift * Math.Abs(census.Truth ?? 0) || bias.Shift == 0;
-        return bias switch
+        // A node that stops, starts or returns with another value moves the truth. The epoch does not notice it.
+        var movesTruth = bias.Source is BiasSource.OldValue or BiasSource.StoppedNode or BiasSource.MissingNode;
+        var subject = movesTruth ? "the truth" : "the result";
+        var shift = movesTruth ? -bias.Shift : bias.Shift;
+        if (Math.Abs(shift) < MinShift * Math.Abs(census.Truth ?? 0) || shift == 0)
         {
-            { Source: BiasSource.Loss } when isSmall => ["both fell alike, so that hardly moves the result"],
-            _ when isSmall => ["that hardly moves the result"],
-            { Shift: > 0 } => [$"that raises the result by {Amount(bias.Shift)}"],
-            _ => [$"that lowers the result by {Amount(-bias.Shift)}"],
-        };
+            return $"; that hardly moves {subject}";
+        }
+
+        var verb = shift > 0 ? "raises" : "lowers";
+        var rest = movesTruth ? ", but not the result" : "";
+        return $"; that {verb} {subject} by {Amount(Math.Abs(shift))}{rest}";
     }
 
     private string AddOldValues(IReadOnlyList<NodeId> nodes, EpochHistory epoch)
@@ -296,12 +337,12 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
         if (estimates.Max() - estimates.Min() > AggregateCensus.Tolerance * Math.Abs(census.Truth ?? 0))
         {
-            _summary.Add(
+            _contributions.Add(
                 $"the estimates of this epoch range from {Amount(estimates.Min())} to {Amount(estimates.Max())}");
         }
-        else if (_summary.Count == 0)
+        else if (_contributions.Count == 0)
         {
-            _summary.Add("the exchanges have mixed the values of the nodes, and nothing of their sum is lost");
+            _contributions.Add("the exchanges have mixed the values of the nodes, and nothing of their sum is lost");
         }
     }
 
@@ -311,7 +352,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         var weight = $"its weight of {Amount(state.Held.WeightValue, DigitsOfRatio)}";
         if (state.EstimateOf(census.Function) is not null)
         {
-            _summary.Add(census.Function == AggregateFunction.Count
+            _contributions.Add(census.Function == AggregateFunction.Count
                 ? $"{_node} divides {weight} by {sum}" : $"{_node} divides {sum} by {weight}");
         }
     }
@@ -323,8 +364,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     private IEnumerable<TraceEntry> FindStarts(IEnumerable<NodeId> nodes)
     {
         var additions = inquiry.Record.Commands.Where(entry => entry.Command is AddNode).ToList();
-        var restarts = graph.MachineFaultHistory.Periods.Where(period => period.End is not null).ToList();
-        return nodes.Select(node => restarts.FindLast(period => period.Node == node)?.End
+        return nodes.Select(node => graph.MachineFaultHistory.LastRestarted(node)?.End
                 ?? additions.ElementAtOrDefault(node.Index - inquiry.Scenario.Nodes))
             .OfType<TraceEntry>();
     }

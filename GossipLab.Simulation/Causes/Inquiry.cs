@@ -66,6 +66,9 @@ public sealed class Inquiry
     private bool IsAboutNoValue =>
         _scenario.Payload is not null && Question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed;
 
+    // What the node in question held before it is gone.
+    private TraceEntry? LastNewDisk => new MachineFaultHistory(_record.Commands).LastNewDisk(Question.Node);
+
     // Nodes with partial views hold no beliefs. They only list a node, or do not.
     private bool IsAboutEntry => _scenario.Protocol is { HasPartialViews: true, DetectsFailures: false }
         && Question.Kind is CauseQuestionKind.Belief or CauseQuestionKind.NotDead or CauseQuestionKind.NotCleared;
@@ -197,6 +200,14 @@ public sealed class Inquiry
             return ExplainMessage(builder, way);
         }
 
+        if (Question.Kind == CauseQuestionKind.Value)
+        {
+            return builder.OfEvent(effect, _at) with
+            {
+                Summary = LateValue.Describe(_record, builder.MachineFaultHistory, effect),
+            };
+        }
+
         if (_cluster.Items is not { } census || effect.Kind != TraceKind.Reported
             || !Topic.IsOfPayload(effect.Stamp, effect.What))
         {
@@ -256,6 +267,12 @@ public sealed class Inquiry
 
         // After "Why not?", "it" would be the newest value.
         var value = Question.Kind == CauseQuestionKind.NotInformed ? "its present value" : "it";
+        if (_record.DroppedCount == 0 && LastNewDisk is { } restart)
+        {
+            return $"{Question.Node} has held {value} since it restarted with a new disk at "
+                + CausePhrases.Time(restart.Stamp.At);
+        }
+
         return _record.DroppedCount > 0
             ? $"{Question.Node} held {value} before the recorded part of the run"
             : $"{Question.Node} has held {value} since the start of the run";
@@ -285,9 +302,10 @@ public sealed class Inquiry
             && entry.What.Kind is NodeEventKind.BeliefChanged or NodeEventKind.ValueChanged
                 or NodeEventKind.ItemChanged),
         CauseQuestionKind.Event => _record.Find(Question.Number),
-        CauseQuestionKind.Value or CauseQuestionKind.NotInformed => _record.LastBefore(long.MaxValue, entry =>
-            entry.Kind == TraceKind.Reported && entry.Stamp.Node == Question.Node
-            && entry.What.Kind == NodeEventKind.ValueChanged),
+        CauseQuestionKind.Value or CauseQuestionKind.NotInformed => _record
+            .Between(LastNewDisk?.Stamp.Id ?? 0, long.MaxValue)
+            .LastOrDefault(entry => entry.Kind == TraceKind.Reported && entry.Stamp.Node == Question.Node
+                && entry.What.Kind == NodeEventKind.ValueChanged),
         CauseQuestionKind.Message => null,
         _ when Question.Item is not null || !Question.Subject.IsValid => null,
         _ => _record.LastBefore(long.MaxValue, entry =>

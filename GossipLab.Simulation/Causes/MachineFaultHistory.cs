@@ -54,6 +54,14 @@ internal sealed class MachineFaultHistory
     public Instant? LastEnd(NodeId node, Instant at) =>
         _periods.Where(period => period.Node == node && period.Until <= at).Max(period => (Instant?)period.Until);
 
+    /// <summary>Returns the last period of a node that a restart has ended; null if it has not restarted.</summary>
+    public MachineFaultPeriod? LastRestarted(NodeId node) =>
+        _periods.FindLast(period => period.Node == node && period.End is not null);
+
+    /// <summary>Returns the last restart of a node with a new disk; null if there was none.</summary>
+    public TraceEntry? LastNewDisk(NodeId node) =>
+        _periods.FindLast(period => period.Node == node && period.End?.Command is RestartNode { KeepDisk: false })?.End;
+
     /// <summary>Returns the actual state of a machine at a time, as text.</summary>
     public string DescribeState(NodeId node, Instant at)
     {

@@ -36,7 +36,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
             ? way.Sent.Message.Value : (way.Sent.Message.Body as UserNodes.UserNodeMessage)?.Value)?.Generation);
         var gap = new ValueGap(inquiry, builder.MachineFaultHistory);
         var (none, model) = isUserNode || gap.IsSeparated ? (null, "") : IgnoranceModel.Of(inquiry, newest);
-        var text = ExplainIgnorance(gap, wasSent: offers.Length > 0, isUserNode);
+        var text = ExplainIgnorance(gap, offers, isUserNode);
         return Answer(text, offers) with { ProbabilityOfNone = none, Model = model, Removals = gap.Removals };
     }
 
@@ -105,7 +105,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         return Answer(text, told);
     }
 
-    private string ExplainIgnorance(ValueGap gap, bool wasSent, bool isUserNode)
+    private string ExplainIgnorance(ValueGap gap, MessageHistory[] offers, bool isUserNode)
     {
         var machines = builder.MachineFaultHistory;
         if (machines.Find(_node, MachineFaultKind.Down, inquiry.At) is not null
@@ -114,7 +114,14 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
             return $"{machines.DescribeState(_node, inquiry.At)}, so it receives no messages.";
         }
 
-        if (wasSent)
+        if (machines.LastNewDisk(_node) is { Stamp: var restart }
+            && offers.Any(way => way.Arrived?.Stamp.Id < restart.Id))
+        {
+            return $"The value had reached {_node}, but it restarted with a new disk at "
+                + $"{CausePhrases.Time(restart.At)}. {gap.Describe()}".TrimEnd();
+        }
+
+        if (offers.Length > 0)
         {
             return $"The value was sent to {_node} but has not arrived. {gap.Describe()}".TrimEnd();
         }

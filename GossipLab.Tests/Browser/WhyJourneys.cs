@@ -74,6 +74,21 @@ public sealed class WhyJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task On_a_phone_the_graph_of_an_estimate_needs_no_scrolling()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/lab?s=wrong-count&clock=manual&t=12000&sel=n2");
+
+        await visit.Page.Keyboard.PressAsync("w");
+
+        await Expect(visit.Find("why-contributions")).ToBeVisibleAsync();
+        await Expect(visit.Find("why-graph")).ToContainTextAsync("epoch 0 began");
+        Assert.Equal(0, await visit.Find("why-graph")
+            .EvaluateAsync<int>("graph => graph.parentNode.scrollWidth - graph.parentNode.clientWidth"));
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+    }
+
+    [Fact]
     public async Task On_a_phone_the_answer_fits_the_screen()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);

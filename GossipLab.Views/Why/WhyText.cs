@@ -16,6 +16,8 @@ internal static class WhyText
     public const string GraphHint =
         "Causes on the left lead to the event in question on the right; the list shows the same";
     public const string ToldBy = "told by";
+    public const string Unconfirmed = "Happened, but is not shown to be a cause";
+    public const string Confirmed = "A re-run without it has another outcome";
     public const string Others = "Related questions";
     public const string ShowAll = "Show all causes";
     public const string ShowNearest = "Show only the nearest causes";
@@ -69,8 +71,6 @@ internal static class WhyText
 
     public static string Playing(string share) => $"Replaying the run: {share}";
 
-    public static string Path(string path) => $"The update went {path}.";
-
     public static string Truth(string moment, string truth) => $"Truth at {moment}: {truth}.";
 
     public static string Since(string line) => $"Since then: {line}.";
@@ -85,7 +85,7 @@ internal static class WhyText
         _ => $"{question.Node} never forms this belief about {question.Subject}",
     };
 
-    public static string NoChange(string count) => $"{count} would have changed nothing";
+    public static string NoChange(string count) => $"{count} would have changed nothing alone";
 
     public static string NoneSoFar(WhyNotAnswer answer) => answer.ProbabilityOfNone is { } chance
         ? $"The chance that {answer.None} so far is {Percent(chance)}." : "";
@@ -127,6 +127,13 @@ internal static class WhyText
     /// <summary>Returns the words above several causes of one effect.</summary>
     public static string SeveralCausesOf(CauseGraph graph) =>
         graph.HasPossibleCauses ? "each of these may have contributed:" : "because of all of these:";
+
+    /// <summary>Returns the nodes over which an update or a message of a broadcast came.</summary>
+    public static string PathOf(CauseQuestion question, CauseGraph graph)
+    {
+        var subject = question.IsAboutBroadcast ? "message" : "update";
+        return $"The {subject} went {string.Join(" → ", graph.Path)}.";
+    }
 
     /// <summary>Returns the short answer as one paragraph; empty if there is none.</summary>
     public static string SummaryOf(CauseGraph graph) => string.Join(' ', graph.Summary.Select(UiSentence.Of));
@@ -249,6 +256,7 @@ internal static class WhyTestIds
     public const string Lines = "why-lines";
     public const string Path = "why-path";
     public const string Summary = "why-summary";
+    public const string Contributions = "why-contributions";
     public const string Truth = "why-truth";
     public const string Unfold = "why-unfold";
     public const string Not = "why-not";

@@ -237,8 +237,85 @@ public sealed class BroadcastAnswerTests
     }
 
     [Fact]
+    public void The_outcome_of_a_flood_says_nothing_of_requests()
+    {
+        var scenario = Of(3, 1, "payload.kind=flood")
+            .Then(1.9, new PauseNode(N(1), TimeSpan.FromSeconds(1))).Then(2, new SetValue(N(0), 1));
+        var (inquiry, graph) = Ask(scenario, 1, 4);
+        var search = new CounterfactualSearch(inquiry, graph);
+        search.Continue(() => true);
+
+        Assert.Matches(@"^n1 gets message 1 after \d+ ms$", Assert.Single(search.Results).Outcome);
+    }
+
+    [Theory]
+    [InlineData("partition")]
+    [InlineData("cut")]
+    public void What_has_held_a_copy_back_is_named(string kind)
+    {
+        ClusterCommand block = kind == "cut" ? new CutLink(N(0), N(1), true) : new CreatePartition("one", [N(1)]);
+        var scenario = Of(2, 1, "payload.kind=flood").Then(1.5, block).Then(2, new SetValue(N(0), 1))
+            .Then(3, new HealNetwork());
+
+        Assert.Contains(
+            $"the {kind} at 1.5 s held back the copy from n0 to n1 until 3.0 s", Ask(scenario, 1, 4).Graph.Summary);
+    }
+
+    [Fact]
+    public void A_paused_node_at_which_a_copy_waits_is_not_cut_off()
+    {
+        var scenario = Of(3, 1, "payload.kind=plumtree").Then(1, new SetValue(N(0), 1))
+            .Then(2, new PauseNode(N(1), null)).Then(3, new SetValue(N(0), 2));
+
+        Assert.Equal(["n1 was paused from 2.0 s"], Ask(scenario, 1, 5).Graph.Summary);
+    }
+
+    [Fact]
+    public void A_node_that_started_after_the_message_does_not_lack_it_for_a_later_kill()
+    {
+        var scenario = Of(4, 1, "payload.kind=flood").Then(1, new KillNode(N(1))).Then(2, new SetValue(N(0), 1))
+            .Then(3, new RestartNode(N(1), KeepDisk: true)).Then(6, new KillNode(N(2)));
+
+        var graph = Ask(scenario, 1, 8).Graph;
+
+        Assert.DoesNotContain(graph.Summary, line => line.Contains("cut off"));
+        Assert.DoesNotContain(graph.Nodes, cause => cause.Text.Contains("kill n2"));
+    }
+
+    [Fact]
+    public void A_pause_that_began_after_the_spread_and_is_over_is_no_cause()
+    {
+        var scenario = Of(3, 1, "payload.kind=flood").Then(1, new CreatePartition("one", [N(1)]))
+            .Then(2, new SetValue(N(0), 1)).Then(3, new PauseNode(N(1), TimeSpan.FromSeconds(1)));
+
+        Assert.DoesNotContain(Ask(scenario, 1, 5).Graph.Summary, line => line.Contains("paused"));
+    }
+
+    [Fact]
+    public void A_killed_node_does_not_wait_for_a_message()
+    {
+        var cluster = Healing.After(5.9);
+        var asker = cluster.Ids().First(cluster.Message(3).CameOnRequest);
+        var wait = Assert.NotNull(cluster.Message(3).WaitOf(asker));
+        var scenario = Healing with { Commands = [.. Healing.Commands.Where(timed => timed.At < wait.Since)] };
+
+        var graph = Ask(scenario.Then(wait.Since.Seconds - 0.01, new KillNode(asker)), asker.Index, 9).Graph;
+
+        Assert.DoesNotContain(graph.Summary, line => line.Contains("waits until"));
+    }
+
+    [Fact]
+    public void The_restart_of_a_running_node_does_not_hide_the_kill_that_lost_a_message()
+    {
+        var scenario = Healing.Then(7, new KillNode(N(7))).Then(8, new RestartNode(N(7), KeepDisk: true))
+            .Then(8.5, new RestartNode(N(7), KeepDisk: true));
+
+        Assert.Contains("n7 was not running from 7.0 s until 8.0 s", Ask(scenario, 7, 9).Graph.Summary);
+    }
+
+    [Fact]
     public void A_wrong_count_is_explained_by_the_sum_that_the_rule_has_changed() => Assert.Contains(
-        Ask(BuiltIn("wrong-count"), 7, 40).Graph.Summary, line => line.StartsWith("exchanges that overlapped"));
+        Ask(BuiltIn("wrong-count"), 7, 40).Graph.Contributions, line => line.StartsWith("exchanges that overlapped"));
 
     [Theory]
     [MemberData(nameof(Payloads))]

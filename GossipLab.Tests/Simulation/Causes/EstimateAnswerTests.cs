@@ -25,13 +25,34 @@ public sealed class EstimateAnswerTests
         var answer = Ask(PushSum, 2, 25);
 
         Assert.Matches(
-            @"nothing of their sum is lost\. n2 divides its sum of [\d.]+ by its weight of [\d.]+$", answer.Summary);
+            @"nothing of their sum is lost\. n2 divides its sum of [\d.]+ by its weight of [\d.]+$", answer.Details);
         Assert.Empty(answer.Commands);
     }
 
     [Fact]
     public void Just_after_the_start_of_an_epoch_its_age_is_the_first_reason() =>
-        Assert.StartsWith("the nodes began from their own values only 1.86 s ago", Ask(PushSum, 2, 32).Summary);
+        Assert.StartsWith("the nodes began from their own values only 1.86 s ago", Ask(PushSum, 2, 32).First);
+
+    [Fact]
+    public void The_first_answer_is_the_main_reason_alone()
+    {
+        var late = Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0)));
+
+        Assert.Equal("the estimate is within 1 % of the truth", Ask(PushSum, 2, 25).First);
+        Assert.Equal("the estimate is too high, mainly because the values of the nodes are not fully mixed",
+            Ask(PushSum.Then(20, new SetValue(N(3), 1_000)), 3, 20.1).First);
+        Assert.Equal("the estimate is too low, mainly because the truth counts n16, and this epoch does not",
+            Ask(late, 2, 29).First);
+    }
+
+    [Fact]
+    public void A_kill_after_the_agreement_moves_the_truth_and_not_the_result()
+    {
+        var answer = Ask(PushSum.Then(25, new KillNode(N(7))), 2, 29);
+
+        Assert.Matches(@"only running nodes; that raises the truth by [\d.]+, but not the result", answer.Details);
+        Assert.Contains("that hardly moves the result", answer.Details);
+    }
 
     [Fact]
     public void The_division_of_a_tiny_sum_and_weight_gives_the_estimate()
@@ -39,7 +60,7 @@ public sealed class EstimateAnswerTests
         var scenario = PushSum.Then(2, Halves);
         var estimate = Play(scenario, 12, 23).Cluster.Estimates().EstimateOf(N(12));
 
-        var ratio = Regex.Match(Ask(scenario, 12, 23).Summary, @"its sum of ([\d.]+) by its weight of ([\d.]+)$");
+        var ratio = Regex.Match(Ask(scenario, 12, 23).Details, @"its sum of ([\d.]+) by its weight of ([\d.]+)$");
         double PartOf(int group) => double.Parse(ratio.Groups[group].Value, CultureInfo.InvariantCulture);
 
         Assert.Equal(estimate.GetValueOrDefault(), PartOf(1) / PartOf(2), 0.01);
@@ -54,8 +75,8 @@ public sealed class EstimateAnswerTests
     {
         var answer = Ask(PushSum.Then(20, new SetValue(N(3), 1_000)), 3, 20.1);
 
-        Assert.Contains("at 20.0 s a client changed the value of n3", answer.Summary);
-        Assert.DoesNotContain("counts too much", answer.Summary);
+        Assert.Contains("at 20.0 s a client changed the value of n3", answer.Details);
+        Assert.DoesNotContain("counts too much", answer.Details);
         Assert.Contains("set", Assert.Single(answer.Confirmed));
     }
 
@@ -66,7 +87,7 @@ public sealed class EstimateAnswerTests
 
         var answer = Ask(scenario, 2, 29);
 
-        Assert.Matches(@"the 16 nodes had a weight of only [\d.]+ then, so that difference counts too", answer.Summary);
+        Assert.Matches(@"the 16 nodes had a weight of only [\d.]+ then, so that difference counts too", answer.Details);
     }
 
     [Fact]
@@ -74,7 +95,7 @@ public sealed class EstimateAnswerTests
     {
         var scenario = PushSum.Then(1, Halves).Then(8, new HealNetwork());
 
-        Assert.Matches(@"this epoch has lost \d+ messages at a partition", Ask(scenario, 2, 29).Summary);
+        Assert.Matches(@"this epoch has lost \d+ messages at a partition", Ask(scenario, 2, 29).Details);
         Assert.Contains("partition half", Assert.Single(Ask(scenario, 2, 29).Commands));
         Assert.Empty(Ask(scenario, 2, 50).Commands);
     }
@@ -84,7 +105,7 @@ public sealed class EstimateAnswerTests
     {
         var answer = Ask(Of(16, 1, "payload.kind=average network.loss=0.3"), 2, 29);
 
-        Assert.Matches(@"lost \d+ messages by chance in the network", answer.Summary);
+        Assert.Matches(@"lost \d+ messages by chance in the network", answer.Details);
         Assert.Equal(["if the network had begun without loss"], answer.Confirmed);
     }
 
@@ -93,9 +114,9 @@ public sealed class EstimateAnswerTests
     {
         var answer = Ask(PushSum.Then(5, new KillNode(N(8))).Then(25, new PauseNode(N(2), null)), 2, 40);
 
-        Assert.StartsWith("n2 is still in epoch 0, while epoch 1 has begun elsewhere", answer.Summary);
-        Assert.Contains("that epoch has lost what n8 held", answer.Summary);
-        Assert.DoesNotContain("of the sum", answer.Summary);
+        Assert.StartsWith("n2 is still in epoch 0, while epoch 1 has begun elsewhere", answer.First);
+        Assert.Contains("that epoch has lost what n8 held", answer.Details);
+        Assert.DoesNotContain("of the sum", answer.Details);
     }
 
     [Fact]
@@ -104,7 +125,8 @@ public sealed class EstimateAnswerTests
         var answer = Ask(Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0))), 2, 29);
 
         Assert.Contains(
-            "n16 started too late to put its value into this epoch. that lowers the result by 1", answer.Summary);
+            "n16 started too late to put its value into this epoch; that raises the truth by 1, but not the result",
+            answer.Details);
         Assert.Contains("a new node joins", Assert.Single(answer.Confirmed));
     }
 
@@ -116,7 +138,7 @@ public sealed class EstimateAnswerTests
 
         Assert.Equal(
             "n0 started during a running epoch, so it began without a share. a new epoch would give it one",
-            Ask(scenario, 0, 16).Summary);
+            Ask(scenario, 0, 16).First);
     }
 
     [Fact]
@@ -130,9 +152,9 @@ public sealed class EstimateAnswerTests
 
         var answer = Ask(scenario, 2, 29);
 
-        Assert.StartsWith("this epoch has lost what n8 held", answer.Summary);
-        Assert.DoesNotContain("late", answer.Summary);
-        Assert.DoesNotContain("only running nodes", answer.Summary);
+        Assert.StartsWith("this epoch has lost what n8 held", answer.Details);
+        Assert.DoesNotContain("late", answer.Details);
+        Assert.DoesNotContain("only running nodes", answer.Details);
     }
 
     [Fact]
@@ -144,8 +166,8 @@ public sealed class EstimateAnswerTests
         var answer = Ask(scenario, 3, 24);
 
         Assert.StartsWith(
-            "n7 has restarted, so this epoch keeps its old value of 25 in place of 500. that lowers the result by 29",
-            answer.Summary);
+            "n7 has restarted, so this epoch keeps its old value of 25 in place of 500; that raises the truth by 29",
+            answer.Details);
         Assert.Contains(answer.Confirmed, change => change.Contains("set 500"));
     }
 
@@ -194,9 +216,10 @@ public sealed class EstimateAnswerTests
         search.Continue(() => true);
         return new Answer(
             string.Join(". ", graph.Summary),
+            string.Join(". ", graph.Contributions),
             [.. graph.Nodes.Where(cause => cause.Form == CauseForm.Command).Select(cause => cause.Text)],
             [.. search.Results.Where(result => result.Flips).Select(result => result.Change.Text)]);
     }
 
-    private sealed record Answer(string Summary, List<string> Commands, List<string> Confirmed);
+    private sealed record Answer(string First, string Details, List<string> Commands, List<string> Confirmed);
 }

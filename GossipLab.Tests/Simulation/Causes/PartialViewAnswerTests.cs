@@ -33,6 +33,34 @@ public sealed class PartialViewAnswerTests
         Assert.Contains("partition half", Assert.Single(search.Results, result => result.Flips).Change.Text);
     }
 
+    [Theory]
+    [InlineData("hyparview")]
+    [InlineData("cyclon")]
+    public void A_value_that_came_late_names_the_partition_that_has_ended(string name)
+    {
+        var scenario = (BuiltIn(name) with { Commands = [] })
+            .Then(6, new CreatePartition("half", [.. Enumerable.Range(10, 6).Select(N)]))
+            .Then(7, new SetValue(N(0), 7)).Then(9, new HealNetwork());
+
+        Assert.Equal(
+            "the value was set at 7.0 s; until 9.0 s, the partition at 6.0 s separated n15 from all nodes that had it",
+            Assert.Single(Play(scenario, CauseQuestion.OfValue(N(15)), 20).Explain()?.Summary ?? []));
+        Assert.Equal([], Play(scenario, CauseQuestion.OfValue(N(3)), 20).Explain()?.Summary);
+    }
+
+    [Fact]
+    public void A_value_that_was_lost_with_the_disk_is_neither_held_nor_on_its_way()
+    {
+        var scenario = (HyParView with { Commands = [] }).Then(6, new SetValue(N(0), 7))
+            .Then(15, new KillNode(N(9)), new RestartNode(N(9), KeepDisk: false));
+
+        var inquiry = Play(scenario, CauseQuestion.OfNotInformed(N(9)), 15.001);
+
+        Assert.Equal("n9 holds no value", inquiry.Explain()?.Root.Text);
+        Assert.StartsWith(
+            "The value had reached n9, but it restarted with a new disk at 15.0 s.", inquiry.ExplainNot()?.Text);
+    }
+
     [Fact]
     public void The_model_in_which_all_know_all_is_not_applied_to_views()
     {

@@ -55,7 +55,7 @@ public sealed partial class CauseLayoutTests
         from point in PointsOf(edge.Path)
         from box in plot.Boxes
         where box != edge.Cause && box != edge.Effect
-            && point.X > box.X && point.X < box.X + CausePlot.BoxWidth
+            && point.X > box.X && point.X < box.X + box.Width
             && point.Y > box.Y && point.Y < box.Y + box.Height
         select $"{edge.Cause.Title} -> {edge.Effect.Title} behind {box.Title}";
 

@@ -58,7 +58,7 @@ public sealed class WhyTests : IDisposable
 
         Assert.Equal(plot.Boxes.Count, plot.Boxes.Select(box => (box.X, box.Y)).Distinct().Count());
         Assert.All(plot.Edges, edge => Assert.True(edge.Cause.X < edge.Effect.X));
-        Assert.All(plot.Boxes, box => Assert.InRange(box.X + CausePlot.BoxWidth, 0, plot.Width));
+        Assert.All(plot.Boxes, box => Assert.InRange(box.X + box.Width, 0, plot.Width));
         Assert.All(plot.Boxes, box => Assert.InRange(box.Y + box.Height, 0, plot.Height));
         Assert.All(plot.Boxes, box => Assert.Equal(box.Title, string.Join(' ', box.Lines)));
     }

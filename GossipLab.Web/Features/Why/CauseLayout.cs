@@ -19,7 +19,7 @@ namespace GossipLab.Web.Features.Why;
 /// </summary>
 internal static class CauseLayout
 {
-    private const double Margin = 8, RowGap = 16, LayerGap = 48, HeadLength = 8;
+    private const double Margin = 8, RowGap = 16, HeadLength = 8;
 
     // A label has two lines of 10.5 px, with about 6 px per letter.
     private const double LetterWidth = 6, LabelHeight = 30;
@@ -27,15 +27,16 @@ internal static class CauseLayout
     /// <summary>Sets the positions of the boxes and the paths of the lines.</summary>
     /// <param name="boxes">The boxes.</param>
     /// <param name="edges">The lines between the boxes.</param>
+    /// <param name="layerGap">The distance between two layers in pixels.</param>
     /// <returns>The size of the drawing in pixels.</returns>
     public static (double Width, double Height) Arrange(
-        IReadOnlyCollection<PlotBox> boxes, IReadOnlyCollection<PlotEdge> edges)
+        IReadOnlyCollection<PlotBox> boxes, IReadOnlyCollection<PlotEdge> edges, double layerGap)
     {
         var graph = new GeometryGraph();
         var nodes = new Dictionary<PlotBox, GraphNode>(ReferenceEqualityComparer.Instance);
         foreach (var box in boxes)
         {
-            var shape = CurveFactory.CreateRectangle(CausePlot.BoxWidth, box.Height, new Point());
+            var shape = CurveFactory.CreateRectangle(box.Width, box.Height, new Point());
             nodes[box] = new GraphNode(shape);
             graph.Nodes.Add(nodes[box]);
         }
@@ -59,7 +60,7 @@ internal static class CauseLayout
         {
             Transformation = PlaneTransformation.Rotation(Math.PI / 2), // From left to right instead of top to bottom.
             NodeSeparation = RowGap,
-            LayerSeparation = LayerGap,
+            LayerSeparation = layerGap,
             EdgeRoutingSettings = { EdgeRoutingMode = EdgeRoutingMode.SugiyamaSplines },
         }, new CancelToken());
         graph.Translate(new Point(Margin - graph.Left, Margin - graph.Bottom));

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Causes;
+using GossipLab.Views.Why;
 
 namespace GossipLab.Web.Features.Why;
 
@@ -9,8 +10,17 @@ internal sealed record PlotBox(int Id, string Mark, string Title)
     /// <summary>The lines of text in the box.</summary>
     public required IReadOnlyList<string> Lines { get; init; }
 
+    /// <summary>The last lines, which say whether a fault is shown to be a cause; none for other boxes.</summary>
+    public required IReadOnlyList<string> Verdict { get; init; }
+
+    /// <summary>Whether it is a fault that no re-run has shown to be a cause. Its lines have no arrowhead.</summary>
+    public required bool IsUnconfirmed { get; init; }
+
+    /// <summary>The width in pixels.</summary>
+    public required double Width { get; init; }
+
     /// <summary>The height in pixels, with room for all lines.</summary>
-    public double Height => Math.Max(Lines.Count, 2) * 16 + 14;
+    public double Height => Math.Max(Lines.Count + Verdict.Count, 2) * 16 + 14;
 
     /// <summary>The x coordinate of the left edge.</summary>
     public double X { get; set; }
@@ -45,24 +55,29 @@ internal sealed class CausePlot
     /// <summary>Maximum number of boxes until the visitor asks for all of them.</summary>
     public const int FewBoxes = 9;
 
-    /// <summary>The width of a box, in pixels.</summary>
-    public const double BoxWidth = 188;
-
-    private const int LineLength = 28;
+    // In pixels. With the narrow sizes, two layers fit a phone.
+    private const double BoxWidth = 188, NarrowBoxWidth = 124, LayerGap = 48, NarrowLayerGap = 24;
+    private const double Padding = 10, LetterWidth = 6;
 
     private readonly CauseGraph _graph;
     private readonly Dictionary<int, PlotBox> _boxes = [];
     private readonly List<PlotEdge> _edges = [];
     private readonly int _max;
+    private readonly IReadOnlyList<Counterfactual> _results;
 
-    private CausePlot(CauseGraph graph, int most)
+    private CausePlot(CauseGraph graph, int most, IReadOnlyList<Counterfactual> results)
     {
+        _results = results;
+        IsNarrow = graph.Nodes.All(node => node.Depth <= 1);
         _graph = graph;
         _max = most;
     }
 
     /// <summary>The explanation that is drawn.</summary>
     public CauseGraph Graph => _graph;
+
+    /// <summary>Whether all causes lead directly to the event, and the drawing is made to fit a phone.</summary>
+    public bool IsNarrow { get; }
 
     /// <summary>The boxes.</summary>
     public IReadOnlyCollection<PlotBox> Boxes => _boxes.Values;
@@ -82,9 +97,10 @@ internal sealed class CausePlot
     /// <summary>Creates the drawing of an explanation.</summary>
     /// <param name="graph">The explanation.</param>
     /// <param name="isWhole">Whether all boxes are drawn.</param>
-    public static CausePlot Of(CauseGraph graph, bool isWhole)
+    /// <param name="results">The changes that were tried so far; null for none.</param>
+    public static CausePlot Of(CauseGraph graph, bool isWhole, IReadOnlyList<Counterfactual>? results = null)
     {
-        var plot = new CausePlot(graph, isWhole ? int.MaxValue : FewBoxes);
+        var plot = new CausePlot(graph, isWhole ? int.MaxValue : FewBoxes, results ?? []);
         plot.Draw();
         return plot;
     }
@@ -113,14 +129,24 @@ internal sealed class CausePlot
             }
         }
 
-        (Width, Height) = CauseLayout.Arrange(_boxes.Values, _edges);
+        (Width, Height) = CauseLayout.Arrange(_boxes.Values, _edges, IsNarrow ? NarrowLayerGap : LayerGap);
     }
 
     private PlotBox BoxOf(CauseNode node, string text)
     {
         if (!_boxes.TryGetValue(node.Id, out var box))
         {
-            box = new PlotBox(node.Id, MarkOf(node), text) { Lines = Wrap(text) };
+            var width = IsNarrow ? NarrowBoxWidth : BoxWidth;
+            var needsTrial = _graph.NeedsTrial(node);
+            var isConfirmed = _results.Any(result => result.Flips && result.Change.Text == node.Removal?.Text);
+            var verdict = isConfirmed ? WhyText.Confirmed : WhyText.Unconfirmed;
+            box = new PlotBox(node.Id, MarkOf(node), text)
+            {
+                Lines = Wrap(text, width),
+                Verdict = needsTrial ? Wrap(verdict, width) : [],
+                IsUnconfirmed = needsTrial && !isConfirmed,
+                Width = width,
+            };
             _boxes.Add(node.Id, box);
         }
 
@@ -143,12 +169,32 @@ internal sealed class CausePlot
         _ => "effect",
     };
 
-    private static List<string> Wrap(string text)
+    // A unit stays with its number.
+    private static List<string> WordsOf(string text)
     {
-        var lines = new List<string> { "" };
+        var words = new List<string>();
         foreach (var word in text.Split(' '))
         {
-            if (lines[^1].Length > 0 && lines[^1].Length + word.Length >= LineLength)
+            if (words.Count > 0 && word.TrimEnd(':', ',') is "s" or "ms" or "%")
+            {
+                words[^1] += $" {word}";
+            }
+            else
+            {
+                words.Add(word);
+            }
+        }
+
+        return words;
+    }
+
+    private static List<string> Wrap(string text, double width)
+    {
+        var lineLength = (width - 2 * Padding) / LetterWidth;
+        var lines = new List<string> { "" };
+        foreach (var word in WordsOf(text))
+        {
+            if (lines[^1].Length > 0 && lines[^1].Length + word.Length >= lineLength)
             {
                 lines.Add("");
             }

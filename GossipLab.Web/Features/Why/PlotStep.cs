@@ -20,6 +20,16 @@ internal sealed record PlotStep(CauseNode Cause, string Text, string Label)
             switch (cause.Form)
             {
                 case CauseForm.Absence: absences.Add(cause); break;
+                case CauseForm.Message when graph.HasPossibleCauses:
+                    foreach (var step in FollowCopies(graph, cause))
+                    {
+                        yield return step;
+                    }
+
+                    break;
+                case CauseForm.Start when graph.HasPossibleCauses:
+                    yield return new PlotStep(cause, cause.Text, "");
+                    break;
                 case CauseForm.Message: yield return FollowMessages(graph, cause); break;
                 case CauseForm.Effect or CauseForm.Command: yield return new PlotStep(cause, cause.Text, ""); break;
             }
@@ -56,6 +66,34 @@ internal sealed record PlotStep(CauseNode Cause, string Text, string Label)
             node = next;
         }
     }
+
+    // The way of a broadcast is one line. The faults and the requests on that way did not tell, and get their own.
+    private static List<PlotStep> FollowCopies(CauseGraph graph, CauseNode last)
+    {
+        var tellers = new List<string>();
+        var steps = new List<PlotStep>();
+        for (var copy = last; ; )
+        {
+            tellers.Insert(0, copy.Node.ToString());
+            var causes = CausesOf(graph, copy);
+            var requests = causes.Where(CarriesUpdate).SelectMany(request => CausesOf(graph, request)).Where(IsDrawn);
+            var others = causes.Where(cause => cause.Form == CauseForm.Command).Concat(requests);
+            steps.AddRange(others.Select(cause => new PlotStep(cause, cause.Text, "")));
+            var source = causes.Find(cause => cause.Form == CauseForm.Effect);
+            if (source is not null && CausesOf(graph, source).Find(CarriesUpdate) is { } next)
+            {
+                copy = next;
+                continue;
+            }
+
+            // Without a source, the explanation ends at this copy, and its causes are drawn from there.
+            return source is null ? [new PlotStep(copy, copy.Text, "")]
+                : [new PlotStep(source, source.Text, Shorten(tellers)), .. steps.DistinctBy(step => step.Cause.Id)];
+        }
+    }
+
+    private static List<CauseNode> CausesOf(CauseGraph graph, CauseNode effect) =>
+        [.. effect.Causes.Select(place => graph.Nodes[place])];
 
     private static string Shorten(List<string> tellers) => tellers.Count <= 3
         ? string.Join(" → ", tellers)

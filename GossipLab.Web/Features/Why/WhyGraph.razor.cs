@@ -15,21 +15,30 @@ public sealed partial class WhyGraph
 {
     private CausePlot _plot = null!; // Set before the first render.
     private bool _isWhole;
+    private int _flips;
 
     /// <summary>The explanation.</summary>
     [Parameter, EditorRequired]
     public CauseGraph Graph { get; set; } = null!;
 
+    /// <summary>The changes that were tried so far. They decide which faults are drawn as causes.</summary>
+    [Parameter]
+    public IReadOnlyList<Counterfactual> Results { get; set; } = [];
+
     protected override void OnParametersSet() => Lay(_isWhole);
 
     private void Lay(bool isWhole)
     {
-        if (_plot is null || !ReferenceEquals(_plot.Graph, Graph) || _isWhole != isWhole)
+        var flips = Graph.HasPossibleCauses ? Results.Count(result => result.Flips) : 0;
+        if (_plot is null || !ReferenceEquals(_plot.Graph, Graph) || _isWhole != isWhole || _flips != flips)
         {
+            _flips = flips;
             _isWhole = isWhole;
-            _plot = CausePlot.Of(Graph, isWhole);
+            _plot = CausePlot.Of(Graph, isWhole, Results);
         }
     }
+
+    private static string MarkOf(PlotBox box) => box.IsUnconfirmed ? "unconfirmed" : "";
 
     private static string N(double number) => number.ToString("0.#", CultureInfo.InvariantCulture);
 
@@ -46,11 +55,13 @@ public sealed partial class WhyGraph
     private static string LinesOf(PlotBox box)
     {
         var text = new StringBuilder();
-        var top = box.Y + box.Height / 2 - (box.Lines.Count - 1) * 8 + 4;
-        for (var line = 0; line < box.Lines.Count; line++)
+        string[] lines = [.. box.Lines, .. box.Verdict];
+        var top = box.Y + box.Height / 2 - (lines.Length - 1) * 8 + 4;
+        for (var line = 0; line < lines.Length; line++)
         {
-            text.Append($"""<text x="{N(box.X + 10)}" y="{N(top + line * 16)}">""")
-                .Append(WebUtility.HtmlEncode(box.Lines[line])).Append("</text>");
+            var style = line < box.Lines.Count ? "" : "trial";
+            text.Append($"""<text class="{style}" x="{N(box.X + 10)}" y="{N(top + line * 16)}">""")
+                .Append(WebUtility.HtmlEncode(lines[line])).Append("</text>");
         }
 
         return text.ToString();
