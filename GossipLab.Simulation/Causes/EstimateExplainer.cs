@@ -40,6 +40,10 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
 
     private IEnumerable<NodeId> Nodes => Enumerable.Range(0, census.NodeCount).Select(index => new NodeId(index));
 
+    // Whether a node of an earlier epoch has yet to enter the newest one.
+    private bool IsEntering => Nodes.Any(node => census.StateOf(node) is { } state && state.Start.Weight > 0
+        && state.Epoch < census.Epoch);
+
     /// <summary>Returns the state that a question is about; see <see cref="QuestionSubject.Of"/>.</summary>
     public static string DescribeState(NodeId node, AggregateCensus census) => census.EstimateOf(node) switch
     {
@@ -154,7 +158,10 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
             return verdict;
         }
 
-        if (biases.MaxBy(bias => sign * bias.Shift) is { } main && sign * main.Shift > sign * unmixed)
+        // Values are always missing from an epoch that has just begun.
+        var main = biases.MaxBy(bias => sign * bias.Shift);
+        var isStarting = isEarly && IsEntering && main?.Source == BiasSource.MissingNode;
+        if (main is not null && !isStarting && sign * main.Shift > sign * unmixed)
         {
             return $"{verdict}, mainly because {DescribeBriefly(main)}";
         }
@@ -245,9 +252,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
     // While nodes still enter the epoch its sum is not complete, and in a partition each side has its own result.
     private string DescribeShift(EstimateBias bias)
     {
-        var isEntering = Nodes.Any(node => census.StateOf(node) is { Start.Weight: var weight } state && weight > 0
-            && state.Epoch < census.Epoch);
-        if (isEntering || inquiry.Cluster.Network.Partitions.Count > 0 || !double.IsFinite(bias.Shift))
+        if (IsEntering || inquiry.Cluster.Network.Partitions.Count > 0 || !double.IsFinite(bias.Shift))
         {
             return "";
         }

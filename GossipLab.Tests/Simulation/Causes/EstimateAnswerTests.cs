@@ -34,6 +34,15 @@ public sealed class EstimateAnswerTests
         Assert.StartsWith("the nodes began from their own values only 1.86 s ago", Ask(PushSum, 2, 32).First);
 
     [Fact]
+    public void Nodes_that_have_yet_to_enter_a_new_epoch_are_not_the_main_reason()
+    {
+        var answers = Enumerable.Range(0, 16).Select(node => Ask(PushSum, node, 30.3).First).ToList();
+
+        Assert.Contains(answers, first => first.StartsWith("the nodes began from their own values"));
+        Assert.DoesNotContain(answers, first => first.Contains("the truth counts"));
+    }
+
+    [Fact]
     public void The_first_answer_is_the_main_reason_alone()
     {
         var late = Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0)));
