@@ -161,9 +161,21 @@ internal sealed class BroadcastExplainer(
             AddSendDelay(copy, flight, trigger);
         }
 
-        if (trigger is { Command: HealNetwork or RemovePartition or CreatePartition })
+        if (trigger is { Command: not (null or SetValue) } && FindStalled(way) is { } stalled)
+        {
+            Summary.AddCause($"packet loss had stalled the copy from {flight.From} to {flight.To} until "
+                + CausePhrases.Time(trigger.Stamp.At));
+            _findings.AddLoss(copy, stalled);
+        }
+        else if (trigger is { Command: HealNetwork or RemovePartition or CreatePartition })
         {
             AddEndedBlock(copy, flight, trigger);
+        }
+
+        if (way.IsDelayedByLoss)
+        {
+            Summary.AddDelayed(way);
+            _findings.AddLoss(copy, way);
         }
 
         _findings.AddStall(copy, flight.To, flight.DueAt, got.Stamp.At);
@@ -174,6 +186,13 @@ internal sealed class BroadcastExplainer(
 
         return copy;
     }
+
+    // The first attempt to send the same copy, if packet loss has stalled it.
+    private MessageHistory? FindStalled(MessageHistory way) => _record.Messages.Values
+        .Where(other => other.Lost?.Reason == LossReason.Network && Obstacles.IsCopy(other.Sent.Message)
+            && other.Sent.Stamp.Id < way.Sent.Stamp.Id
+            && (other.Sent.Flight.From, other.Sent.Flight.To) == (way.Sent.Flight.From, way.Sent.Flight.To))
+        .MinBy(other => other.Sent.Stamp.Id);
 
     // The copy was sent again in the turn of a command that ended a partition or a cut.
     private void AddEndedBlock(CauseNode copy, Flight flight, TraceEntry end)
@@ -294,6 +313,13 @@ internal sealed class BroadcastExplainer(
         if (inquiry.Cluster.Condition(node).IsUp)
         {
             Obstacles.AddAbsence(root, node, (inquiry.At, long.MaxValue));
+        }
+
+        var isSent = _record.Messages.Values
+            .Any(way => way.Sent.Flight.To == node && Obstacles.IsCopy(way.Sent.Message));
+        if (Summary.ToList().Count == 0 && !isSent && _record.DroppedCount == 0)
+        {
+            Summary.AddState($"no node has sent a copy to {node}, and the record does not show why");
         }
     }
 }

@@ -64,6 +64,21 @@ internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph
     /// <summary>Adds a run without a command.</summary>
     public void TryWithout(TraceEntry command) => _trials.Add(RunChange.Without(command));
 
+    /// <summary>Adds what has made the link of a copy lose packets, and a run without that.</summary>
+    public void AddLoss(CauseNode effect, MessageHistory way)
+    {
+        var network = inquiry.Scenario.Network;
+        if (ConnectionLosses.FindCommand(inquiry.Record, way.Sent.Flight, way.Sent.Stamp.Id) is { } command)
+        {
+            AddFault(effect, command);
+        }
+        else if (!network.Loss.IsZero)
+        {
+            graph.AddLeaf(effect, CauseForm.Setting, $"the network loses {network.Loss} of all packets");
+            _trials.Add(new RunChange("if no packet had been lost") { Network = network with { Loss = Ratio.Zero } });
+        }
+    }
+
     /// <summary>Adds what has limited the uplink of a node at a time, and runs in which less has to wait.</summary>
     public void AddUplink(CauseNode effect, NodeId sender, Instant at)
     {

@@ -158,6 +158,16 @@ internal sealed class BroadcastObstacles(
             {
                 findings.AddStall(absence, flight.To, spread.Message.At, moment.At);
             }
+            else if (isOnItsWay && way.IsDelayedByLoss)
+            {
+                Summary.AddDelayed(way);
+                findings.AddLoss(absence, way);
+            }
+            else if (obstacle is not null && way.Lost?.Reason == LossReason.Network)
+            {
+                Summary.AddStopped(way, obstacle);
+                findings.AddLoss(absence, way);
+            }
             else if (obstacle is not null)
             {
                 Summary.AddStopped(way, obstacle);
@@ -220,7 +230,7 @@ internal sealed class BroadcastObstacles(
 
         foreach (var end in ends)
         {
-            if (FindFault(end) is { } fault)
+            if (FindFault(end) is { } fault && !IsAfterMiss(fault, cutOff, node))
             {
                 Summary.AddClosed(end, fault);
             }
@@ -238,6 +248,13 @@ internal sealed class BroadcastObstacles(
 
         AddOverlap(absence, cutOff.EndedLinks(good?.Message.At ?? Instant.Zero), isOnlyCause: faults.Count == 0);
     }
+
+    // A message that has stopped spreading, and for which nobody of the group waited, was missed before this fault.
+    private bool IsAfterMiss(TraceEntry fault, CutOffGroup cutOff, NodeId node) => spread.ReceiptOf(node) is null
+        && !cutOff.Nodes.Any(member => spread.WaitOf(member) is not null)
+        && _record.Messages.Values.Where(way => IsCopy(way.Sent.Message))
+            .All(way => way.Sent.Flight.DueAt < fault.Stamp.At)
+        && spread.Message.At < fault.Stamp.At && !inquiry.Cluster.Network.HasUplinks;
 
     // The sides of a partition can stay apart after it, because each has filled its views or its mesh.
     private void AddEndedPartition(CauseNode absence, CutOffGroup cutOff, NodeId node)

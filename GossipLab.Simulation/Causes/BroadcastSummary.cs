@@ -22,6 +22,7 @@ internal sealed class BroadcastSummary(NodeId node)
     private readonly List<TraceEntry> _requests = [];
     private readonly List<NodeId> _cutOff = [];
     private readonly List<(MessageHistory Way, Obstacle Obstacle)> _stopped = [];
+    private readonly List<MessageHistory> _delayed = [];
     private readonly List<(TraceEntry End, TraceEntry Fault)> _closed = [];
     private readonly List<(TraceEntry Partition, bool IsComplete)> _separations = [];
 
@@ -43,6 +44,9 @@ internal sealed class BroadcastSummary(NodeId node)
     /// <summary>Adds a copy that was lost or held up.</summary>
     public void AddStopped(MessageHistory way, Obstacle obstacle) => _stopped.Add((way, obstacle));
 
+    /// <summary>Adds a copy that has to wait for repeated packets.</summary>
+    public void AddDelayed(MessageHistory way) => _delayed.Add(way);
+
     /// <summary>Adds a link that a fault has closed.</summary>
     public void AddClosed(TraceEntry end, TraceEntry fault) => _closed.Add((end, fault));
 
@@ -54,7 +58,7 @@ internal sealed class BroadcastSummary(NodeId node)
     {
         List<string> effects = [.. _states.Distinct(), .. DescribeWay()];
         List<string> causes = [.. DescribePartitions().Concat(DescribeClosed()).Concat(DescribeStopped())
-            .Concat(_causes).Distinct()];
+            .Concat(DescribeDelayed()).Concat(_causes).Distinct()];
         var room = Math.Max(1, MaxSentences - effects.Count);
         if (causes.Count > room)
         {
@@ -125,13 +129,27 @@ internal sealed class BroadcastSummary(NodeId node)
             var subject = links.Count() == 1
                 ? $"the link between {end.Stamp.Node} and {end.What.Subject}" : $"links on the way to {node}";
             var others = links.DistinctBy(link => link.Fault).Count() - 1;
-            var noun = links.Key ? "other kill" : "other cut";
+            var noun = links.Key ? "other kill" : "other fault";
             var more = others == 0 ? "" : $" and {ItemPhrases.Count(others, noun)}";
 
             // The command of a command entry is never null.
             yield return $"{subject} had ended after \"{CommandText.Of(fault.Command!)}\" at {Time(fault.Stamp.At)}"
                 + more;
         }
+    }
+
+    private IEnumerable<string> DescribeDelayed()
+    {
+        var flights = _delayed.Distinct().Select(way => way.Sent.Flight).ToList();
+        if (flights.Count == 0)
+        {
+            yield break;
+        }
+
+        var slowest = flights.MaxBy(flight => flight.DueAt - flight.SentAt);
+        var more = flights.Count == 1 ? "" : $", and {Number(flights.Count - 1)} more";
+        yield return $"lost packets had to be repeated, which delayed the copy from {slowest.From} to {slowest.To}"
+            + more;
     }
 
     private IEnumerable<string> DescribeStopped()

@@ -68,6 +68,12 @@ internal sealed partial class CauseGraphBuilder
         var link = $"the link {flight.From} → {flight.To}";
         return lost.Reason switch
         {
+            LossReason.Network when way.Sent.Message.IsOrdered => new Obstacle(
+                "stalled by packet loss", CauseForm.Chance)
+            {
+                Command = ConnectionLosses.FindCommand(_record, flight, lost.Stamp.Id),
+                Removal = RunChange.Protect(flight),
+            },
             LossReason.Network => new Obstacle($"lost on {link}{Drawn(way)}", CauseForm.Chance)
             {
                 Command = way.Draw is { } draw ? LossCommand(way, draw) : null, Removal = RunChange.Protect(flight),

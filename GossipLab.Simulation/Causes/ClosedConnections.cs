@@ -8,7 +8,7 @@ namespace GossipLab.Simulation.Causes;
 /// <summary>Finds the fault that has ended an ordered connection.</summary>
 internal static class ClosedConnections
 {
-    /// <summary>Returns the kill, the partition or the cut; null if none fits.</summary>
+    /// <summary>Returns the kill, the partition, the cut or the command for a loss; null if none fits.</summary>
     /// <param name="record">The record of the run.</param>
     /// <param name="machines">The faults of its machines.</param>
     /// <param name="closed">An event that a node reported about the peer when it learned of the end.</param>
@@ -17,6 +17,11 @@ internal static class ClosedConnections
         var node = closed.Stamp.Node;
         var peer = closed.What.Subject;
         var at = closed.Stamp.At;
+        if (record.Connections.FindStall(node, peer, at) is var (stamp, flight))
+        {
+            return ConnectionLosses.FindCommand(record, flight, stamp.Id);
+        }
+
         var down = machines.Periods
             .LastOrDefault(period => period.Node == peer && period.Kind == MachineFaultKind.Down && period.From <= at);
         var block = record.Commands.LastOrDefault(

@@ -19,6 +19,9 @@ internal sealed class MessageHistory(TraceEntry sent)
     /// <summary>The random draw that caused the loss; null if none did.</summary>
     public SimulatedNetwork.LossDraw? Draw { get; set; }
 
+    /// <summary>Whether an ordered message has to wait for repeated packets, its own or those before it.</summary>
+    public bool IsDelayedByLoss { get; init; }
+
     /// <summary>Returns the update about a member that the message carries, or null.</summary>
     public MemberUpdate? FindUpdate(NodeId subject)
     {

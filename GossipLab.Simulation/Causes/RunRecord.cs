@@ -64,6 +64,9 @@ public sealed class RunRecord : IMessageObserver
     /// <summary>What has disturbed each epoch of an aggregate; null for other topics.</summary>
     internal EpochHistories? Epochs { get; }
 
+    /// <summary>What packet loss has done to ordered connections.</summary>
+    internal ConnectionLosses Connections { get; } = new();
+
     /// <summary>The messages on their way that are recorded only if they have an effect, oldest first.</summary>
     internal IEnumerable<TraceEntry> Pending => _pending.Values.OrderBy(sent => sent.Stamp.Id);
 
@@ -90,10 +93,11 @@ public sealed class RunRecord : IMessageObserver
         var isSameTurn = stamp with { Id = _turn.Id } == _turn && _turn.Id > 0;
         _placeInTurn = isSameTurn ? _placeInTurn + 1 : 0;
         _turn = stamp;
+        var isDelayed = message.IsOrdered && Cluster is { } cluster && Connections.NoteSent(cluster.Network, flight);
         if (_topic.Holds(flight, message))
         {
             var entry = new TraceEntry { Stamp = stamp, Kind = TraceKind.Sent, Flight = flight, Message = message };
-            _messages[flight.Id] = new MessageHistory(entry);
+            _messages[flight.Id] = new MessageHistory(entry) { IsDelayedByLoss = isDelayed };
             Keep(entry);
         }
         else if (message.Body is ItemMessage body && _topic.FollowsPayload)
@@ -138,6 +142,11 @@ public sealed class RunRecord : IMessageObserver
     /// <inheritdoc/>
     public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
     {
+        if (message.IsOrdered && reason == LossReason.Network)
+        {
+            Connections.NoteStall(stamp, flight);
+        }
+
         if (_messages.TryGetValue(flight.Id, out var way))
         {
             Keep(NoteLoss(way, stamp, flight, reason));
@@ -218,7 +227,7 @@ public sealed class RunRecord : IMessageObserver
     private TraceEntry NoteLoss(MessageHistory way, in TraceStamp stamp, in Flight flight, LossReason reason)
     {
         way.Lost = way.Sent with { Stamp = stamp, Kind = TraceKind.Lost, Flight = flight, Reason = reason };
-        way.Draw = reason == LossReason.Network ? DrawOf(flight) : null;
+        way.Draw = reason == LossReason.Network && !way.Sent.Message.IsOrdered ? DrawOf(flight) : null;
         return way.Lost;
     }
 

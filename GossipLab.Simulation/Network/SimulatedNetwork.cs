@@ -14,6 +14,7 @@ namespace GossipLab.Simulation.Network;
 /// </summary>
 public sealed partial class SimulatedNetwork
 {
+    private const MessageKind OnOpenConnection = MessageKind.StreamAck;
     private const ulong NodeSalt = 0x5851F42D4C957F2D;
 
     private KeyedRandom _random;
@@ -245,14 +246,19 @@ public sealed partial class SimulatedNetwork
     /// </summary>
     internal DeliveryOutcome DecideOrdered(NodeId from, NodeId to, Instant now, int placeInTurn, TimeSpan maxWait)
     {
-        const MessageKind OnOpenConnection = MessageKind.StreamAck;
-        var key = KeyOf(from, to, placeInTurn);
         var link = _links.GetValueOrDefault((from.Index, to.Index));
-        var delay = Delay(from, to, now, key, OnOpenConnection) + link.ExtraLatency;
-        return new TcpRetransmission(this, from, to, now, key).Wait(OnOpenConnection) is { } waited && waited < maxWait
+        var delay = Delay(from, to, now, KeyOf(from, to, placeInTurn), OnOpenConnection) + link.ExtraLatency;
+        return RepeatWaitOf(from, to, now) is { } waited && waited < maxWait
             ? new DeliveryOutcome(delay + waited, IsLost: false, SecondDelay: null)
             : new DeliveryOutcome(delay, IsLost: true, SecondDelay: null);
     }
+
+    /// <summary>
+    /// Returns the time that repeated packets add on a lasting connection; null if TCP gives up. Messages of one
+    /// moment share their packet.
+    /// </summary>
+    internal TimeSpan? RepeatWaitOf(NodeId from, NodeId to, Instant now) =>
+        new TcpRetransmission(this, from, to, now, KeyOf(from, to, placeInTurn: 0)).Wait(OnOpenConnection);
 
     /// <summary>
     /// Returns whether the network, one of two nodes or their zones lose a datagram at random that is sent now.

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Papers;
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
@@ -350,6 +351,59 @@ public sealed class BroadcastAnswerTests
 
         Assert.Empty(unused);
     }
+
+    [Fact]
+    public void Exactly_the_copies_that_loss_has_delayed_get_that_cause()
+    {
+        var scenario = Of(12, 1, "payload.kind=flood overlay.kind=line").Then(1, LossOf(20))
+            .Then(2, new SetValue(N(0), 1));
+        var cluster = scenario.After(20);
+        var isLate = Enumerable.Range(1, 11).Select(node => cluster.GotAt(node, message: 1) > 2.001 + 0.03 * node);
+
+        var answers = Enumerable.Range(1, 11).Select(node => Ask(scenario, node, 20)).ToList();
+
+        Assert.Equal(isLate, answers.Select(answer => answer.Graph.Summary.Any(line => line.Contains("repeated"))));
+        Assert.Contains(FlipsOf(answers[^1].Inquiry, answers[^1].Graph), change => change.Contains("loss"));
+    }
+
+    [Theory]
+    [InlineData(4, "the copy from n0 to n1 was stalled by packet loss")]
+    [InlineData(7, "packet loss had stalled the copy from n0 to n1 until 5.0 s")]
+    public void A_copy_that_loss_has_stalled_is_named(double seconds, string cause)
+    {
+        var scenario = Of(2, 1, "payload.kind=flood").Then(1, LossOf(100)).Then(2, new SetValue(N(0), 1))
+            .Then(5, LossOf(0));
+
+        Assert.Contains(Ask(scenario, 1, seconds).Graph.Summary, line => IsSaid(line, cause));
+    }
+
+    [Fact]
+    public void A_connection_that_loss_has_ended_is_not_blamed_on_an_earlier_partition()
+    {
+        var scenario = Of(2, 1, "payload.kind=flood").Then(1, new CreatePartition("one", [N(1)]))
+            .Then(2, new HealNetwork()).Then(3, LossOf(100)).Then(4, new SetValue(N(0), 1));
+
+        var summary = string.Join(". ", Ask(scenario, 1, 9.5).Graph.Summary);
+
+        Assert.Contains("loss", summary);
+        Assert.DoesNotContain("partition", summary);
+    }
+
+    [Fact]
+    public void A_kill_after_a_message_was_missed_is_not_named_in_the_short_answer()
+    {
+        var scenario = Of(3, 1, "payload.kind=flood overlay.kind=line").Then(0.5, new SetValue(N(0), 1))
+            .Then(1, LossOf(100)).Then(2, new SetValue(N(1), 2)).Then(3, new KillNode(N(1)));
+
+        var summary = string.Join(". ", Ask(scenario, 2, 9).Graph.Summary);
+
+        Assert.Contains("stalled by packet loss", summary);
+        Assert.DoesNotContain("kill", summary);
+    }
+
+    private static SetNetwork LossOf(uint percent) => new(Ratio.Percent(percent), Latency: null);
+
+    private static bool IsSaid(string line, string words) => line.Contains(words, StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<Scenario> Scenarios(string name, int count) => Enumerable.Range(1, count)
         .Select(seed => OverlayRuns.Random((ulong)seed, ProtocolCatalog.Payloads.Single(one => one.Name == name)));
