@@ -11,6 +11,9 @@ namespace GossipLab.Labs.Playback;
 /// <param name="Until">The end of the playback; <see cref="Instant.Max"/> for none.</param>
 internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Caption, Instant Until)
 {
+    // A copy that takes this many times as long as the fastest one waits for lost packets.
+    private const int MaxFlightRatio = 5;
+
     private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
 
     // An exchange that is shown large, or a broadcast, could not be followed at the usual speed of a lesson.
@@ -48,9 +51,9 @@ internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Ca
     {
         var now = Run.Cluster.Now;
         var speed = Pace.Kind == PaceKind.Watchable
-            ? Pacing.SpeedFor(ReadState(), Run.WatchedFlights())
+            ? Pacing.SpeedFor(ReadState(), ReadFlights())
             : Pacing.NarratedSpeedFor(ReadState(), Pace.Speed);
-        if (Pace.Kind == PaceKind.Narrated && WatchesMessages && Run.WatchedFlights() is [_, ..] flights)
+        if (Pace.Kind == PaceKind.Narrated && WatchesMessages && ReadFlights() is [_, ..] flights)
         {
             speed = Math.Min(speed, Pacing.SpeedFor(ReadState(), flights));
         }
@@ -69,6 +72,19 @@ internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Ca
         }
 
         return Earlier(end, command - Microsecond);
+    }
+
+    // At the pace of delayed copies, the others would pass unseen.
+    private List<TimeSpan> ReadFlights()
+    {
+        var flights = Run.WatchedFlights();
+        if (FollowsBroadcast && flights.Count > 0)
+        {
+            var longest = MaxFlightRatio * flights.Min();
+            flights.RemoveAll(flight => flight > longest);
+        }
+
+        return flights;
     }
 
     private PaceState ReadState()

@@ -105,6 +105,16 @@ public sealed class BroadcastCaptionTests
     }
 
     [Fact]
+    public void Auto_speed_does_not_hurry_a_message_because_loss_delays_some_of_its_copies()
+    {
+        TimedCommand loss = new(Ms(1_900), new SetNetwork(Ratio.Percent(40), Latency: null));
+
+        var times = TimesOf(Tree with { Commands = [loss, Tree.Commands[0]] }, untilMs: 2_900);
+
+        Assert.InRange(times.Count(time => time is > 2_000 and < 2_200), 35, 120);
+    }
+
+    [Fact]
     public void Auto_speed_lets_a_visitor_see_the_timers_of_the_waiting_nodes() =>
         Assert.InRange(TimesOf(Tree, untilMs: 5_000).Count(time => time > 4_650), 20, 50);
 
