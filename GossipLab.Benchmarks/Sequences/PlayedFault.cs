@@ -21,8 +21,9 @@ internal sealed record PlayedFault(SequenceStep Step, TimeSpan? Until)
     public bool Stops(int member) => !Step.IsCut && Step.Members[0] == member;
 
     /// <summary>Returns whether it lies between two members.</summary>
-    public bool Separates(int one, int other) =>
-        Step.IsCut && Step.Members.Contains(one) != Step.Members.Contains(other);
+    public bool Separates(int one, int other) => Step.Kind == FaultAction.CutLink
+        ? one != other && Step.Members.Contains(one) && Step.Members.Contains(other)
+        : Step.IsCut && Step.Members.Contains(one) != Step.Members.Contains(other);
 
     private static bool Ends(SequenceStep later, SequenceStep step) => step.IsCut
         ? later.Kind == FaultAction.Heal : !later.IsCut && later.Members.SequenceEqual(step.Members);

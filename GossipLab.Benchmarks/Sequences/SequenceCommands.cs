@@ -19,19 +19,20 @@ internal static class SequenceCommands
         var seed = CommandOptions.WholeNumber("--seed", "First seed. Default: random", 0, 1_000_000);
         var count = CommandOptions.WholeNumber("--count", "Number of recordings. Default 24", 1, 200);
         var atOnce = CommandOptions.WholeNumber("--at-once", "Clusters at the same time. Default 4", 1, 24);
-        var lastingCut = new Option<bool>("--lasting-cut")
+        var opening = new Option<SequenceOpening>("--opening")
         {
-            Description = "Begin with a cut around two members, and never repair it",
+            Description = "The first steps: a cut around two members that is never repaired, a cut of one link, or a "
+                + "restart and a kill soon after it. Default: none",
         };
         var command = new Command("record", "Kills, freezes, restarts and cuts off six members, and saves their logs. "
             + "Needs Linux, \"ip\", \"unshare\", and in PATH \"consul\", or \"redis-cli\" and the server.")
         {
-            program, Folder, seed, count, atOnce, lastingCut,
+            program, Folder, seed, count, atOnce, opening,
         };
         command.SetAction((given, stop) => ProgramNetwork.RunIsolatedAsync(() => SequenceBenchmark.RecordAsync(
             RecordedProgram.All.Single(one => one.Name == given.GetRequiredValue(program)),
             Enumerable.Range(given.GetValue(seed) ?? Random.Shared.Next(1_000_000), given.GetValue(count) ?? 24)
-                .Select(one => new SequencePlan(one, given.GetValue(lastingCut))),
+                .Select(one => new SequencePlan(one, given.GetValue(opening))),
             given.GetValue(atOnce) ?? 4, given.GetRequiredValue(Folder), Console.Out), stop));
         return command;
     }

@@ -1,9 +1,25 @@
 namespace GossipLab.Benchmarks.Sequences;
 
+/// <summary>The steps with which a sequence begins, before the random ones.</summary>
+internal enum SequenceOpening
+{
+    /// <summary>No steps.</summary>
+    None,
+
+    /// <summary>Two members are cut off to the end, while members fail on both sides.</summary>
+    LastingCut,
+
+    /// <summary>The link between two members is cut, for about the timeout of a replication or longer.</summary>
+    CutLink,
+
+    /// <summary>A member is restarted, and killed 5 to 15 s later.</summary>
+    RestartAndKill,
+}
+
 /// <summary>Draws steps so that faults often meet at one member. The network has at most one fault at a time.</summary>
 /// <param name="seed">The seed of the draws.</param>
-/// <param name="hasLastingCut">Whether two members are cut off to the end, while members fail on both sides.</param>
-internal sealed class SequencePlan(int seed, bool hasLastingCut = false)
+/// <param name="opening">The first steps.</param>
+internal sealed class SequencePlan(int seed, SequenceOpening opening = SequenceOpening.None)
 {
     public const int Members = 6;
 
@@ -29,14 +45,17 @@ internal sealed class SequencePlan(int seed, bool hasLastingCut = false)
     public int Seed => seed;
 
     /// <summary>Returns the steps, each with the pause after it as a multiple of the time to detect a fault.</summary>
-    public List<(SequenceStep Step, double Pause)> Draw()
+    public List<(SequenceStep Step, double Pause)> Draw(TimeSpan detection)
     {
-        var steps = new List<(SequenceStep, double)>();
-        if (hasLastingCut)
+        var steps = opening switch
         {
-            steps.Add((new SequenceStep(FaultAction.Divide, DrawSide(2)), 3 * _random.NextDouble()));
-        }
-
+            SequenceOpening.LastingCut =>
+                [(new SequenceStep(FaultAction.Divide, DrawSide(2)), 3 * _random.NextDouble())],
+            SequenceOpening.CutLink => DrawCutLink(detection),
+            SequenceOpening.RestartAndKill => DrawRestartAndKill(detection),
+            _ => [],
+        };
+        var hasLastingCut = opening == SequenceOpening.LastingCut;
         for (var left = _random.Next(2, 7); left > 0; left--)
         {
             var step = !hasLastingCut && _random.NextDouble() < NetworkShare ? DrawOfNetwork() : DrawOfMember();
@@ -46,6 +65,31 @@ internal sealed class SequencePlan(int seed, bool hasLastingCut = false)
 
         return steps;
     }
+
+    // In Redis, these two are a primary and its replica. They drop their connection after a minute.
+    private List<(SequenceStep, double)> DrawCutLink(TimeSpan detection)
+    {
+        const int Primaries = Members / 2;
+        var primary = _random.Next(Primaries);
+        var replica = Primaries + (primary + 1) % Primaries;
+        _isCut = true;
+        return [(new SequenceStep(FaultAction.CutLink, [primary, replica]), DrawSeconds(35, 55) / detection)];
+    }
+
+    private List<(SequenceStep, double)> DrawRestartAndKill(TimeSpan detection)
+    {
+        var member = DrawMember();
+        _last[member] = FaultAction.Kill;
+        var exit = Choose([FaultAction.ShutDown, FaultAction.Kill]);
+        return
+        [
+            (new SequenceStep(exit, [member]), DrawSeconds(1, 3) / detection),
+            (new SequenceStep(FaultAction.Start, [member]), DrawSeconds(5, 15) / detection),
+            (new SequenceStep(FaultAction.Kill, [member]), 3 * _random.NextDouble()),
+        ];
+    }
+
+    private TimeSpan DrawSeconds(int min, int max) => TimeSpan.FromSeconds(min + (max - min) * _random.NextDouble());
 
     private SequenceStep DrawOfNetwork()
     {

@@ -50,7 +50,7 @@ internal sealed class SequenceRecorder : IDisposable
         }
 
         await Task.Delay(2 * _program.Detection);
-        foreach (var (step, pause) in plan.Draw())
+        foreach (var (step, pause) in plan.Draw(_program.Detection))
         {
             var isShutdown = step.Kind == FaultAction.Remove && _program.Leave is null;
             await PlayAsync(isShutdown ? step with { Kind = FaultAction.ShutDown } : step);
@@ -68,6 +68,9 @@ internal sealed class SequenceRecorder : IDisposable
         {
             case FaultAction.Divide:
                 await _network.CutAsync(step.Members, others);
+                break;
+            case FaultAction.CutLink:
+                await _network.CutAsync([step.Members[0]], [step.Members[1]]);
                 break;
             case FaultAction.DropOutgoing:
                 await _network.DropAsync(step.Members, others);

@@ -17,11 +17,12 @@ internal enum FaultAction
     DropIncoming,
     Heal,
     End,
+    CutLink,
 }
 
 /// <summary>One step of a recorded sequence.</summary>
 /// <param name="Kind">What was done.</param>
-/// <param name="Members">The member, or one side of a network fault, counted from 0.</param>
+/// <param name="Members">The member, one side of a network fault, or the ends of a link, counted from 0.</param>
 internal sealed record SequenceStep(FaultAction Kind, IReadOnlyList<int> Members)
 {
     /// <summary>When it was done, in UTC since the start of year 1.</summary>
@@ -32,7 +33,8 @@ internal sealed record SequenceStep(FaultAction Kind, IReadOnlyList<int> Members
 
     /// <summary>Whether it begins a fault of the network.</summary>
     [JsonIgnore]
-    public bool IsCut => Kind is FaultAction.Divide or FaultAction.DropOutgoing or FaultAction.DropIncoming;
+    public bool IsCut =>
+        Kind is FaultAction.Divide or FaultAction.DropOutgoing or FaultAction.DropIncoming or FaultAction.CutLink;
 
     /// <summary>Whether it ends a process.</summary>
     [JsonIgnore]
