@@ -274,6 +274,10 @@ public sealed record ClusterDiagnosis
         {
             remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts));
         }
+        else if (!facts.Log.IsFiltered)
+        {
+            remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
+        }
 
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
         return LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum) : amended;

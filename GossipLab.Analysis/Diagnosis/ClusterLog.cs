@@ -37,6 +37,15 @@ public sealed record ClusterLog
     /// <summary>The lines in which replicas get an answer from their primary. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> PrimaryReplies { get; init; } = [];
 
+    /// <summary>The lines in which nodes give up a silent replication. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> ReplicationDrops { get; init; } = [];
+
+    /// <summary>The lines about new tags of a member. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> Updates { get; init; } = [];
+
+    /// <summary>The name or address that a line has beside the id of its subject, by the index of its text.</summary>
+    internal IReadOnlyDictionary<int, string> Labels { get; init; } = new Dictionary<int, string>();
+
     /// <summary>The lines in which processes reject their configuration. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RejectedConfigurations { get; init; } = [];
 

@@ -36,6 +36,7 @@ internal sealed class ClusterLogBuilder
     private readonly Dictionary<(LogEventKind, int, int), TimeSpan> _lastTexts = [];
     private readonly Dictionary<(bool IsJoin, int Subject, long Period), int> _repetitions = [];
     private readonly Dictionary<string, string> _labels = []; // By id.
+    private readonly Dictionary<int, string> _labelsOfLines = [];
     private readonly Dictionary<string, string> _formerNames = []; // By host.
     private long _skipped;
     private long _untimed;
@@ -98,9 +99,15 @@ internal sealed class ClusterLogBuilder
 
         if (!IsRepetition(source, found))
         {
+            var text = TextOf((message.Kind, source.Index, subject), at, line);
+            if (text >= 0 && message.Label.Length is > 0 and <= LogName.MaxLength)
+            {
+                _labelsOfLines[text] = message.Label.ToString();
+            }
+
             _events.Add(found with
             {
-                Line = TextOf((message.Kind, source.Index, subject), at, line),
+                Line = text,
                 Address = message.Address.Length is > 0 and <= LogName.MaxLength ? _addresses.Add(message.Address) : -1,
             });
         }
@@ -166,6 +173,7 @@ internal sealed class ClusterLogBuilder
             Listed = Listed,
             Assumptions = [.. assumptions, .. log.Assumptions],
             Texts = _texts,
+            Labels = _labelsOfLines,
             FormerNames = _formerNames,
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
@@ -193,6 +201,8 @@ internal sealed class ClusterLogBuilder
             OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
             PrimaryReplies = [.. side.Where(found => found.Kind == LogEventKind.PrimaryReplied)],
             RejectedConfigurations = [.. side.Where(found => found.Kind == LogEventKind.ConfigurationRejected)],
+            ReplicationDrops = side.Where(found => found.Kind == LogEventKind.ReplicationDropped).ToArray(),
+            Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
         };
@@ -202,6 +212,7 @@ internal sealed class ClusterLogBuilder
 
         static bool IsSideEvent(LogEvent found) => IsOfLeader(found) || found.Kind == LogEventKind.RequestTimeout
             || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected or LogEventKind.Rejoining
+            || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }

@@ -127,7 +127,8 @@ internal static class Consequences
 
         var last = facts.By(request.Author, TimeSpan.MinValue, restart.At).LastOf(found => found.Kind
             is LogEventKind.PrimaryLost or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started);
-        return last?.Kind == LogEventKind.PrimaryLost ? last : null;
+        return last is { Kind: LogEventKind.PrimaryLost } loss
+            && ReplicationPeers.CanBeAbout(facts, loss, restart.Author) ? last : null;
     }
 
     private static bool IsVerdict(LogEvent found) => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed;

@@ -30,7 +30,8 @@ internal static class CrashLoops
             && !StoppedProcesses.IsUnrelated(facts, outage, first)).ToList();
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
         var isTooFast = outages.Count == 0 && facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
-            && found.At >= first.At - notice && found.At <= last.At);
+            && found.At >= first.At - notice && found.At <= last.At
+            && ReplicationPeers.CanBeAbout(facts, found, member));
         var emptied = Consequences.FindEmptied(facts, [member], first.At, last.At);
         var isOver = !outages.Exists(outage => outage.IsOpen) && facts.End - last.At > (last.At - first.At) / 2;
         var what = crashes.Count > MinCrashes ? "it crashes or is killed again and again"

@@ -161,7 +161,8 @@ internal static class FrozenProcesses
             Title = freezes switch
             {
                 _ when Array.Exists(freezes, one => one.IsOpen) => $"The process of {name} is frozen or hangs.",
-                [_] => $"The process of {name} was frozen for at least {duration}.",
+                _ when !Episodes.AreCountable(facts, freezes) =>
+                    $"The process of {name} was frozen for at least {duration}.",
                 _ => $"The process of {name} was frozen {freezes.Length} times, once for at least {duration}.",
             },
             Advice = Advice,

@@ -172,7 +172,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         var pool = Array.TrueForAll(outages, outage => outage.First.IsSecondPool) ? " in the WAN pool" : "";
         var extent = outages switch
         {
-            [_, _, ..] => $" {outages.Length} times",
+            _ when Episodes.AreCountable(facts, outages) => $" {outages.Length} times",
+            [_, _, ..] => " more than once",
             [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard => " while there was no majority",
             [{ IsOpen: false, IsEndUnreported: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
             _ => "",

@@ -17,6 +17,9 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
 /// <summary>Finds the times in which nodes refused commands, or found no leader or no server.</summary>
 internal static class InterruptionSearch
 {
+    private const string OwnView = "That is the view of this node alone. It misses several others, so it may be the "
+        + "one that is cut off: ask another node with CLUSTER INFO.";
+
     private const int MaxListed = 10;
     private const int MinWitnesses = 3;
 
@@ -345,8 +348,8 @@ internal static class InterruptionSearch
         if (lasting.Count > 0 && lasting.Count < same.Count)
         {
             var ended = same.FindAll(report => !report.IsOngoing);
-            text += $" {facts.NamesOf(Summarize(ended).Members)} refused commands {DescribeTime(ended)}, and then "
-                + "served again.";
+            text += $" {facts.NamesOf(Summarize(ended).Members)} also refused commands {DescribeTime(ended)}; only "
+                + "those refusals have ended.";
         }
 
         var hasRestart = same.Exists(report => facts.By(report.First.Author, report.First.At, report.Last)
@@ -359,7 +362,9 @@ internal static class InterruptionSearch
         var all = Summarize(lasting);
         var isServed = facts.Within(all.From, facts.End).Any(found => found.Kind == LogEventKind.Available
             && !MajorityLosses.WasUnavailable(facts.By(found.Author), TimeSpan.MaxValue));
-        var whole = IsWide(facts, lasting) && !isServed ? $"The cluster is unavailable{ConditionOf(lasting)}: " : "";
+        var isAlone = facts.OnlyAuthor >= 0 && MayBeCutOff(facts, all.From);
+        var isWhole = IsWide(facts, lasting) && !isServed && !isAlone;
+        var whole = isWhole ? $"The cluster is unavailable{ConditionOf(lasting)}: " : "";
         var latest = lasting.Max(report => report.First.At);
         var have = all.Members.Count == 1 ? "has" : "have";
         var process = all.Members.Count == 1 ? "its process has" : "their processes have";
@@ -372,8 +377,13 @@ internal static class InterruptionSearch
                 + $"began at {since}, the last at {LogTime.Write(latest)}.";
         }
 
-        return $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on{limit}.";
+        var text = $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on{limit}.";
+        return isAlone ? $"{text} {OwnView}" : text;
     }
+
+    // A node that already refuses commands shows a cut only by missing several others.
+    private static bool MayBeCutOff(LogFacts facts, TimeSpan from) => facts.Within(from, facts.End)
+        .Where(found => found.Kind == LogEventKind.PossiblyFailing).DistinctBy(found => found.Subject).Count() > 1;
 
     private static string DescribeEnded(LogFacts facts, List<Report> same)
     {

@@ -222,7 +222,7 @@ internal static class LastEvidence
     private static string? AddressOf(LogFacts facts, int member) => facts.NameOf(member).Split('(', ')') switch
     {
         [_, var address, ""] => address,
-        _ => RefusingPrimaries.FindAddress(facts, member),
+        _ => facts.AddressOfNode(member),
     };
 
     private static LikelyCause Describe(LogFacts facts, Refusal refusal) => new(FaultKind.Unknown, [])

@@ -248,7 +248,7 @@ public enum LogEventKind
     /// <summary>A replica has connected to the author, from the address if the line has one.</summary>
     ReplicaConnected,
 
-    /// <summary>The connection of a replica to the author has ended.</summary>
+    /// <summary>The connection of a replica to the author has ended; the address is that of the replica.</summary>
     ReplicaLost,
 
     /// <summary>The author finds no leader among the servers, or has stepped down for lack of a majority.</summary>
@@ -331,4 +331,10 @@ public enum LogEventKind
 
     /// <summary>The author gives the lack of a majority as its reason to refuse requests.</summary>
     InMinority,
+
+    /// <summary>The author closes a connection to its primary or to a replica, which has been silent.</summary>
+    ReplicationDropped,
+
+    /// <summary>The author has got new tags of the subject, which therefore runs.</summary>
+    Updated,
 }

@@ -86,6 +86,10 @@ internal sealed class LogFacts
     /// <summary>The members whose logs were read.</summary>
     public IReadOnlyList<int> Authors { get; }
 
+    // Only programs without probes have lines that name a node by its address alone.
+    private string?[] NodeAddresses => field ??= [.. Enumerable.Range(0, Log.Members.Count)
+        .Select(member => Log.Program.ReportsProbes ? null : ReplicationPeers.FindAddress(this, member))];
+
     public TimeSpan ProbeInterval => Log.Program.Options.ProbeInterval;
 
     /// <summary>
@@ -136,6 +140,12 @@ internal sealed class LogFacts
         .FirstOf(found => found.Kind == kind);
 
     public string NameOf(int member) => Log.Members[member].Name;
+
+    /// <summary>Returns the address at which a node serves its clients and replicas; null if unknown.</summary>
+    public string? AddressOfNode(int member) => NodeAddresses[member];
+
+    /// <summary>Returns a node that has an address; null if none is known to have it.</summary>
+    public int? NodeAt(string address) => Array.IndexOf(NodeAddresses, address) is >= 0 and var node ? node : null;
 
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
     public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);

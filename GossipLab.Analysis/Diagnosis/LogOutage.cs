@@ -94,6 +94,7 @@ public sealed class LogOutage
         var latest = new LogOutage?[2 * log.Members.Count]; // For each pool.
         var connections = new LogEvent?[latest.Length];
         var outages = new List<LogOutage>();
+        var freshStarts = new FreshStarts(log);
         foreach (var found in log.Events)
         {
             var pool = found.IsSecondPool ? log.Members.Count : 0;
@@ -102,7 +103,8 @@ public sealed class LogOutage
             {
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
-                    if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors))
+                    if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors)
+                        || freshStarts.HasEnded(current, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
                         current = new LogOutage(found) { _earlier = earlier };

@@ -2,7 +2,7 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// The connections between primaries and replicas that ended for no reason in the logs. The end of a process closes its
-/// connections at once, and a process that hangs keeps them. The lines do not name the other end.
+/// connections at once, and a process that hangs keeps them. The lines name the other end at most by its address.
 /// </summary>
 internal sealed class LostConnections(LogFacts facts)
 {
@@ -22,12 +22,15 @@ internal sealed class LostConnections(LogFacts facts)
     public bool HasEndedWithoutLog(LogOutage outage) =>
         outage.IsOpen && !facts.Log.Members[outage.Member].HasFile && FindRefusalOfSuccessor(outage) is not null;
 
-    /// <summary>Returns when the process ended; null unless each outage of that time has such a loss.</summary>
+    /// <summary>Returns whether the end of a process rests on its address or its role, not on times alone.</summary>
+    public bool IsIdentified(LogOutage outage) => FindIdentified(outage) is not null;
+
+    /// <summary>Returns when it ended; null unless a loss names it, or each outage of that time has one.</summary>
     public TimeSpan? FindEndOf(LogOutage outage)
     {
-        if (FindRefusalOfSuccessor(outage) is { } refusal)
+        if (FindIdentified(outage) is { } identified)
         {
-            return refusal.At;
+            return identified.At;
         }
 
         // One node alone does not take the majority. The loss may be that of a second one, whose log is missing.
@@ -39,9 +42,10 @@ internal sealed class LostConnections(LogFacts facts)
 
         var last = facts.Log.Members[outage.Member].Last;
         var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At)
-            && loss.Author != outage.Member);
+            && ReplicationPeers.CanBeAbout(facts, loss, outage.Member));
         var outages = facts.AllOutages.Count(other => other.IsOpen
-            && losses.Exists(loss => IsBefore(loss, other) || MayHaveEndedAt(other, loss)));
+            && losses.Exists(loss => (IsBefore(loss, other) || MayHaveEndedAt(other, loss))
+                && (loss.Author == other.Member || ReplicationPeers.CanBeAbout(facts, loss, other.Member))));
         var restarts = facts.Restarts.Count(restart =>
             restart.Author != outage.Member && losses.Exists(loss => MayHaveCaused(restart, loss)));
 
@@ -64,7 +68,7 @@ internal sealed class LostConnections(LogFacts facts)
             _ => null,
         };
 
-        if (loss is { } early && HasReply(early, end.Start))
+        if (loss is { } early && (HasReply(early, end.Start) || !ReplicationPeers.CanBeAbout(facts, early, end.Member)))
         {
             return null;
         }
@@ -73,6 +77,12 @@ internal sealed class LostConnections(LogFacts facts)
         return loss is { At: var lostAt } && lostAt < end.Start && !(end.From - lostAt > MaxDetection)
             && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any() ? loss : null;
     }
+
+    // A log that begins with the loss can lack the reason, which is in the line before.
+    private LogEvent? FindIdentified(LogOutage outage) => FindRefusalOfSuccessor(outage) ?? Losses.LastOf(loss =>
+        IsBefore(loss, outage) && !(facts.Log.Members[outage.Member].Last > loss.At)
+        && (loss.Kind == LogEventKind.PrimaryRefused || facts.Log.Members[loss.Author].First < loss.At)
+        && ReplicationPeers.Names(facts, loss, outage.Member));
 
     // After a cut, the old connection is closed only when a packet is sent again. A new one is refused at once.
     private LogEvent? FindEarlierRefusal(int member, TimeSpan closed) =>
@@ -104,6 +114,7 @@ internal sealed class LostConnections(LogFacts facts)
     // A replica is elected only if its primary is flagged. So if it knows of just one flag, that one refused it.
     private LogEvent? FindRefusalOfSuccessor(LogOutage outage) => Refusals.LastOf(refusal =>
         IsBefore(refusal, outage) && IsSilentSince(refusal, outage) && IsSuccessor(refusal, outage.Member)
+        && ReplicationPeers.CanBeAbout(facts, refusal, outage.Member)
         && !facts.About(outage.Member, refusal.At, outage.From).Any(found => found.Kind == LogEventKind.Joined));
 
     // Its next line, if it has one, is that of a new process.
@@ -169,14 +180,14 @@ internal sealed class LostConnections(LogFacts facts)
             where !reasons.Of(0, loss.At - Moment, loss.At + Moment).Any(reason => IsReason(reason, loss))
                 && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3)
                     .Any(next => next.Kind is LogEventKind.Synchronized or LogEventKind.ReplicaConnected)
-                && !IsTimeout(loss)
+                && !ReplicationPeers.IsDropped(facts.Log, loss) && !IsTimeout(loss)
             select loss;
 
         static bool IsReason(LogEvent reason, LogEvent loss) =>
             loss.Kind == LogEventKind.ReplicaLost || reason.Kind == LogEventKind.Stopped;
     }
 
-    // A primary also drops a replica that has been silent for a minute.
+    // A primary also drops a replica that has been silent for a minute. The line that says so can be missing.
     private bool IsTimeout(LogEvent loss) => loss.Kind == LogEventKind.ReplicaLost && facts.AllOutages.Any(outage =>
         outage.Contains(loss.At) && loss.At - outage.From is { TotalSeconds: > 30 and < 60 });
 }

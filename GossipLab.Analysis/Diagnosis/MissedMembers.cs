@@ -97,7 +97,7 @@ internal static class MissedMembers
         }
 
         var outages = all.FindAll(outage => outage.Member == member);
-        var times = outages.Count > 1 ? $" {outages.Count} times" : "";
+        var times = Episodes.AreCountable(facts, outages) ? $" {outages.Count} times" : "";
         var isSilent = !(facts.Log.Members[member].Last >= outages[^1].From);
         var rest = ", and continued" + (isSilent ? ", if its log is complete: it has no line since then." : ".");
         var isShutDown = WakesToShutDown(facts, outages[^1]);

@@ -12,6 +12,9 @@ internal static class Onsets
     // Somebody probes a member about once per probe interval.
     private const int ProbesOfPause = 7;
 
+    // A suspicion that others confirm ends with a verdict within this time, up to some hundred members.
+    private const int ProbesToVerdict = 10;
+
     // A member that is cut off can accuse another before it is accused itself.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(5);
 
@@ -133,16 +136,22 @@ internal static class Onsets
     // A member that runs can refute without a line. The others then stop to suspect it, and reach no verdict.
     private static TimeSpan FindLastingSuspicion(LogFacts facts, LogOutage outage)
     {
-        if (outage.FirstFailure is not { IsSecondPool: false } verdict
-            || !(facts.Log.Members[outage.Member].Last > verdict.At))
+        if (outage.FirstFailure is not { IsSecondPool: false } verdict)
         {
             return outage.From;
         }
 
         var suspicions = facts.About(outage.Member, outage.From, verdict.At)
             .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false });
-        return LogFacts.Split(suspicions, ProbesOfPause * facts.ProbeInterval) is [_, .., var last]
-            && facts.By(outage.Member, outage.From, verdict.At).Any() ? last[0].At : outage.From;
+        if (LogFacts.Split(suspicions, ProbesOfPause * facts.ProbeInterval) is not [.., var earlier, var last])
+        {
+            return outage.From;
+        }
+
+        var hasRun = facts.By(outage.Member, outage.From, verdict.At).Any()
+            && facts.Log.Members[outage.Member].Last > verdict.At;
+        var hasExpired = verdict.At - earlier[^1].At > ProbesToVerdict * facts.ProbeInterval;
+        return hasRun || hasExpired ? last[0].At : outage.From;
     }
 
     private static TimeSpan StartOf(LogFacts facts, LikelyCause cause)
@@ -203,7 +212,8 @@ internal static class Onsets
 
         return cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
             && cause.Downtimes.Any(down => down.Restart > from + Moment)
-            && !facts.Within(from - Moment, from + Moment).Any(found => found.Kind == LogEventKind.PrimaryRefused
+            && !facts.Within(from - Moment, from + Moment).Any(found =>
+                (found.Kind == LogEventKind.PrimaryRefused && CanBeAbout(facts, found, cause))
                 || (found.Kind == LogEventKind.ConnectionRefused && cause.Members.Contains(found.Subject)));
     }
 
@@ -224,9 +234,13 @@ internal static class Onsets
     // A connection also ends after a timeout. Then the next attempt is not refused.
     private static bool IsClosedAt(LogFacts facts, LikelyCause cause, TimeSpan at) =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
-        && facts.Within(at, at).Any(found => found.Kind == LogEventKind.ReplicaLost
+        && facts.Within(at, at).Where(found => CanBeAbout(facts, found, cause)).Any(found =>
+            found.Kind == LogEventKind.ReplicaLost
             || (found.Kind == LogEventKind.PrimaryLost
                 && facts.Next(found.Author, LogEventKind.PrimaryRefused, at)?.At - at <= Moment));
+
+    private static bool CanBeAbout(LogFacts facts, LogEvent found, LikelyCause cause) =>
+        cause.Members.Any(member => ReplicationPeers.CanBeAbout(facts, found, member));
 
     // A leave is reported only when it has spread. A log that begins late can lack one.
     private static bool IsOwnEnd(LogFacts facts, LogEvent found)

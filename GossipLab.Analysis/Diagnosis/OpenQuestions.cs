@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what logs show if they do not tell the cause, and what would help to find it.</summary>
 internal static class OpenQuestions
 {
+    // Consul tries to join every 30 s.
+    private const int SecondsToRetry = 35;
+
     public const string LongerLogs = "A longer part of the logs, from before the first problem on, may tell it.";
 
     private const int MinRepeats = 2;
@@ -60,6 +63,13 @@ internal static class OpenQuestions
         if (Apart(facts) is null && DescribePossibleWork(facts, accused) is { } work)
         {
             return work;
+        }
+
+        if (FindPendingJoin(facts) is { } join)
+        {
+            return $"No fault was found, but {facts.AuthorOf(join)} has not joined yet: its contacts refused it at its "
+                + $"start at {LogTime.Write(join.At)}. That is normal while members start together. If it is still "
+                + "missing a minute later, check the address and the port, and whether it tries again.";
         }
 
         var hasDoubt = accused is [var most, ..] && GossipTrouble.FindDoubtOfAuthors(facts, most) is not null;
@@ -201,6 +211,18 @@ internal static class OpenQuestions
             + $"{LogTime.Write(first.Last.At)}: {FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
                 ? "It was reached before, so it is down or cut off. "
                 : "That is normal while members start; if it lasts, check the address and the port. ");
+    }
+
+    // The contacts were started with it, and their logs show that they run.
+    private static LogEvent? FindPendingJoin(LogFacts facts)
+    {
+        var joins = facts.Joins.All;
+        var isPending = joins.Count > 0 && facts.Problems.Count == 0 && facts.AllOutages.Count == 0
+            && joins.TrueForAll(one => one is { IsFromStart: true, IsRepeated: false, IsAlone: true }
+                && one.Last.Kind == LogEventKind.ConnectionRefused && one.Last.Author == joins[0].Last.Author
+                && (facts.End - one.First.At).TotalSeconds < SecondsToRetry
+                && facts.Log.Members[one.Last.Subject].HasLog);
+        return isPending ? joins[0].First : null;
     }
 
     private static string OfMember(LogFacts facts, int member)

@@ -150,13 +150,15 @@ internal static class OwnLines
         var hasWitness = facts.Within(outage.From, stop.At + Moment)
             .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.ReplicaLost);
         var isLate = stop.At - outage.From > MaxSkew
-            || (hasWitness && !facts.Within(stop.At - MaxSkew, outage.From).Any(IsClosed));
+            || (hasWitness && !facts.Within(stop.At - MaxSkew, outage.From)
+                .Any(found => ClosesWith(facts, found, outage.Member)));
         return isLate ? stop : null;
     }
 
-    /// <summary>Returns whether a line reports that the process at the other end of a replication has ended.</summary>
-    public static bool IsClosed(LogEvent found) =>
-        found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost;
+    /// <summary>Returns whether a line can report that a member, at the other end of a replication, has ended.</summary>
+    public static bool ClosesWith(LogFacts facts, LogEvent found, int member) =>
+        found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost
+        && ReplicationPeers.CanBeAbout(facts, found, member);
 
     /// <summary>Adds what its members did during an incident, and ends it unless lines show that it lasts.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)

@@ -24,6 +24,9 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
 
     public bool IsRefusing { get; init; }
 
+    // Only the time ties a closed connection to this member.
+    public bool IsByElimination => EndedAt is not null && !IsRefusing;
+
     // The program writes the same lines about a process that hangs.
     public bool MayHang { get; init; }
 

@@ -43,7 +43,8 @@ internal sealed class ProcessStarts
             {
                 stops[found.Subject] ??= found;
             }
-            else if (found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost)
+            else if (found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
+                && !ReplicationPeers.IsDropped(log, found))
             {
                 lastLoss = found.At;
             }

@@ -141,13 +141,19 @@ internal static class ReplicaCauses
 
     /// <summary>Returns a sentence for each replica whose last word on its primary is that it lost it.</summary>
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
-        .Where(member => !IsPrimary(facts, member)) // A replica that takes over reports the loss afterward.
-        .Select(member => facts.By(member).LastOf(found => found.Kind is LogEventKind.PrimaryLost
-            or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started or LogEventKind.Stopped
-            or LogEventKind.Reset))
-        .OfType<LogEvent>().Where(last => last.Kind == LogEventKind.PrimaryLost).Take(MaxIdle)
+        .Select(member => FindLastingLoss(facts, member)).OfType<LogEvent>().Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
             + "and no line shows that it replicates again.");
+
+    /// <summary>Returns the line with which a replica lost its primary, if that is its last word on it.</summary>
+    public static LogEvent? FindLastingLoss(LogFacts facts, int member)
+    {
+        var last = facts.By(member).LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.Reset
+            or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started or LogEventKind.Stopped);
+
+        // A replica that takes over reports the loss afterward.
+        return last?.Kind == LogEventKind.PrimaryLost && !IsPrimary(facts, member) ? last : null;
+    }
 
     /// <summary>Says which replicas are still refused by their primaries at the end; null if none is.</summary>
     public static string? DescribeRefused(LogFacts facts)

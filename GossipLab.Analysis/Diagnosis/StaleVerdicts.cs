@@ -23,7 +23,7 @@ internal static class StaleVerdicts
     public static IEnumerable<string> Describe(LogFacts facts, IReadOnlyList<AbsentMember> absent)
     {
         var stale = facts.AllOutages.Where(outage => absent.All(one => one.Member != outage.Member))
-            .Where(outage => IsStale(facts, outage));
+            .Where(outage => outage.First.Kind != LogEventKind.Unheard && IsStale(facts, outage));
         foreach (var same in stale.GroupBy(outage => HasRunLater(facts, outage)))
         {
             int[] listers = [.. same.SelectMany(outage => outage.Listers).Distinct().Order()];

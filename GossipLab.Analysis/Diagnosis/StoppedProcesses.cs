@@ -79,7 +79,8 @@ internal static class StoppedProcesses
         const string MayRun =
             "If its log was copied before that time or rotated after it, or if the process hangs, it did not stop.";
         var refusals = facts.Within(ends[0].From, ends.Max(end => end.To))
-            .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToHashSet();
+            .Where(found => found.Kind == LogEventKind.PrimaryRefused
+                && ends.Exists(end => ReplicationPeers.CanBeAbout(facts, found, end.Member))).ToHashSet();
         return refusals.Count == 0
             ? new LogEvidence($"No refused connection can be tied to it. {MayRun}", [])
             : facts.Cite("A replica is refused by its primary, so some process has ended. The line does not name it, "
@@ -93,7 +94,8 @@ internal static class StoppedProcesses
     // A restart shows that the process ended, but not when.
     private static IEnumerable<LogEvidence> FindEarlierHang(LogFacts facts, List<ProcessEnd> ends) =>
         from end in ends.Where(end => end is { Kind: EndKind.Restarted, Outage: not null }).Take(MaxCitedEnds)
-        where !facts.Log.Program.ReportsProbes && !facts.Within(end.From - InTurn, end.From).Any(OwnLines.IsClosed)
+        where !facts.Log.Program.ReportsProbes && !facts.Within(end.From - InTurn, end.From)
+            .Any(found => OwnLines.ClosesWith(facts, found, end.Member))
         select new LogEvidence($"No line shows that {facts.NameOf(end.Member)} had ended when it was first missed. It "
             + "may have hung, or its machine may have been away.", []);
 
@@ -150,7 +152,7 @@ internal static class StoppedProcesses
         var was = members.Length == 1 ? "was" : "were";
         var (kind, verb) = ends[0].Kind switch
         {
-            EndKind.Stopped when !ends.Exists(end => end.IsRefusing) =>
+            EndKind.Stopped when !ends.Exists(end => end.IsRefusing) || ends.Exists(end => end.IsByElimination) =>
                 (FaultKind.StoppedProcess, "probably stopped"),
             EndKind.Stopped => (FaultKind.StoppedProcess, "stopped"),
             EndKind.StoppedOrHung => (FaultKind.StoppedOrHung, "stopped or hung"),
@@ -279,14 +281,15 @@ internal static class StoppedProcesses
                 && (HasEnded(facts, outage, outages[outage.Member]) || lost.HasEndedWithoutLog(outage)))
             {
                 var endedAt = lost.FindEndOf(outage);
-                var isRefusing = outage.IsRefusing || endedAt is not null || RaftPort.During(facts, outage).Any()
+                var isRefusing = outage.IsRefusing || lost.IsIdentified(outage) || RaftPort.During(facts, outage).Any()
                     || RefusingPrimaries.FindRefusals(facts, outage.Member).Count > 0;
 
                 // Only a member's own probe shows whether a connection was accepted.
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
                     && LogCoverage.CoversProbe(facts, outage) && !LoneVerdicts.MayBeAcrossCut(facts, outage);
-                var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
-                if (isRefusing || !MayRunInSilence(facts, outage))
+                var isClosed = isRefusing || endedAt is not null;
+                var mayHang = !isClosed && (!showsHangs || IsSomebodyListening(facts, outage));
+                if (isClosed || !MayRunInSilence(facts, outage))
                 {
                     yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
                 }
@@ -476,8 +479,10 @@ internal static class StoppedProcesses
         var first = ends.Select(lost.FindFirstLoss).OfType<LogEvent>().ToHashSet();
         if (first.Count > 0 || ends.Exists(end => end.EndedAt is not null))
         {
-            yield return facts.Cite("A replication connection was closed or refused, as when a process ends.", found =>
-                first.Contains(found) || (OwnLines.IsClosed(found) && ends.Exists(end => end.EndedAt == found.At)));
+            var doubt = ends.Exists(end => end.IsByElimination) ? " Only its time ties it to this incident." : "";
+            yield return facts.Cite($"A replication connection was closed or refused, as when a process ends.{doubt}",
+                found => first.Contains(found)
+                    || ends.Exists(end => end.EndedAt == found.At && OwnLines.ClosesWith(facts, found, end.Member)));
         }
 
         bool IsInherited(LogEvent found) =>

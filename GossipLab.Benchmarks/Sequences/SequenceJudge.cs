@@ -53,6 +53,7 @@ internal sealed class SequenceJudge
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
         wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
+        wrong.AddRange(new InferenceJudge(Diagnosis, _faults, MemberOf).FindWrong());
         wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
         if (!_excerpt.IsComplete)
         {
@@ -85,6 +86,7 @@ internal sealed class SequenceJudge
         FaultKind.StoppedOrHung or FaultKind.MassRestart =>
             step is FaultAction.Kill or FaultAction.ShutDown or FaultAction.Remove or FaultAction.Freeze,
         FaultKind.Partition => step is FaultAction.Divide or FaultAction.DropIncoming or FaultAction.DropOutgoing,
+        FaultKind.FaultyLink => step is FaultAction.CutLink,
         _ => false,
     };
 
@@ -107,7 +109,7 @@ internal sealed class SequenceJudge
         }
 
         var faults = FaultsOf(cause);
-        var isCovered = cause.Kind == FaultKind.Partition
+        var isCovered = cause.Kind is FaultKind.Partition or FaultKind.FaultyLink
             || cause.Members.All(member => faults.Exists(fault => fault.Stops(MemberOf(member))));
         if ((faults.Count == 0 || !isCovered) && !IsExcused(cause))
         {
@@ -238,7 +240,14 @@ internal sealed class SequenceJudge
         var from = cause.Period.From - _notice;
         var to = (cause.Period.Until ?? _end) + Moment;
         return _faults.FindAll(fault => CanCause(fault.Step.Kind, cause.Kind) && fault.Overlaps(from, to)
-            && (fault.Step.IsCut ? AreOneSide(fault, members) : members.Any(fault.Stops)));
+            && Concerns(fault));
+
+        bool Concerns(PlayedFault fault) => fault.Step switch
+        {
+            { Kind: FaultAction.CutLink } => members.Order().SequenceEqual(fault.Step.Members.Order()),
+            { IsCut: true } => AreOneSide(fault, members),
+            _ => members.Any(fault.Stops),
+        };
     }
 
     // The members must be on one side. An answer from probes claims both sides, so it may leave out only members that

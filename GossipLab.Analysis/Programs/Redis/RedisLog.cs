@@ -143,6 +143,8 @@ internal static class RedisLog
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
             OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
             OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with { Read = ReadReplicaLost },
+            OfAuthor("Disconnecting timedout replica", LogEventKind.ReplicationDropped),
+            OfAuthor(" timeout: no data nor PING received", LogEventKind.ReplicationDropped),
             OfAuthor(" asks for synchronization", LogEventKind.ReplicaConnected) with { Read = ReadAddressBefore },
             OfAuthor("Trying a partial resynchronization", LogEventKind.ReplicationResumed) with { Read = ReadOffset },
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
@@ -297,8 +299,16 @@ internal static class RedisLog
 
     // The second connection of a full synchronization ends each time.
     private static LogMessage ReadReplicaLost(
-        LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
-        after.StartsWith("(rdbchannel)") ? message with { Kind = LogEventKind.ReplicaConnected } : message;
+        LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        if (after.StartsWith("(rdbchannel)"))
+        {
+            return message with { Kind = LogEventKind.ReplicaConnected };
+        }
+
+        var address = LogAddress.At(after);
+        return address.Contains(':') ? message with { Address = address } : message;
+    }
 
     // A node that has neither got nor made any change asks for the offset 1.
     private static LogMessage ReadOffset(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

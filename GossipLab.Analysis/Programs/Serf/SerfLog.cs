@@ -25,6 +25,7 @@ internal static class SerfLog
         [
             new("EventMemberFailed: ", LogEventKind.Failed) { IsOnce = true },
             new("EventMemberJoin: ", LogEventKind.Joined) { IsOnce = true },
+            new("EventMemberUpdate: ", LogEventKind.Updated),
             new("EventMemberLeave: ", LogEventKind.Left),
             new("EventMemberLeave (forced): ", LogEventKind.Left) { IsForced = true },
             new("attempting reconnect to ", LogEventKind.Reconnecting),

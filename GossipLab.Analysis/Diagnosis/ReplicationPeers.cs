@@ -1,0 +1,79 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Decides which member a line about a replication can be about. Such a line names the other end at most by its
+/// address, and with two faults the member that is missed next can be another one.
+/// </summary>
+internal static class ReplicationPeers
+{
+    private const int MaxTold = 3;
+
+    // A node writes why it drops a connection just before it writes that the connection is lost.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    // A replica names its primary before each attempt.
+    private static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns whether the author itself closed the lost connection, as it does after a timeout.</summary>
+    public static bool IsDropped(ClusterLog log, LogEvent loss) =>
+        loss.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
+        && EventIndex.Within(EventIndex.AsArray(log.ReplicationDrops), loss.At - Moment, loss.At)
+            .Any(drop => drop.Author == loss.Author);
+
+    /// <summary>Returns whether the address in a line is that of a member.</summary>
+    public static bool Names(LogFacts facts, LogEvent line, int member) =>
+        AddressIn(facts, line) is { } address && address == facts.AddressOfNode(member);
+
+    /// <summary>Returns whether a line can show the end of a member: it has no other reason or address.</summary>
+    public static bool CanBeAbout(LogFacts facts, LogEvent line, int member)
+    {
+        if (line.Author == member || IsDropped(facts.Log, line))
+        {
+            return false;
+        }
+
+        if (AddressIn(facts, line) is not { } address)
+        {
+            return true;
+        }
+
+        return facts.AddressOfNode(member) is { } own ? own == address : facts.NodeAt(address) is null;
+    }
+
+    /// <summary>Returns the address of a node, by its own log or by the lines about it; null if unknown.</summary>
+    public static string? FindAddress(LogFacts facts, int member)
+    {
+        if (RefusingPrimaries.FindAddress(facts, member) is { } own)
+        {
+            return own;
+        }
+
+        // After a restart, the address can be another.
+        var last = facts.About(member)
+            .LastOf(found => found.Kind == LogEventKind.Started || facts.Log.Labels.ContainsKey(found.Line));
+        var label = last is { } line ? facts.Log.Labels.GetValueOrDefault(line.Line) : null;
+        return label is not null && LogAddress.Port(label).Length > 0 ? label : null;
+    }
+
+    /// <summary>Returns a sentence for each replica that runs, and has not replicated since a timeout.</summary>
+    public static IEnumerable<string> DescribeTimeouts(LogFacts facts, EndState state) => facts.Authors
+        .Where(member => state.Absent.All(one => one.Member != member))
+        .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
+        .Where(loss => IsDropped(facts.Log, loss)).Take(MaxTold)
+        .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
+            + $"{LogTime.Write(loss.At)} after a timeout, and no line shows that it replicates again. If that primary "
+            + "runs, check the network between the two.");
+
+    private static string? AddressIn(LogFacts facts, LogEvent line)
+    {
+        var named = line.Kind switch
+        {
+            LogEventKind.ReplicaLost => line,
+            LogEventKind.PrimaryLost => facts.By(line.Author, line.At, line.At + Moment).FirstOf(IsAttempt),
+            _ => facts.By(line.Author, line.At - MaxAttempt, line.At).LastOf(IsAttempt),
+        };
+        return named is { Address: >= 0 } found ? facts.AddressOf(found) : null;
+
+        static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
+    }
+}
