@@ -274,7 +274,7 @@ public sealed record ClusterDiagnosis
         {
             remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts));
         }
-        else if (!facts.Log.IsFiltered)
+        else if (state.Absent.Count + causes.Count > 0 && !facts.Log.IsFiltered)
         {
             remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
         }

@@ -156,7 +156,7 @@ internal static class LogHealth
 
     private static string? FindOtherTrouble(LogFacts facts)
     {
-        if (HasWarnings(facts.Log))
+        if (HasWarnings(facts.Log) || facts.Log.ReplicationDrops.Count > 0)
         {
             var warnings = GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
                 : "No line shows a suspicion, but the logs have warnings that need attention.";

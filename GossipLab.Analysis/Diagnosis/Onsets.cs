@@ -14,6 +14,7 @@ internal static class Onsets
 
     // A suspicion that others confirm ends with a verdict within this time, up to some hundred members.
     private const int ProbesToVerdict = 10;
+    private const int Confirmations = 2;
 
     // A member that is cut off can accuse another before it is accused itself.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(5);
@@ -128,9 +129,20 @@ internal static class Onsets
             return from;
         }
 
-        var lasting = FindLastingSuspicion(facts, outage);
+        var lasting = facts.Log.IsFiltered && outage.IsOpen
+            ? FindLastAccusations(facts, outage) : FindLastingSuspicion(facts, outage);
         return facts.About(outage.Member, lasting > from ? lasting : from, outage.To).FirstOf(found =>
             (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found))?.At;
+    }
+
+    // A filter drops the line of a return, so each pause can hide one.
+    private static TimeSpan FindLastAccusations(LogFacts facts, LogOutage outage)
+    {
+        var accusations = facts.About(outage.Member, outage.From, outage.To)
+            .Where(found => (found.Kind == LogEventKind.Suspicion || found.IsFailure)
+                && found.IsSecondPool == outage.First.IsSecondPool);
+        var runs = LogFacts.Split(accusations, Noticing);
+        return runs.FindLast(run => run.Exists(found => found.IsFailure))?[0].At ?? outage.From;
     }
 
     // A member that runs can refute without a line. The others then stop to suspect it, and reach no verdict.
@@ -150,7 +162,8 @@ internal static class Onsets
 
         var hasRun = facts.By(outage.Member, outage.From, verdict.At).Any()
             && facts.Log.Members[outage.Member].Last > verdict.At;
-        var hasExpired = verdict.At - earlier[^1].At > ProbesToVerdict * facts.ProbeInterval;
+        var isUnconfirmed = verdict is { Kind: LogEventKind.DeclaredFailed, Number: < Confirmations };
+        var hasExpired = !isUnconfirmed && verdict.At - earlier[^1].At > ProbesToVerdict * facts.ProbeInterval;
         return hasRun || hasExpired ? last[0].At : outage.From;
     }
 

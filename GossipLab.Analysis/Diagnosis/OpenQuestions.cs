@@ -217,12 +217,15 @@ internal static class OpenQuestions
     private static LogEvent? FindPendingJoin(LogFacts facts)
     {
         var joins = facts.Joins.All;
-        var isPending = joins.Count > 0 && facts.Problems.Count == 0 && facts.AllOutages.Count == 0
+        var isPending = joins.Count > 0 && facts.Problems.TrueForAll(found => found.IsJoin) && facts.AllOutages.Count == 0
             && joins.TrueForAll(one => one is { IsFromStart: true, IsRepeated: false, IsAlone: true }
                 && one.Last.Kind == LogEventKind.ConnectionRefused && one.Last.Author == joins[0].Last.Author
                 && (facts.End - one.First.At).TotalSeconds < SecondsToRetry
-                && facts.Log.Members[one.Last.Subject].HasLog);
+                && HasLog(LogAddress.Host(facts.AddressOf(one.Last))));
         return isPending ? joins[0].First : null;
+
+        bool HasLog(string host) => facts.Authors
+            .Any(author => facts.Log.Members[author].Addresses.Select(LogAddress.Host).Contains(host));
     }
 
     private static string OfMember(LogFacts facts, int member)

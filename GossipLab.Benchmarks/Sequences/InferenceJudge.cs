@@ -34,10 +34,13 @@ internal sealed class InferenceJudge(ClusterDiagnosis diagnosis, List<PlayedFaul
 
     private static int NumberOf(Group digits) => int.Parse(digits.Value, CultureInfo.InvariantCulture);
 
-    private bool IsFrozenCalledStopped(LikelyCause incident) => Stopped.IsMatch(incident.Title)
-        && incident.Members.Select(memberOf).Any(member =>
-            faults.FindLast(fault => fault.Stops(member)) is { Step.Kind: FaultAction.Freeze, Until: null }
-            && incident.Period.Until is null);
+    // The claim is about the last time that the incident names.
+    private bool IsFrozenCalledStopped(LikelyCause incident)
+    {
+        var at = incident.Period.Until ?? incident.Period.LastSeen ?? diagnosis.State?.At;
+        return Stopped.IsMatch(incident.Title) && incident.Members.Select(memberOf).Any(member =>
+            faults.FindLast(fault => fault.Stops(member) && fault.Step.At <= at)?.Step.Kind == FaultAction.Freeze);
+    }
 
     // Any cut can get a member listed as failed.
     private bool IsCountedTooOften(LikelyCause incident)

@@ -61,6 +61,19 @@ public sealed class WeakEvidenceTests
     }
 
     [Fact]
+    public void A_filter_can_hide_a_return_so_only_the_last_accusations_date_a_failure()
+    {
+        const string Earlier = "2026-12-30T10:28:35.000Z [INFO]  agent.server.serf.lan: serf: EventMemberFailed: s3\n";
+        var lines = Read($"sequences/{Kill}").Split('\n')
+            .Where(line => Regex.IsMatch(line, @"^==> \w+ <==|(?i)10:28:[345].*fail"));
+
+        var diagnosis = Diagnose(Regex.Replace(string.Join('\n', lines), @"==> (c\d|s1) <==\n", $"$0{Earlier}"));
+
+        Assert.Contains("may be filtered", diagnosis.State?.Text);
+        Assert.DoesNotContain("10:28:33", diagnosis.State?.Text);
+    }
+
+    [Fact]
     public void A_server_that_is_killed_after_its_restart_counts_toward_a_lost_quorum() =>
         Assert.True(Of(Kill).State?.HasLostQuorum);
 
