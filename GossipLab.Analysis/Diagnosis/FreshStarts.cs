@@ -31,7 +31,7 @@ internal sealed class FreshStarts
         _signs = new EventIndex(log with { Events = [.. signs.OrderBy(found => found.At)] }, found => found.Subject);
     }
 
-    /// <summary>Returns whether the suspicions of an outage ended with a start, well before a time.</summary>
-    public bool HasEnded(LogOutage outage, TimeSpan now) => !outage.IsFailed && now - outage.To > MaxProbe
-        && _signs.Of(outage.Member, outage.To - MaxProbe, now - MaxProbe).Any();
+    /// <summary>Returns the start that ended the suspicions of an outage well before a time; null if none.</summary>
+    public TimeSpan? FindEndOf(LogOutage outage, TimeSpan now) => outage.IsFailed || now - outage.To <= MaxProbe
+        ? null : _signs.Of(outage.Member, outage.To - MaxProbe, now - MaxProbe).FirstOrNull()?.At;
 }

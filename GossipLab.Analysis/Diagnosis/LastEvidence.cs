@@ -69,6 +69,12 @@ internal static class LastEvidence
         }
     }
 
+    /// <summary>Says why a suspicion that may last rules out health; null if there is none.</summary>
+    public static string? DescribeSuspicion(LogFacts facts) => FindSuspicions(facts, [])
+        .Select(found => $"{facts.NameOf(found.Author)} missed {facts.NameOf(found.Subject)} at "
+            + $"{LogTime.Write(found.At)}, and no majority has agreed. If both run, check the network between the two.")
+        .FirstOrDefault();
+
     /// <summary>Returns the reservations for verdicts that a fault of their authors can explain.</summary>
     public static IEnumerable<string> DescribeDoubts(
         LogFacts facts, List<AbsentMember> absent, List<AbsentMember> listed)

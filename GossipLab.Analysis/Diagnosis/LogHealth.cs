@@ -70,6 +70,11 @@ internal static class LogHealth
             return doubt;
         }
 
+        if (LastEvidence.DescribeSuspicion(facts) is { } suspicion)
+        {
+            return suspicion;
+        }
+
         if (DescribeEmpty(facts) is { } empty)
         {
             return $"No fault was found, but {empty}. Use logs that begin with the start.";
@@ -138,8 +143,9 @@ internal static class LogHealth
         };
     }
 
-    /// <summary>Returns whether logs have warnings that are no events and not known to be harmless.</summary>
-    public static bool HasWarnings(ClusterLog log) => log.UnknownWarnings is not null
+    /// <summary>Returns whether logs have warnings that are not among the events or known to be harmless.</summary>
+    public static bool HasWarnings(ClusterLog log) =>
+        log.UnknownWarnings is not null || log.ReplicationDrops.Count > 0
         || log.Messages.Any(seen => !seen.Note.IsHarmless && seen.Unused > 0 && !IsOfStart(seen.Note));
 
     /// <summary>Returns whether the level of the logs hides failed probes.</summary>
@@ -156,7 +162,7 @@ internal static class LogHealth
 
     private static string? FindOtherTrouble(LogFacts facts)
     {
-        if (HasWarnings(facts.Log) || facts.Log.ReplicationDrops.Count > 0)
+        if (HasWarnings(facts.Log))
         {
             var warnings = GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
                 : "No line shows a suspicion, but the logs have warnings that need attention.";

@@ -104,7 +104,7 @@ public sealed class LogOutage
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
                     if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors)
-                        || freshStarts.HasEnded(current, found.At))
+                        || current.TryEndByStart(freshStarts, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
                         current = new LogOutage(found) { _earlier = earlier };
@@ -232,6 +232,17 @@ public sealed class LogOutage
 
         OwnSideReturn = End;
         ReturnedAt = meeting;
+        return true;
+    }
+
+    private bool TryEndByStart(FreshStarts starts, TimeSpan now)
+    {
+        if (starts.FindEndOf(this, now) is not { } start)
+        {
+            return false;
+        }
+
+        ReturnedAt = start > To ? start : To;
         return true;
     }
 

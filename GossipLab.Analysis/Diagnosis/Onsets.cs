@@ -22,6 +22,9 @@ internal static class Onsets
     // A replica that has lost its primary tries it again within a second.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
+    // The sides of a cut accuse each other more often than this.
+    private static readonly TimeSpan MaxPauseOfCut = TimeSpan.FromSeconds(20);
+
     // A member that leaves goes on for some seconds before it writes that it ends.
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(30);
 
@@ -190,6 +193,14 @@ internal static class Onsets
             && served.At < own.Min(outage => outage.From) - Noticing)
         {
             return cause.Problems.FirstOf(found => found.At > served.At + Noticing)?.At ?? from;
+        }
+
+        // Accusations that ended long before the members were missed belong to an earlier fault.
+        if (cause.Kind == FaultKind.Partition && facts.Log.Program.ReportsProbes)
+        {
+            var missed = own.Min(outage => outage.From);
+            var earlier = cause.Problems.Where(found => found.At <= missed);
+            return LogFacts.Split(earlier, MaxPauseOfCut) is [_, .., var last] && last[0].At > from ? last[0].At : from;
         }
 
         var onset = cause.Kind switch

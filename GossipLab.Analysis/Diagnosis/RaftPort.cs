@@ -238,6 +238,11 @@ internal static class RaftPort
             .Any(found => found is { Kind: LogEventKind.Started, IsLateStart: false } && found.At > join.At);
     }
 
-    private static IEnumerable<LogEvent> AfterLog(LogFacts facts, int member) =>
-        RefusalsOf(facts, member).Where(found => !(found.At <= facts.Log.Members[member].Last));
+    // New tags show that it ran, also if its log is missing.
+    private static IEnumerable<LogEvent> AfterLog(LogFacts facts, int member)
+    {
+        var updated = facts.Log.Updates.LastOf(found => found.Subject == member)?.At;
+        return RefusalsOf(facts, member)
+            .Where(found => !(found.At <= facts.Log.Members[member].Last) && !(found.At <= updated));
+    }
 }

@@ -73,6 +73,29 @@ public sealed class WeakEvidenceTests
         Assert.DoesNotContain("10:28:33", diagnosis.State?.Text);
     }
 
+    [Theory]
+    [InlineData("consul-tails-of-a-kill-soon-after-a-restart", "10:41:46")]
+    [InlineData("consul-leader-sees-a-restart-and-a-kill", "10:41:47")]
+    public void New_tags_of_a_member_end_what_was_reported_before(string log, string earlier)
+    {
+        var state = Of(log).State?.Text;
+
+        Assert.Contains("is down (noticed at 10:41:5", state);
+        Assert.DoesNotContain($"(since {earlier}", state);
+    }
+
+    [Fact]
+    public void A_partition_is_not_dated_by_the_accusation_of_a_member_that_had_ended_long_before()
+    {
+        var causes = Of("consul-tails-of-a-cut-long-after-a-kill").Causes;
+
+        Assert.Contains("10:43:", $"{Assert.Single(causes, cause => cause.Kind == FaultKind.Partition).Period.Start}");
+    }
+
+    [Fact]
+    public void A_suspicion_that_may_last_rules_out_health() =>
+        Assert.StartsWith("n6 missed n2 at 10:41:29", Of("valkey-cut-link").Summary);
+
     [Fact]
     public void A_server_that_is_killed_after_its_restart_counts_toward_a_lost_quorum() =>
         Assert.True(Of(Kill).State?.HasLostQuorum);
