@@ -217,7 +217,8 @@ internal static class OpenQuestions
     private static LogEvent? FindPendingJoin(LogFacts facts)
     {
         var joins = facts.Joins.All;
-        var isPending = joins.Count > 0 && facts.Problems.TrueForAll(found => found.IsJoin) && facts.AllOutages.Count == 0
+        var isPending = joins.Count > 0 && facts.Problems.TrueForAll(found => found.IsJoin)
+            && facts.AllOutages.Count == 0
             && joins.TrueForAll(one => one is { IsFromStart: true, IsRepeated: false, IsAlone: true }
                 && one.Last.Kind == LogEventKind.ConnectionRefused && one.Last.Author == joins[0].Last.Author
                 && (facts.End - one.First.At).TotalSeconds < SecondsToRetry

@@ -155,7 +155,7 @@ internal static class OwnLines
         return isLate ? stop : null;
     }
 
-    /// <summary>Returns whether a line can report that a member, at the other end of a replication, has ended.</summary>
+    /// <summary>Returns whether a line can report the end of a member at the other end of a replication.</summary>
     public static bool ClosesWith(LogFacts facts, LogEvent found, int member) =>
         found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost
         && ReplicationPeers.CanBeAbout(facts, found, member);

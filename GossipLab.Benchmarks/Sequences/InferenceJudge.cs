@@ -84,7 +84,11 @@ internal sealed class InferenceJudge(ClusterDiagnosis diagnosis, List<PlayedFaul
                 since = TimeSpan.FromDays(since.Days) + time;
             }
 
-            if (WasBackAfter(memberOf(absent.Member), since))
+            // A leave gets no verdict. If the logs lack it, the listing is rightly dated by the fault before.
+            var isOfEarlierFault = absent.Kind == Absence.ListedAsFailed && diagnosis.Log.Events
+                .All(found => found.Kind != LogEventKind.Left || found.Subject != absent.Member)
+                && faults.FindLast(fault => fault.Stops(memberOf(absent.Member)))?.Step.Kind == FaultAction.Remove;
+            if (!isOfEarlierFault && WasBackAfter(memberOf(absent.Member), since))
             {
                 yield return $"was back after {LogTime.Write(since)}: {name} is {absent.Kind}";
             }

@@ -36,6 +36,15 @@ public sealed class SequenceJudgeTests : IDisposable
     }
 
     [Fact]
+    public void The_judge_rejects_a_start_after_which_the_member_was_back()
+    {
+        Judge("consul-tails-of-a-kill-soon-after-a-restart", hour: 10,
+            [("Kill", [5], 41, 44), ("Start", [5], 41, 46), ("Kill", [5], 41, 59), ("End", [], 42, 1)], day: 30);
+
+        Assert.Contains("until-3 | was back after 10:41:55: n6 is Down", $"{_output}");
+    }
+
+    [Fact]
     public void The_judge_rejects_a_time_before_the_fault()
     {
         Judge("consul-frozen-before-the-healing", hour: 11,
@@ -86,7 +95,8 @@ public sealed class SequenceJudgeTests : IDisposable
         [("Divide", side, 40, 48), ("Freeze", [frozen], 41, 15), ("Heal", [], 41, 41), ("End", [], 42, 30)]);
 
     // All lines count as written after the last fault, so that only the last excerpts have any.
-    private bool Judge(string recording, int hour, (string Kind, int[] Members, int Minute, int Second)[] played)
+    private bool Judge(
+        string recording, int hour, (string Kind, int[] Members, int Minute, int Second)[] played, int day = 29)
     {
         var folder = _folder.CreateSubdirectory("consul-5").FullName;
         var logs = PartsOf($"sequences/{recording}").Select(part => part.Split('\n')[1..]).ToList();
@@ -99,7 +109,7 @@ public sealed class SequenceJudgeTests : IDisposable
         {
             Kind = kind,
             Members = members,
-            At = new DateTime(2026, 12, 29, hour, minute, second, DateTimeKind.Utc) - DateTime.MinValue,
+            At = new DateTime(2026, 12, day, hour, minute, second, DateTimeKind.Utc) - DateTime.MinValue,
             Lines = logs.Select(lines => kind == "End" ? lines.Length : 0),
         };
 
