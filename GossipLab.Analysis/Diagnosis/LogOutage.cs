@@ -94,6 +94,7 @@ public sealed class LogOutage
         var latest = new LogOutage?[2 * log.Members.Count]; // For each pool.
         var connections = new LogEvent?[latest.Length];
         var outages = new List<LogOutage>();
+        var freshStarts = new FreshStarts(log);
         foreach (var found in log.Events)
         {
             var pool = found.IsSecondPool ? log.Members.Count : 0;
@@ -102,7 +103,8 @@ public sealed class LogOutage
             {
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
-                    if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors))
+                    if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors)
+                        || current.TryEndByStart(freshStarts, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
                         current = new LogOutage(found) { _earlier = earlier };
@@ -230,6 +232,17 @@ public sealed class LogOutage
 
         OwnSideReturn = End;
         ReturnedAt = meeting;
+        return true;
+    }
+
+    private bool TryEndByStart(FreshStarts starts, TimeSpan now)
+    {
+        if (starts.FindEndOf(this, now) is not { } start)
+        {
+            return false;
+        }
+
+        ReturnedAt = start > To ? start : To;
         return true;
     }
 

@@ -12,11 +12,18 @@ internal static class Onsets
     // Somebody probes a member about once per probe interval.
     private const int ProbesOfPause = 7;
 
+    // A suspicion that others confirm ends with a verdict within this time, up to some hundred members.
+    private const int ProbesToVerdict = 10;
+    private const int Confirmations = 2;
+
     // A member that is cut off can accuse another before it is accused itself.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(5);
 
     // A replica that has lost its primary tries it again within a second.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // The sides of a cut accuse each other more often than this.
+    private static readonly TimeSpan MaxPauseOfCut = TimeSpan.FromSeconds(20);
 
     // A member that leaves goes on for some seconds before it writes that it ends.
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(30);
@@ -125,24 +132,42 @@ internal static class Onsets
             return from;
         }
 
-        var lasting = FindLastingSuspicion(facts, outage);
+        var lasting = facts.Log.IsFiltered && outage.IsOpen
+            ? FindLastAccusations(facts, outage) : FindLastingSuspicion(facts, outage);
         return facts.About(outage.Member, lasting > from ? lasting : from, outage.To).FirstOf(found =>
             (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found))?.At;
+    }
+
+    // A filter drops the line of a return, so each pause can hide one.
+    private static TimeSpan FindLastAccusations(LogFacts facts, LogOutage outage)
+    {
+        var accusations = facts.About(outage.Member, outage.From, outage.To)
+            .Where(found => (found.Kind == LogEventKind.Suspicion || found.IsFailure)
+                && found.IsSecondPool == outage.First.IsSecondPool);
+        var runs = LogFacts.Split(accusations, Noticing);
+        return runs.FindLast(run => run.Exists(found => found.IsFailure))?[0].At ?? outage.From;
     }
 
     // A member that runs can refute without a line. The others then stop to suspect it, and reach no verdict.
     private static TimeSpan FindLastingSuspicion(LogFacts facts, LogOutage outage)
     {
-        if (outage.FirstFailure is not { IsSecondPool: false } verdict
-            || !(facts.Log.Members[outage.Member].Last > verdict.At))
+        if (outage.FirstFailure is not { IsSecondPool: false } verdict)
         {
             return outage.From;
         }
 
         var suspicions = facts.About(outage.Member, outage.From, verdict.At)
             .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false });
-        return LogFacts.Split(suspicions, ProbesOfPause * facts.ProbeInterval) is [_, .., var last]
-            && facts.By(outage.Member, outage.From, verdict.At).Any() ? last[0].At : outage.From;
+        if (LogFacts.Split(suspicions, ProbesOfPause * facts.ProbeInterval) is not [.., var earlier, var last])
+        {
+            return outage.From;
+        }
+
+        var hasRun = facts.By(outage.Member, outage.From, verdict.At).Any()
+            && facts.Log.Members[outage.Member].Last > verdict.At;
+        var isUnconfirmed = verdict is { Kind: LogEventKind.DeclaredFailed, Number: < Confirmations };
+        var hasExpired = !isUnconfirmed && verdict.At - earlier[^1].At > ProbesToVerdict * facts.ProbeInterval;
+        return hasRun || hasExpired ? last[0].At : outage.From;
     }
 
     private static TimeSpan StartOf(LogFacts facts, LikelyCause cause)
@@ -168,6 +193,14 @@ internal static class Onsets
             && served.At < own.Min(outage => outage.From) - Noticing)
         {
             return cause.Problems.FirstOf(found => found.At > served.At + Noticing)?.At ?? from;
+        }
+
+        // Accusations that ended long before the members were missed belong to an earlier fault.
+        if (cause.Kind == FaultKind.Partition && facts.Log.Program.ReportsProbes)
+        {
+            var missed = own.Min(outage => outage.From);
+            var earlier = cause.Problems.Where(found => found.At <= missed);
+            return LogFacts.Split(earlier, MaxPauseOfCut) is [_, .., var last] && last[0].At > from ? last[0].At : from;
         }
 
         var onset = cause.Kind switch
@@ -203,7 +236,8 @@ internal static class Onsets
 
         return cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
             && cause.Downtimes.Any(down => down.Restart > from + Moment)
-            && !facts.Within(from - Moment, from + Moment).Any(found => found.Kind == LogEventKind.PrimaryRefused
+            && !facts.Within(from - Moment, from + Moment).Any(found =>
+                (found.Kind == LogEventKind.PrimaryRefused && CanBeAbout(facts, found, cause))
                 || (found.Kind == LogEventKind.ConnectionRefused && cause.Members.Contains(found.Subject)));
     }
 
@@ -224,9 +258,13 @@ internal static class Onsets
     // A connection also ends after a timeout. Then the next attempt is not refused.
     private static bool IsClosedAt(LogFacts facts, LikelyCause cause, TimeSpan at) =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
-        && facts.Within(at, at).Any(found => found.Kind == LogEventKind.ReplicaLost
+        && facts.Within(at, at).Where(found => CanBeAbout(facts, found, cause)).Any(found =>
+            found.Kind == LogEventKind.ReplicaLost
             || (found.Kind == LogEventKind.PrimaryLost
                 && facts.Next(found.Author, LogEventKind.PrimaryRefused, at)?.At - at <= Moment));
+
+    private static bool CanBeAbout(LogFacts facts, LogEvent found, LikelyCause cause) =>
+        cause.Members.Any(member => ReplicationPeers.CanBeAbout(facts, found, member));
 
     // A leave is reported only when it has spread. A log that begins late can lack one.
     private static bool IsOwnEnd(LogFacts facts, LogEvent found)
