@@ -143,7 +143,7 @@ public sealed class CounterfactualSearch
     {
         if (graph?.Trials is { } trials)
         {
-            return ChangeCandidates.InOrder(inquiry.Scenario, trials, MaxCandidates);
+            return ChangeCandidates.InOrder(inquiry.Scenario, trials.Select(Widen), MaxCandidates);
         }
 
         var removals = (graph?.Nodes ?? []).Select(node => node.Removal)
@@ -152,7 +152,9 @@ public sealed class CounterfactualSearch
         var rules = (graph?.Nodes ?? []).OrderBy(node => node.Depth).Select(node => node.Rule).OfType<Rule>();
         var settings = SettingChanges.Of(
             inquiry.Question, rules.Concat(ValueObstacles(inquiry)), inquiry.Scenario.Node);
-        return ChangeCandidates.Of(inquiry.Scenario, removals, settings, MaxCandidates);
+        return ChangeCandidates.Of(inquiry.Scenario, removals.Select(Widen), settings, MaxCandidates);
+
+        RunChange Widen(RunChange change) => RepeatedFaults.Widen(change, inquiry.Record.Commands);
     }
 
     // An explanation shows how a node got its value. These rules kept other values from it.

@@ -120,6 +120,7 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         _summary.Add(isNewest ? DescribeMainReason(state, epoch, isEarly)
             : $"{_node} is still in epoch {Number(state.Epoch)}, while epoch {Number(census.Epoch)} has begun "
                 + "elsewhere");
+        AddSide();
         AddStalls(epoch, isEarly);
         AddChanges(epoch, isNewest);
         if (isNewest)
@@ -158,6 +159,13 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
             return verdict;
         }
 
+        // Across a partition, the biases of the whole epoch do not explain the estimate of one side.
+        if (FindSide() is var side && side.Count < census.Running)
+        {
+            return $"{verdict}; a partition lets {_node} mix only with its own side, which has {Number(side.Count)} of "
+                + $"the {Number(census.Running)} running nodes";
+        }
+
         // Values are always missing from an epoch that has just begun.
         var main = biases.MaxBy(bias => sign * bias.Shift);
         var isStarting = isEarly && IsEntering && main?.Source == BiasSource.MissingNode;
@@ -169,6 +177,31 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         var age = Amount(Math.Round((inquiry.At - epoch.BeganAt).TotalSeconds, 2));
         return isEarly ? $"the nodes began from their own values only {age} s ago, and have not mixed them yet"
             : $"{verdict}, mainly because the values of the nodes are not fully mixed";
+    }
+
+    // The running nodes that no partition separates from the node, and the node itself.
+    private List<NodeId> FindSide() =>
+    [
+        .. Nodes.Where(node => census.StateOf(node) is not null && inquiry.Cluster.Network.Partitions.All(
+            partition => partition.Side.Contains(node.Index) == partition.Side.Contains(_node.Index))),
+    ];
+
+    private void AddSide()
+    {
+        var side = FindSide();
+        if (side.Count == census.Running)
+        {
+            return;
+        }
+
+        if (census.Function == AggregateFunction.Average)
+        {
+            var mean = side.Average(node => (double)census.StateOf(node).GetValueOrDefault().Input);
+            _contributions.Add($"the own values on the side of {_node} have the mean {Amount(mean)}");
+        }
+
+        AddCommands(Outages.Of(inquiry.Record.Commands, graph.MachineFaultHistory)
+            .Where(outage => outage.Machine is null && outage.Covers(inquiry.At)).Select(outage => outage.Command));
     }
 
     // In the first rounds, the stall of another node has hardly had an effect.

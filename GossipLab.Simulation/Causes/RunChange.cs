@@ -23,6 +23,9 @@ public sealed record RunChange(string Text)
     /// <summary>New settings of the network; null to keep those of the scenario.</summary>
     public NetworkOptions? Network { get; init; }
 
+    /// <summary>The descriptions of the changes that this one joins; empty for a single one.</summary>
+    internal IReadOnlyList<string> Parts { get; init; } = [];
+
     /// <summary>Whether the nodes or the network have other settings from the start.</summary>
     internal bool ChangesSettings => Node is not null || Network is not null;
 
@@ -48,6 +51,9 @@ public sealed record RunChange(string Text)
     /// Whether a branch can apply the change: it consists of commands only and begins after time zero.
     /// </summary>
     public bool FitsBranch => !ChangesSettings && From > Instant.Zero;
+
+    /// <summary>Returns whether this is another change, or joins it with further steps of the same fault.</summary>
+    public bool Includes(RunChange? other) => other is not null && (Text == other.Text || Parts.Contains(other.Text));
 
     /// <summary>Returns the scenario with this change applied.</summary>
     /// <param name="scenario">Scenario of the original run.</param>

@@ -115,7 +115,7 @@ internal static class FaultText
         $"Enter a number from {least} to {most} {unit}.";
 
     public static string PartitionStands(string name, IEnumerable<NodeId> side) =>
-        $"{name} cuts off {CommandText.Ranges(side)}";
+        $"{name} separates {CommandText.Ranges(side)} from the rest";
 
     public static string LinksChanged(int count) =>
         count == 1 ? "1 link changed" : $"{count} links changed";

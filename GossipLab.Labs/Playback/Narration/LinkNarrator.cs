@@ -166,8 +166,9 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
             { IsSplit: true, GroupSizes: var sizes } => Plain("split",
                 $"There are {Quantity.Of(sizes.Count)} groups{SizesOf(sizes)}{unlinked}.",
                 $"{apart} link connects them."),
-            { StalePeers: [var peer] } => Plain("stale", $"{views} {peer}, which has stopped.", network),
-            { StalePeers.Count: > 1 and var count } =>
+            { StalePeers: [var peer] } when AwakeNodeListsStopped() =>
+                Plain("stale", $"{views} {peer}, which has stopped.", network),
+            { StalePeers.Count: > 1 and var count } when AwakeNodeListsStopped() =>
                 Plain("stale", $"{Quantity.Of(count)} nodes that have stopped are still listed.", network),
             { Entries: 0 } => Plain("empty", "No node has a link.", network),
             { Isolated: [var alone] } => Plain("isolated", $"{alone} has no link.", network),
@@ -177,6 +178,11 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
                 isPartitioned ? "A partition blocks some of their links." : "Their links connect them all."),
         };
     }
+
+    // A paused node keeps its entries for any time, which would hide everything else.
+    private bool AwakeNodeListsStopped() => run.ViewLinks is { } census
+        && Enumerable.Range(0, run.NodeCount).Select(index => new NodeId(index)).Any(node =>
+            run.ProcessOf(node) != ProcessState.Paused && census.Of(node).Any(link => !census.IsRunning(link.Peer)));
 
     private bool IsPartitioned()
     {

@@ -144,6 +144,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
 
     private bool IsGossiped => !_scenario.Node.MembershipKind.HandlesWritesWith(_scenario.Node);
 
+    /// <summary>The census behind <see cref="Links"/>.</summary>
+    internal LinkCensus? ViewLinks => Cluster.ViewLinks;
+
     private SimulatedCluster Cluster => _history().Cluster;
 
     /// <inheritdoc/>

@@ -1,7 +1,7 @@
 import { Fate } from '/js/stage/frame-format.mjs';
 import { layOut } from '/js/stage/layouts.mjs';
 import { linkBetween, pointOn, shareBeforePartition } from '/js/stage/links.mjs';
-import { buildPartitions, withPartitions } from '/js/stage/partitions.mjs';
+import { buildPartitions, seenFrom, withPartitions } from '/js/stage/partitions.mjs';
 import { endOf } from '/js/stage/tree-painter.mjs';
 import { equal, isTrue } from './check.mjs';
 
@@ -176,4 +176,10 @@ export function The_line_of_a_healed_partition_fades_out_only_in_the_layout_that
   const other = buildPartitions(shapes, healed, layOut('auto', 16, Phone, null), 1);
 
   equal([same.length, other.length], [1, 0]);
+}
+
+export function In_a_broadcast_the_side_of_the_sender_is_never_the_one_that_is_cut_off() {
+  const scene = { n: 5, partitions: [{ name: 'p', side: [0, 1] }] };
+  const sides = [0, 3, -1].map(sender => `${seenFrom(scene, sender).partitions[0].side}`);
+  isTrue(sides.join(' ') === '2,3,4 0,1 0,1', sides.join(' '));
 }

@@ -401,6 +401,20 @@ public sealed class BroadcastAnswerTests
         Assert.DoesNotContain("kill", summary);
     }
 
+    [Fact]
+    public void The_steps_of_a_slider_are_removed_together_but_not_with_an_earlier_loss()
+    {
+        var earlier = Of(2, 1, "payload.kind=flood").Then(0.2, LossOf(50)).Then(0.4, LossOf(0));
+        var scenario = new uint[] { 98, 99, 100 }.Aggregate(earlier, (run, percent) => run.Then(1, LossOf(percent)))
+            .Then(2, new SetValue(N(0), 1));
+
+        var (inquiry, graph) = Ask(scenario, 1, 4);
+
+        var change = Assert.Single(new CounterfactualSearch(inquiry, graph).Candidates);
+        Assert.EndsWith("at 1.0 s and 2 earlier steps of that fault", Assert.Single(FlipsOf(inquiry, graph)));
+        Assert.Contains(graph.Nodes, cause => change.Includes(cause.Removal));
+    }
+
     private static SetNetwork LossOf(uint percent) => new(Ratio.Percent(percent), Latency: null);
 
     private static bool IsSaid(string line, string words) => line.Contains(words, StringComparison.OrdinalIgnoreCase);

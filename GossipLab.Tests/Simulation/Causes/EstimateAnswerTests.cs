@@ -43,6 +43,16 @@ public sealed class EstimateAnswerTests
     }
 
     [Fact]
+    public void In_a_partition_the_own_side_is_the_reason_and_not_what_was_lost()
+    {
+        var answer = Ask(PushSum.Then(0.1, Halves), 12, 55);
+
+        Assert.Equal("the estimate is too high; a partition lets n12 mix only with its own side, which has 8 of the 16 "
+            + "running nodes", answer.First);
+        Assert.StartsWith("the own values on the side of n12 have the mean 58.75", answer.Details);
+    }
+
+    [Fact]
     public void The_first_answer_is_the_main_reason_alone()
     {
         var late = Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0)));

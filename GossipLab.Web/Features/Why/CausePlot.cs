@@ -138,7 +138,7 @@ internal sealed class CausePlot
         {
             var width = IsNarrow ? NarrowBoxWidth : BoxWidth;
             var needsTrial = _graph.NeedsTrial(node);
-            var isConfirmed = _results.Any(result => result.Flips && result.Change.Text == node.Removal?.Text);
+            var isConfirmed = _results.Any(result => result.Flips && result.Change.Includes(node.Removal));
             var verdict = isConfirmed ? WhyText.Confirmed : WhyText.Unconfirmed;
             box = new PlotBox(node.Id, MarkOf(node), text)
             {

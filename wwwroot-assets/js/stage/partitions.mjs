@@ -65,6 +65,20 @@ export function buildPartitions(old, scene, layout, wallMs) {
 }
 
 /**
+ * Returns a scene in which no named side of a partition has a node. In a broadcast, "cut off" means from the sender.
+ * @param {import('./scene.mjs').Scene} scene
+ * @param {number} sender -1 for none
+ * @returns {import('./scene.mjs').Scene}
+ */
+export function seenFrom(scene, sender) {
+  if (scene.n > MaxNodes) return scene;
+  const restOf = side => [...Array(scene.n).keys()].filter(node => !side.includes(node));
+  const partitions = scene.partitions
+    .map(({ name, side }) => ({ name, side: side.includes(sender) ? restOf(side) : side }));
+  return { ...scene, partitions };
+}
+
+/**
  * Returns the layout in which links go around the partitions, and stopped messages end at them.
  * @param {import('./layouts.mjs').Layout} layout
  * @param {PartitionShape[]} partitions

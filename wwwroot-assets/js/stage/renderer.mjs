@@ -22,7 +22,7 @@ import { drawRulers } from './rulers.mjs';
 import { drawStreaks } from './streak-painter.mjs';
 import { divideStage, layOutTiles, withTiles } from './tile-layout.mjs';
 import { drawTree } from './tree-painter.mjs';
-import { arePartitionsMoving, buildPartitions, drawGroupLetters, withPartitions } from './partitions.mjs';
+import { arePartitionsMoving, buildPartitions, drawGroupLetters, seenFrom, withPartitions } from './partitions.mjs';
 import { drawGridOutlines } from './grid-overlay.mjs';
 import { drawViewLinks } from './view-links.mjs';
 
@@ -188,7 +188,8 @@ export class Renderer {
     } else if (!mayMove || !(places.bands || this.#hasViewLinks)) {
       this.#move = null;
     }
-    picture.partitions = buildPartitions(picture.partitions, cluster.scene, places, picture.wallMs);
+    const sender = cluster.scene.isBroadcast ? cluster.broadcast.nodes.findIndex(node => node?.row === 0) : -1;
+    picture.partitions = buildPartitions(picture.partitions, seenFrom(cluster.scene, sender), places, picture.wallMs);
     this.#target = withPartitions(places, picture.partitions);
     picture.layout = this.#target;
   }

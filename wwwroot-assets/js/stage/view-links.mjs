@@ -17,6 +17,8 @@ const Looks = {
 };
 /** The share of its color that a faint link keeps beside those of a selected node. */
 const BesideSelected = 0.5;
+/** A thin gray line needs more of its color on a dark ground. */
+const MinShareInDark = 0.9;
 
 /**
  * @param {import('./cluster-state.mjs').ClusterState} cluster
@@ -62,8 +64,9 @@ export function drawViewLinks(ctx, picture) {
   const between = (from, to, end) =>
     linkBetween(layout, from, to, radiusOf(picture, end) - layout.r, bendOfNeighbors(layout, from, to));
   for (const [mark, { color, share, width, dash }] of Object.entries(Looks)) {
+    const full = palette.isDark ? Math.max(MinShareInDark, share) : share;
     // An opaque blend, because a translucent line would show through its arrowhead.
-    const blend = `rgb(${palette.over(color, hasSelected && mark === 'view-link' ? share * BesideSelected : share)})`;
+    const blend = `rgb(${palette.over(color, hasSelected && mark === 'view-link' ? full * BesideSelected : full)})`;
     ctx.strokeStyle = blend;
     ctx.fillStyle = blend;
     for (const { from, to, hasHead } of lines.filter(line => line.mark === mark)) {

@@ -51,6 +51,21 @@ public sealed class PartialViewCaptionTests
         Assert.StartsWith("There are 2 groups", captions.Sentence.Text);
     }
 
+    [Fact]
+    public void The_entry_of_a_paused_node_for_a_killed_one_does_not_hold_the_caption()
+    {
+        var scenario = KeyVisits.With("hyparview") with
+        {
+            Commands = [AtSecond(5, new PauseNode(N(3), null)), AtSecond(6, new KillNode(N(4)))],
+        };
+        var run = new LabRun(scenario);
+
+        run.RunWhile(Instant.FromMilliseconds(10_000), static () => true);
+
+        Assert.Equal(1, run.Narration.Links?.StaleEntries);
+        Assert.EndsWith("Their links connect them all.", run.Narrator.Describe().Sentence.Text);
+    }
+
     private static string LastCaptionOf(int seconds, params TimedCommand[] commands)
     {
         var scenario = KeyVisits.With("cyclon") with { Commands = commands };
