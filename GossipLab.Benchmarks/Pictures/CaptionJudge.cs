@@ -23,6 +23,7 @@ public sealed class CaptionJudge
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
         + @"|Connections that are still open go on|A connection repeats a lost packet after 200\sms"
         + @"|It tells the others before it stops|It reaches no other node|They cannot reach the rest"
+        + "|Its process ends in a few seconds"
         + @"|A partition stops that|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+|^At [\d.]+ s:"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"

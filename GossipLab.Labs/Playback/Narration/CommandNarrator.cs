@@ -57,9 +57,10 @@ internal sealed class CommandNarrator(IClusterFacts facts)
             return;
         }
 
-        if (command is LeaveNode && !facts.HasGenerations)
+        // User code may tell nobody, and without a failure detector nobody is told.
+        if (command is LeaveNode && facts is not { HasGenerations: true, DetectsFailures: true })
         {
-            sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
+            sentence = sentence with { Detail = "Its process ends in a few seconds." };
         }
 
         var isRepairInBroadcast = facts.Broadcast is not null && command is HealNetwork or RemovePartition;
@@ -134,7 +135,7 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         _ => null,
     };
 
-    // With partial views, peers may notice a crash at once, need not notice a pause, and are not told of a leave.
+    // With partial views, peers may notice a crash at once, and need not notice a pause.
     private string? DetailOfFigure(ClusterCommand command, NodeId node) => command switch
     {
         KillNode when facts.Aggregate?.StateOf(node) is { Held: var held } && held != default =>
@@ -142,7 +143,7 @@ internal sealed class CommandNarrator(IClusterFacts facts)
         RestartNode when facts.Aggregate is not null => "Its share was only in memory.",
         KillNode when facts.CountListing(node) is { } count =>
             $"{Quantity.Of(count, "node had it in its view", "nodes had it in their views")}.",
-        PauseNode or LeaveNode when facts.CountListing(node) is not null => "",
+        PauseNode when facts.CountListing(node) is not null => "",
         _ => null,
     };
 }

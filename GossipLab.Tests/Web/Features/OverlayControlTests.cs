@@ -63,6 +63,19 @@ public sealed class OverlayControlTests
         Assert.Equal(lab.View.Scenario.Commands, shared.Scenario.Commands);
     }
 
+    [Theory]
+    [InlineData("mesh-100")]
+    [InlineData("push-sum")]
+    [InlineData("cyclon")]
+    public async Task A_node_that_leaves_is_not_said_to_tell_anybody_where_nobody_is_told(string name)
+    {
+        await using var lab = await LabRig.OpenAtAsync(KeyVisits.With(name), Instant.FromMilliseconds(1_000));
+
+        await lab.PostAsync(new LeaveNode(new NodeId(1)));
+
+        Assert.Equal("n1 leaves. Its process ends in a few seconds.", lab.View.Caption);
+    }
+
     [Fact]
     public async Task A_caption_says_what_loss_does_to_the_messages_of_a_connection()
     {
