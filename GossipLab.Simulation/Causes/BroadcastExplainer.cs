@@ -315,6 +315,7 @@ internal sealed class BroadcastExplainer(
             Obstacles.AddAbsence(root, node, (inquiry.At, long.MaxValue));
         }
 
+        _findings.AddStandingLoss(root);
         var isSent = _record.Messages.Values
             .Any(way => way.Sent.Flight.To == node && Obstacles.IsCopy(way.Sent.Message));
         if (Summary.ToList().Count == 0 && !isSent && _record.DroppedCount == 0)

@@ -15,6 +15,7 @@ internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph
     public const int MaxReasons = 4;
 
     private readonly List<RunChange> _trials = [];
+    private bool _hasLoss;
 
     /// <summary>The answer in a few sentences.</summary>
     public BroadcastSummary Summary { get; } = new(inquiry.Question.Node);
@@ -65,18 +66,20 @@ internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph
     public void TryWithout(TraceEntry command) => _trials.Add(RunChange.Without(command));
 
     /// <summary>Adds what has made the link of a copy lose packets, and a run without that.</summary>
-    public void AddLoss(CauseNode effect, MessageHistory way)
+    public void AddLoss(CauseNode effect, MessageHistory way) =>
+        AddLoss(effect, ConnectionLosses.FindCommand(inquiry.Record, way.Sent.Flight, way.Sent.Stamp.Id));
+
+    /// <summary>Adds the present loss of the network beside other faults, because it can hide their effect.</summary>
+    public void AddStandingLoss(CauseNode effect)
     {
-        var network = inquiry.Scenario.Network;
-        if (ConnectionLosses.FindCommand(inquiry.Record, way.Sent.Flight, way.Sent.Stamp.Id) is { } command)
+        var loss = inquiry.Cluster.Network.Loss;
+        if (loss.IsZero || _hasLoss || _trials.Count == 0)
         {
-            AddFault(effect, command);
+            return;
         }
-        else if (!network.Loss.IsZero)
-        {
-            graph.AddLeaf(effect, CauseForm.Setting, $"the network loses {network.Loss} of all packets");
-            _trials.Add(new RunChange("if no packet had been lost") { Network = network with { Loss = Ratio.Zero } });
-        }
+
+        Summary.AddRemark($"the network also loses {loss} of all packets, which can delay any message");
+        AddLoss(effect, inquiry.Record.Commands.LastOrDefault(entry => entry.Command is SetNetwork { Loss: not null }));
     }
 
     /// <summary>Adds what has limited the uplink of a node at a time, and runs in which less has to wait.</summary>
@@ -107,5 +110,20 @@ internal sealed class BroadcastFindings(Inquiry inquiry, CauseGraphBuilder graph
             from remedy in inquiry.Scenario.Payload?.Remedies ?? []
             where remedy.Problem == problem && !remedy.Setting.Get(node).Equals(remedy.Value)
             select RunChange.OfSetting(node, remedy.Setting, remedy.Value));
+    }
+
+    private void AddLoss(CauseNode effect, TraceEntry? command)
+    {
+        _hasLoss = true;
+        var network = inquiry.Scenario.Network;
+        if (command is not null)
+        {
+            AddFault(effect, command);
+        }
+        else if (!network.Loss.IsZero)
+        {
+            graph.AddLeaf(effect, CauseForm.Setting, $"the network loses {network.Loss} of all packets");
+            _trials.Add(new RunChange("if no packet had been lost") { Network = network with { Loss = Ratio.Zero } });
+        }
     }
 }

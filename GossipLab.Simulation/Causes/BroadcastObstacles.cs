@@ -47,6 +47,12 @@ internal sealed class BroadcastObstacles(
         }
 
         var cutOff = new CutOffGroup(inquiry, spread, node, moment);
+        if (moment.Event == long.MaxValue && FindFreeCopy(cutOff, node) is { } free)
+        {
+            AddFreeCopy(absence, free.Sent.Flight);
+            return;
+        }
+
         var isComing = AddStoppedCopies(absence, cutOff, moment);
         isComing |= AddQueuedCopies(absence, cutOff, moment);
         var paused = cutOff.Nodes.Order()
@@ -82,6 +88,29 @@ internal sealed class BroadcastObstacles(
     }
 
     private static CauseNode NodeOf(TraceEntry entry) => ItemChains.NodeOf(entry, EventSentence.Of(entry));
+
+    private bool IsFree(NodeId node) => inquiry.Cluster.Condition(node) is { IsUp: true, IsPaused: false }
+        && graph.MachineFaultHistory.Find(node, MachineFaultKind.Slow, inquiry.At) is null;
+
+    // A copy that is on its way now, and that no fault keeps from the node.
+    private MessageHistory? FindFreeCopy(CutOffGroup cutOff, NodeId node)
+    {
+        var network = inquiry.Cluster.Network;
+        var free = cutOff.Reaching((sender, receiver) => IsFree(sender) && network.Obstacle(sender, receiver) is null);
+        return !IsFree(node) || network.HasUplinks ? null : _record.Messages.Values
+            .Where(way => IsCopy(way.Sent.Message) && way is { Lost: null, Arrived: null, IsDelayedByLoss: false }
+                && way.Sent.Flight.DueAt >= inquiry.At && free.Contains(way.Sent.Flight.To))
+            .MinBy(way => (way.Sent.Flight.To != node, way.Sent.Flight.DueAt));
+    }
+
+    // Faults on other ways are no reason for a message that is about to come.
+    private void AddFreeCopy(CauseNode absence, Flight copy)
+    {
+        var age = CausePhrases.Span(inquiry.At - spread.Message.At);
+        var onward = copy.To == absence.Node ? "" : $", from where links lead to {absence.Node}";
+        Summary.AddState($"it was published {age} ago, and a copy is on its way from {copy.From} to {copy.To}{onward}");
+        graph.AddLeaf(absence, CauseForm.ActualState, $"the copy from {copy.From} to {copy.To} was still on its way");
+    }
 
     private List<Outage> PartitionsAt(Instant at) => Outages.Of(_record.Commands, graph.MachineFaultHistory)
         .FindAll(outage => outage.Machine is null && outage.Covers(at));

@@ -143,7 +143,14 @@ public sealed class CounterfactualSearch
     {
         if (graph?.Trials is { } trials)
         {
-            return ChangeCandidates.InOrder(inquiry.Scenario, trials.Select(Widen), MaxCandidates);
+            var alone = ChangeCandidates.InOrder(inquiry.Scenario, trials.Select(Widen), MaxCandidates);
+            var faults = alone.Where(change => change.Removed.Count > 0).ToList();
+
+            // Two faults can each keep a message away. A run without just one of them then changes nothing.
+            var needsAll = inquiry.Question.Kind == CauseQuestionKind.MissingMessage && faults.Count > 1;
+            return needsAll
+                ? ChangeCandidates.InOrder(inquiry.Scenario, [.. alone, RunChange.Together(faults)], MaxCandidates)
+                : alone;
         }
 
         var removals = (graph?.Nodes ?? []).Select(node => node.Removal)

@@ -17,6 +17,8 @@ internal sealed class CutOffGroup
     private readonly BroadcastMessage _message;
     private readonly LinkCensus _links;
     private readonly List<TraceEntry> _ends = [];
+    private readonly ILookup<NodeId, NodeId> _senders;
+    private readonly NodeId _node;
 
     /// <summary>Finds the group of a node.</summary>
     /// <param name="inquiry">The repeated run, which has a broadcast.</param>
@@ -32,25 +34,35 @@ internal sealed class CutOffGroup
             Replay(entry);
         }
 
-        var senders = (from index in Enumerable.Range(0, _links.NodeCount)
-                       let sender = new NodeId(index)
-                       where !(spread.ReceiptOf(sender)?.At < moment.At)
-                       from link in _links.Of(sender)
-                       where Carries(sender, link.Peer)
-                       select (Sender: sender, link.Peer)).ToLookup(link => link.Peer, link => link.Sender);
-        Nodes = [node];
-        var open = new Queue<NodeId>(Nodes);
-        while (open.TryDequeue(out var next))
-        {
-            foreach (var sender in senders[next].Where(Nodes.Add))
-            {
-                open.Enqueue(sender);
-            }
-        }
+        _node = node;
+        _senders = (from index in Enumerable.Range(0, _links.NodeCount)
+                    let sender = new NodeId(index)
+                    where !(spread.ReceiptOf(sender)?.At < moment.At)
+                    from link in _links.Of(sender)
+                    where Carries(sender, link.Peer)
+                    select (Sender: sender, link.Peer)).ToLookup(link => link.Peer, link => link.Sender);
+        Nodes = Reaching(static (_, _) => true);
     }
 
     /// <summary>The members of the group.</summary>
     public HashSet<NodeId> Nodes { get; }
+
+    /// <summary>Returns the node, and the members from which only some of the links lead to it.</summary>
+    /// <param name="isUsable">Returns whether the link from a sender to a receiver counts.</param>
+    public HashSet<NodeId> Reaching(Func<NodeId, NodeId, bool> isUsable)
+    {
+        HashSet<NodeId> reached = [_node];
+        var open = new Queue<NodeId>(reached);
+        while (open.TryDequeue(out var next))
+        {
+            foreach (var sender in _senders[next].Where(sender => isUsable(sender, next) && reached.Add(sender)))
+            {
+                open.Enqueue(sender);
+            }
+        }
+
+        return reached;
+    }
 
     /// <summary>
     /// Returns the last event for each link between the group and another node that no longer carries whole messages,

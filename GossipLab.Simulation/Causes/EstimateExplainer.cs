@@ -120,6 +120,11 @@ internal sealed class EstimateExplainer(Inquiry inquiry, CauseGraphBuilder graph
         _summary.Add(isNewest ? DescribeMainReason(state, epoch, isEarly)
             : $"{_node} is still in epoch {Number(state.Epoch)}, while epoch {Number(census.Epoch)} has begun "
                 + "elsewhere");
+        if (isNewest && graph.MachineFaultHistory.Find(_node, MachineFaultKind.Paused, inquiry.At) is { } pause)
+        {
+            _summary.Insert(0, $"{_node} is paused, so its estimate has not changed since {Time(pause.From)}");
+        }
+
         AddSide();
         AddStalls(epoch, isEarly);
         AddChanges(epoch, isNewest);

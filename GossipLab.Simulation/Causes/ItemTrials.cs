@@ -66,14 +66,7 @@ internal sealed class ItemTrials(Scenario scenario)
     /// <summary>Returns the changes, those first that tell most.</summary>
     public List<RunChange> ToList()
     {
-        RunChange[] together = _faults.Count > 1 ? [Together(_faults)] : [];
+        RunChange[] together = _faults.Count > 1 ? [RunChange.Together(_faults)] : [];
         return [.. _faults, .. together, .. _settings, .. _commands, .. _messages.Take(MaxMessages)];
     }
-
-    private static RunChange Together(List<RunChange> faults) =>
-        new(ItemPhrases.List(faults.ConvertAll(fault => fault.Text)))
-        {
-            Removed = [.. faults.SelectMany(fault => fault.Removed)],
-            Added = [.. faults.SelectMany(fault => fault.Added)],
-        };
 }

@@ -107,6 +107,13 @@ public sealed record RunChange(string Text)
             Removed = [new TimedCommand(command.Stamp.At, command.Command!)],
         };
 
+    internal static RunChange Together(List<RunChange> faults) =>
+        new(ItemPhrases.List(faults.ConvertAll(fault => fault.Text)))
+        {
+            Removed = [.. faults.SelectMany(fault => fault.Removed)],
+            Added = [.. faults.SelectMany(fault => fault.Added)],
+        };
+
     internal static RunChange Drop(in Flight flight) =>
         new($"if {flight.From}'s message sent at {CausePhrases.Time(flight.SentAt)} had not reached {flight.To}")
         {

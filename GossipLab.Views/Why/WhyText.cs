@@ -76,7 +76,7 @@ internal static class WhyText
     public static string Since(string line) => $"Since then: {line}.";
 
     public static string Tried(string tried, string all, string flips, string effect) =>
-        $"{tried} of {all} changes tried, one at a time; {flips} {effect}.";
+        $"{tried} of {all} changes tried, each in a run of its own; {flips} {effect}.";
 
     public static string Never(CauseQuestion question, MemberState? belief) => belief switch
     {

@@ -415,6 +415,31 @@ public sealed class BroadcastAnswerTests
         Assert.Contains(graph.Nodes, cause => change.Includes(cause.Removal));
     }
 
+    [Fact]
+    public void A_message_that_is_about_to_come_is_not_blamed_on_a_pause_beside_its_way()
+    {
+        TimedCommand pause = TimedCommand.AtSecond(3, new PauseNode(N(6), null));
+        var scenario = Healing with { Commands = [Healing.Commands[0], pause, .. Healing.Commands.Skip(1)] };
+
+        var (_, graph) = Ask(scenario, 17, 4.51);
+
+        Assert.Equal(
+            ["it was published 10 ms ago, and a copy is on its way from n0 to n1, from where links lead to n17"],
+            graph.Summary);
+    }
+
+    [Fact]
+    public void Two_faults_that_hide_each_other_are_also_removed_together()
+    {
+        var scenario = Of(3, 1, "payload.kind=flood overlay.kind=line").Then(0.5, new SetValue(N(0), 1))
+            .Then(1, new KillNode(N(1))).Then(1.5, LossOf(100)).Then(2, new SetValue(N(0), 2));
+
+        var (inquiry, graph) = Ask(scenario, 2, 3);
+
+        Assert.Contains(graph.Summary, line => line.Contains("also loses 100"));
+        Assert.Matches("kill n1.* and without .*loss", Assert.Single(FlipsOf(inquiry, graph)));
+    }
+
     private static SetNetwork LossOf(uint percent) => new(Ratio.Percent(percent), Latency: null);
 
     private static bool IsSaid(string line, string words) => line.Contains(words, StringComparison.OrdinalIgnoreCase);

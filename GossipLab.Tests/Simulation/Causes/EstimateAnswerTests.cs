@@ -53,6 +53,11 @@ public sealed class EstimateAnswerTests
     }
 
     [Fact]
+    public void The_estimate_of_a_paused_node_is_said_to_be_old() => Assert.StartsWith(
+        "n3 is paused, so its estimate has not changed since 2.0 s",
+        Ask(PushSum.Then(2, new PauseNode(N(3), null)), 3, 20).First);
+
+    [Fact]
     public void The_first_answer_is_the_main_reason_alone()
     {
         var late = Of(16, 1, "payload.kind=average payload.aggregate=count").Then(5, new AddNode(N(0)));

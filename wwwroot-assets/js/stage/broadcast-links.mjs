@@ -15,6 +15,8 @@ const MaxStrongPerNode = 5;
 const MaxNodesWithFaint = 64;
 /** A smaller disc has no room for the head of an arrow. */
 const MinRadiusWithHead = 5;
+/** A dash pattern whose gap is longer than any link. */
+const NoLine = [0, 1e5];
 
 /**
  * @typedef {[from: number, to: number]} Ends
@@ -26,6 +28,7 @@ const MinRadiusWithHead = 5;
  * @property {Ends[]} heard   from the node that has announced the message
  * @property {Ends[]} strong
  * @property {Ends[]} faint
+ * @property {Ends[]} pastCopies  the closed links that had brought a first copy
  * @property {Ends[]} answers the arrows whose receiver had asked for the copy
  * @property {{ ends: Ends, share: number }[]} bands
  * @property {boolean} hasMore whether links are left out
@@ -66,6 +69,7 @@ export function planLinks({ cluster, layout, selected }) {
   return {
     asks, closed, heard, strong: [...treeLinks, ...shownStrong], faint: shownFaint,
     arrows: arrows.filter(ends => !isLoose(ends)), loose: arrows.filter(isLoose),
+    pastCopies: closed.filter(([from, to]) => holders[to]?.from === from),
     answers: arrows.filter(([, to]) => nodes[to].hadAsked),
     bands: holders
       .flatMap(({ bands }, from) => bands.map(({ to, share }) => ({ ends: /** @type {Ends} */ ([from, to]), share })))
@@ -102,6 +106,8 @@ export function drawBroadcastLinks(ctx, picture) {
     { color: blend('none', head > 0 ? 0.9 : 0.5), width: hasCycles ? width * 0.8 : width });
   drawLines(ctx, picture, plan.heard, { color: blend('suspect', 0.75), width: Math.min(1.2, width), dash: [5, 4] });
   drawLines(ctx, picture, plan.closed, { color: palette.css('dead'), width: Math.max(1, width * 0.7), dash });
+  // The head of the arrow stays, or the copy would seem to have come from nowhere.
+  drawLines(ctx, picture, plan.pastCopies, { color: blend('a', 0.85), width, head, dash: NoLine });
   drawLines(ctx, picture, plan.answers, { color: blend('suspect', 0.4), width: width * 4 });
   const arrow = { color: blend('a', head > 0 ? 0.85 : 0.45), width: isMeshed ? 0.6 : width, head };
   drawLines(ctx, picture, plan.loose, { ...arrow, width: width * 0.65, dash: [width, 2 * width] });
