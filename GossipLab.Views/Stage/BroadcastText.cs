@@ -37,7 +37,7 @@ internal static class BroadcastText
     [
         new("a", "has it", StageFilter.OfSlot(1)), new("waits", "waits"), new("answer", "got on request"),
         new("closed-link", "closed link"), new("band", "part sent"), new("uplink", "uplink queue"),
-        new("loose-copy", $"first copy, no {broadcast.Payload.Links[0].Name}"),
+        new("loose-copy", $"first copy, no {broadcast.Payload.Links[0].Name} now"),
         new("copies", "copies got"), new("rim", "got duplicates"), new("first-copy", "first copy"),
         .. broadcast.Payload.Links.DistinctBy(style => style.IsFaint).Select(EntryOf),
         new("duplicate", "duplicate"), new("announced", "heard its id from"), new("asks", "asks for it"),
