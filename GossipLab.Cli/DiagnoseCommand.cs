@@ -86,6 +86,16 @@ internal static class DiagnoseCommand
         speaksAgainst = cause.Against.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
     };
 
+    private static object JsonOf(AbsentMember absent, ClusterLog log) => new
+    {
+        member = log.Members[absent.Member].Name,
+        kind = NameOf(absent.Kind),
+        since = IncidentPeriod.Write(absent.Since.At),
+        basis = NameOf(absent.Since.Basis),
+        asOf = absent.AsOf is { } last ? IncidentPeriod.Write(last) : null,
+        ranUntil = absent.RanUntil is { } own ? IncidentPeriod.Write(own) : null,
+    };
+
     private static string Json(ClusterDiagnosis diagnosis)
     {
         return JsonSerializer.Serialize(new
@@ -99,13 +109,9 @@ internal static class DiagnoseCommand
                 at = IncidentPeriod.Write(state.At),
                 text = state.Text,
                 quorumLost = state.HasLostQuorum,
-                absent = state.Absent.Select(one => new
-                {
-                    member = diagnosis.Log.Members[one.Member].Name,
-                    kind = NameOf(one.Kind),
-                    since = IncidentPeriod.Write(one.Since.At),
-                    basis = NameOf(one.Since.Basis),
-                }),
+                absent = state.Absent.Where(one => one.AsOf is null).Select(one => JsonOf(one, diagnosis.Log)),
+                absentEarlier = state.Absent.Where(one => one.AsOf is not null)
+                    .Select(one => JsonOf(one, diagnosis.Log)),
             },
             interruptions = diagnosis.Interruptions.Select(one => new
             {

@@ -5,6 +5,41 @@ internal static class AbsenceSentences
 {
     /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
     public static IEnumerable<string> Describe(
+        LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) =>
+        DescribePresent(facts, absent.FindAll(one => one.AsOf is null), mayRun)
+            .Concat(absent.Where(one => one.AsOf is not null).GroupBy(one => (one.AsOf, one.RanUntil))
+                .Select(same => DescribeEarlier(facts, [.. same])));
+
+    /// <summary>Says which members ran after the last line against them, unless another sentence does.</summary>
+    public static IEnumerable<string> DescribeRunning(LogFacts facts, List<AbsentMember> absent)
+    {
+        int[] running =
+        [
+            .. absent.Where(one => one is { AsOf: null, RanUntil: not null })
+                .Where(one => one.Kind == Absence.FailedEarlier
+                    || (one.Kind == Absence.ListedAsFailed && !facts.Log.Program.ReportsProbes))
+                .Select(one => one.Member).Order(),
+        ];
+        if (running.Length > 0)
+        {
+            yield return $"{facts.NamesOf(running)} still ran after being {facts.Log.Program.FailedWord}"
+                + $"{LastLines.AsOf(facts, running)}.";
+        }
+    }
+
+    private static string DescribeEarlier(LogFacts facts, List<AbsentMember> same)
+    {
+        var names = facts.NamesOf(same.ConvertAll(one => one.Member));
+        int[] witnesses = [.. same.SelectMany(one => Witnesses.Of(facts, one.Member)).Distinct().Order()];
+        var who = same.Count == 1 ? "it was" : "they were";
+        var what = same.TrueForAll(one => one.Kind == Absence.Down) ? "down" : facts.Log.Program.FailedWord;
+        var logs = witnesses.Length == 1 ? "log" : "logs";
+        var text = $"the logs do not tell the state of {names}: {who} {what} as of "
+            + $"{LogTime.Write(same[0].AsOf.GetValueOrDefault())}, the end of the {logs} of {facts.NamesOf(witnesses)}";
+        return same[0].RanUntil is { } last ? $"{text}, but ran at {LogTime.Write(last)}" : text;
+    }
+
+    private static IEnumerable<string> DescribePresent(
         LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) => absent
         .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
         .OrderBy(same => (same.Key.Kind, same.Key.MayRun))

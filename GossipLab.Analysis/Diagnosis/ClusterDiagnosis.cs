@@ -139,9 +139,13 @@ public sealed record ClusterDiagnosis
             Causes =
             [
                 .. causes.Select(one => Onsets.Amend(facts, Reservations.Add(facts, one)))
-                    .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
+                    .Select(one => DiagnosisNotes.WithConfiguration(Witnesses.Date(one, state), log)),
             ],
-            Others = [.. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))],
+            Others =
+            [
+                .. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))
+                    .Select(one => Witnesses.Date(one, state)),
+            ],
             Coverage = LogCoverage.Describe(facts),
             State = state,
             Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
@@ -161,8 +165,9 @@ public sealed record ClusterDiagnosis
             return $"{incident.Period}";
         }
 
-        var whom = incident.Returned.Count == 0
-            ? "" : $" for {LogFacts.List([.. incident.Affected.Select(member => Log.Members[member].Name)])}";
+        var lasting = incident.Affected.Where(member => state.AsOf(member) is null).ToList();
+        var whom = lasting.Count == incident.Members.Count
+            ? "" : $" for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
         return $"{incident.Period}{whom} as of the last line at {LogTime.Write(state.At)}";
     }
 

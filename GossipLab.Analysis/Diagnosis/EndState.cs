@@ -1,63 +1,5 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Why a member takes no part at the end of the logs.</summary>
-public enum Absence
-{
-    /// <summary>Its process has ended or does not run on.</summary>
-    Down,
-
-    /// <summary>It ran when it was first missed, but the others do not reach it.</summary>
-    Unreached,
-
-    /// <summary>Others list it as failed, and the logs do not tell whether it runs.</summary>
-    ListedAsFailed,
-
-    /// <summary>It was suspected in the last seconds of the logs.</summary>
-    Suspected,
-
-    /// <summary>Some have declared it failed without a confirmation, although it had answered again.</summary>
-    Disputed,
-
-    /// <summary>It has left, or was shut down on request.</summary>
-    Left,
-
-    /// <summary>Others report its leave, which can also be its removal after a failure.</summary>
-    LeftOrRemoved,
-
-    /// <summary>Others listed it as failed, and then removed it.</summary>
-    Removed,
-
-    /// <summary>It failed before the logs begin, and others still try to reach it.</summary>
-    FailedEarlier,
-
-    /// <summary>Others list it as failed only in the pool between data centers.</summary>
-    FailedInSecondPool,
-
-    /// <summary>It has left the pool between data centers, or was removed from it. The lines are the same.</summary>
-    GoneFromSecondPool,
-
-    /// <summary>It takes part again under a new id. No line tells whether its old id was removed.</summary>
-    Replaced,
-
-    /// <summary>Nobody reports it as failed, but its log lacks lines that a running member writes.</summary>
-    Silent,
-
-    /// <summary>It was started after a leave or under a new id, and no line shows it in the cluster since.</summary>
-    NotRejoined,
-
-    /// <summary>It runs, but some have yet to clear their verdict on it.</summary>
-    StillFlagged,
-
-    /// <summary>It had left or was removed, but it ran later, or no log covers the time since.</summary>
-    LeftEarlier,
-}
-
-/// <summary>A member that takes no part at the end of the logs.</summary>
-/// <param name="Member">Index of the member.</param>
-/// <param name="Kind">What the logs show about it.</param>
-/// <param name="Since">The first line that shows it, and what that tells about its start.</param>
-public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since);
-
 /// <summary>Who is missing at the end of the logs.</summary>
 /// <param name="At">Time of the last line of all logs.</param>
 /// <param name="Absent">The members that take no part, by index.</param>
@@ -115,9 +57,18 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var listed = LastEvidence.FindListed(facts, absent);
         absent.AddRange(listed);
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
+        return Describe(facts, causes, Witnesses.Date(facts, absent), listed);
+    }
+
+    /// <summary>Returns the time to which the absence of a member is dated; null if there is no such limit.</summary>
+    internal TimeSpan? AsOf(int member) => Absent.FirstOrDefault(one => one.Member == member)?.AsOf;
+
+    private static EndState Describe(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent, List<AbsentMember> listed)
+    {
         int[] awake =
         [
-            .. absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
+            .. absent.Where(one => one is { Kind: Absence.Down, AsOf: null }).Select(one => one.Member)
                 .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
         ];
         var sentences = DescribeAbsent(facts, causes, absent).DefaultIfEmpty(DescribeNobody(facts));
@@ -137,6 +88,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
         text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
         text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));
+        text = string.Join(' ', AbsenceSentences.DescribeRunning(facts, absent).Prepend(text));
         text = string.Join(' ', LastLines.DescribeReturns(facts, absent).Prepend(text));
         text = string.Join(' ', LastEvidence.DescribeDoubts(facts, absent, listed).Prepend(text));
         if (awake.Length > 0)
@@ -174,14 +126,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
             found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
 
-    // Those that run come last.
+    // Those that run come last, and then those of which only an earlier state is known.
     private static IEnumerable<string> DescribeAbsent(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
-        var running = absent.FindAll(one => one.Kind == Absence.StillFlagged);
-        return AbsenceSentences.Describe(facts, [.. absent.Except(running)], one => MayRun(facts, causes, one))
+        var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
+        return AbsenceSentences.Describe(facts, [.. absent.Except(last)], one => MayRun(facts, causes, one))
             .Concat(LastEvidence.DescribeUnnamed(facts, absent))
-            .Concat(AbsenceSentences.Describe(facts, running, _ => false));
+            .Concat(AbsenceSentences.Describe(facts, last, _ => false));
     }
 
     private static List<string> FindRemarks(

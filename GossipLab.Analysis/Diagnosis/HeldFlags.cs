@@ -89,8 +89,8 @@ internal static class HeldFlags
             until = FindLastClear(facts, outages[^1])?.At ?? until;
         }
 
-        var isHeld = outages.Exists(outage => state.Absent.Contains(
-            new AbsentMember(outage.Member, Absence.StillFlagged, Onsets.OfAbsence(facts, outage))));
+        var isHeld = outages.Exists(outage => state.Absent.Any(one => one.Member == outage.Member
+            && one.Kind == Absence.StillFlagged && one.Since == Onsets.OfAbsence(facts, outage)));
         var mayEndEarlier = cause.Period.MayEndEarlier
             || (cause.Kind == FaultKind.FrozenProcess && outages.Exists(outage => MayKeepSlots(facts, outage)));
         var period = cause.Period with { Until = until, IsFlagHeld = isHeld, MayEndEarlier = mayEndEarlier };

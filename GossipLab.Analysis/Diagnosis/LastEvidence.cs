@@ -47,7 +47,7 @@ internal static class LastEvidence
     public static IEnumerable<string> DescribeUnnamed(LogFacts facts, List<AbsentMember> absent)
     {
         var refusals = FindRefusals(facts, absent).ToList();
-        var isAnyUnlocated = absent.Exists(one => AddressOf(facts, one.Member) is null);
+        var isAnyUnlocated = absent.Exists(one => one.AsOf is null && AddressOf(facts, one.Member) is null);
         foreach (var refusal in refusals)
         {
             var what = facts.End - refusal.Last <= MaxPause ? "seems to be down: it refuses connections"

@@ -75,7 +75,9 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             var limit = HasLogsOfAllServers(facts, End.At)
                 ? "They include all servers, so unless one was elected after its log was copied"
                 : "Unless a server whose log is missing was elected";
-            return $"{end}, and no election follows in these logs. {limit}, the cluster has no leader, and writes "
+            var restart = facts.Next(Leader, LogEventKind.Started, End.At + Moment);
+            var back = restart is { } start ? $", was started again at {LogTime.Write(start.At)}" : "";
+            return $"{end}{back}, and no election follows in these logs. {limit}, the cluster has no leader, and writes "
                 + "fail. An election needs a majority of the servers.";
         }
 

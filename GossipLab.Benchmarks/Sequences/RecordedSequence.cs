@@ -14,6 +14,7 @@ internal sealed record RecordedSequence(
 {
     private const string StepsFile = "steps.json";
     private const int TailOfFew = 30;
+    private const int TailOfPair = 20;
     private static readonly int[] TailLengths = [5, 10, 15, 20, 30, 50];
 
     private static readonly LineFilter[] Filters =
@@ -75,8 +76,8 @@ internal sealed record RecordedSequence(
     }
 
     /// <summary>
-    /// Returns the last lines of all logs, their filtered lines, those since the step before, each log alone, half of
-    /// the logs, and all logs with half of them copied a step earlier.
+    /// Returns the last lines of all logs, their filtered lines, those since the step before, each log alone, each
+    /// pair, half of the logs, and all logs with half of them copied a step earlier.
     /// </summary>
     private static IEnumerable<LogExcerpt> ViewsOf(LogExcerpt whole)
     {
@@ -95,6 +96,14 @@ internal sealed record RecordedSequence(
         {
             yield return whole with { Members = [member] };
             yield return whole with { Members = [member], Tail = TailOfFew };
+        }
+
+        var pairs = whole.Members.SelectMany(one => whole.Members.Where(other => other > one)
+            .Select(other => whole with { Members = [one, other] }));
+        foreach (var pair in pairs)
+        {
+            yield return pair;
+            yield return pair with { Tail = TailOfPair };
         }
 
         foreach (var half in whole.Members.GroupBy(member => member % 2))
@@ -152,6 +161,7 @@ internal sealed record LogExcerpt(int? From, int Until, IReadOnlyList<int> Membe
         { Filter: not null } => "filtered",
         { CopiedEarlier.Count: > 0 } => "unevenly copied",
         { Members.Count: 1 } => "single",
+        { Members.Count: 2 } => "pairs of",
         { Tail: not null } => "tails of",
         { IsComplete: true } => "complete",
         _ => "incomplete",

@@ -54,6 +54,7 @@ internal sealed class SequenceJudge
         wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
         wrong.AddRange(new InferenceJudge(Diagnosis, _faults, MemberOf).FindWrong());
+        wrong.AddRange(new EndStateJudge(Diagnosis, _faults, MemberOf).FindWrong());
         wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
         if (!_excerpt.IsComplete)
         {
