@@ -40,7 +40,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
             // A leader that is frozen or cut off can be replaced before any line shows its end.
             var next = later.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired
-                || (found.IsElection && found.At - won.At > Spreading));
+                || (found.IsElection && found.At - won.At > Spreading && !LedOn(facts, end, found.At)));
             if (next is not { } election)
             {
                 vacancies.Add(new LeaderVacancy(won.Author, end, Election: null));
@@ -155,6 +155,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return $" {name} had been missed since {LogTime.Write(outage.From)}, so it may have been "
             + $"{LogFacts.Seconds(election.At - outage.From)} or more.";
     }
+
+    // A member that returns reports the leader as new. One that was replaced would have stepped down at once.
+    private static bool LedOn(LogFacts facts, LogEvent end, TimeSpan news) => end.Kind == LogEventKind.LeadershipLost
+        && end.At - news > 2 * Spreading && facts.By(end.Author, news + Spreading, end.At - 2 * Moment).Any();
 
     private static LogEvent? FindEnd(LogFacts facts, LogEvent won, IEnumerable<LogEvent> later)
     {

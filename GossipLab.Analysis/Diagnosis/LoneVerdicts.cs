@@ -38,13 +38,14 @@ internal static class LoneVerdicts
     }
 
     /// <summary>
-    /// Returns whether all accusers of a member lost another one at the same time, and that one ran on. Their probes
-    /// may then have ended at a cut, and tell nothing about the process.
+    /// Returns whether all accusers of a member lost another one at the same time, and that one can have run on. Their
+    /// probes may then have ended at a cut, and tell nothing about the process.
     /// </summary>
     public static bool MayBeAcrossCut(LogFacts facts, LogOutage outage) => !outage.IsWithinSide
         && facts.AllOutages.Any(other => other is { IsOpen: true, First.IsSecondPool: false }
             && other.Member != outage.Member && (other.From - outage.From).Duration() <= MaxSkew
-            && facts.Log.Members[other.Member].Last > other.To + MaxSkew
+            && (facts.Log.Members[other.Member].Last > other.To + MaxSkew
+                || (!facts.Log.Members[other.Member].HasFile && !IsConfirmed(facts, other)))
             && outage.Accusers.All(WitnessesOf(other).Contains));
 
     /// <summary>Returns whether the verdicts have no confirmation, and follow an answer of the accused.</summary>

@@ -22,7 +22,7 @@ internal static class LostService
 
     /// <summary>Returns sentences for the primaries that are down, with neither a failover nor a refusal.</summary>
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
-        .Where(one => one.Kind == Absence.Down && ReplicaCauses.IsPrimary(facts, one.Member))
+        .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
         .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
 
     // A vote for a replica mentions it.

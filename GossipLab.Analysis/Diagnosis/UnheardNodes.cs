@@ -58,7 +58,9 @@ internal sealed class UnheardNodes(ClusterLog log)
             }
 
             // One node cannot take the majority. The author may have started cut off, also just before the logs begin.
-            if (silent is [var only] && (HasJustResumed(loss) || !log.Members[only].HasLog) && !IsSharedByOthers(loss))
+            // With two logs, the quiet one can be that of the majority.
+            if (silent is [var only] && (HasJustResumed(loss) || !log.Members[only].HasLog || files < MinMajority)
+                && !IsSharedByOthers(loss))
             {
                 continue;
             }

@@ -50,8 +50,10 @@ internal static class Witnesses
         var own = facts.Log.Members[one.Member].Last;
         var dated = one with { RanUntil = own - charges.Max(found => found.At) > Moment ? own : null };
 
-        // A member that is cut off tells of that itself.
-        var isOwnWitness = one.Kind == Absence.Unreached && facts.End - own <= MaxAge;
+        // A member that is cut off tells of that itself: it misses several others.
+        var isOwnWitness = one.Kind == Absence.Unreached && facts.End - own <= MaxAge
+            && facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member))
+                .DistinctBy(outage => outage.Member).Count() > 1;
         if (isOwnWitness || charges.Count >= MaxComplete || charges.Exists(found => Runs(facts, found.Author, absent)))
         {
             return dated;

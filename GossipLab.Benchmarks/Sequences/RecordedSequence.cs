@@ -99,7 +99,7 @@ internal sealed record RecordedSequence(
         }
 
         var pairs = whole.Members.SelectMany(one => whole.Members.Where(other => other > one)
-            .Select(other => whole with { Members = [one, other] }));
+            .Select(other => whole with { Members = [one, other], IsPair = true }));
         foreach (var pair in pairs)
         {
             yield return pair;
@@ -151,6 +151,9 @@ internal sealed record LogExcerpt(int? From, int Until, IReadOnlyList<int> Membe
     /// <summary>The members whose logs end a step before the others.</summary>
     public IReadOnlyList<int> CopiedEarlier { get; init; } = [];
 
+    /// <summary>Whether it is one of all pairs of logs, of which by default only the end state is judged.</summary>
+    public bool IsPair { get; init; }
+
     /// <summary>Whether it has the logs of all members from before the first fault.</summary>
     public bool IsComplete => From is null or 0 && Tail is null && Members.Count == SequencePlan.Members
         && Filter is null && CopiedEarlier.Count == 0;
@@ -161,7 +164,7 @@ internal sealed record LogExcerpt(int? From, int Until, IReadOnlyList<int> Membe
         { Filter: not null } => "filtered",
         { CopiedEarlier.Count: > 0 } => "unevenly copied",
         { Members.Count: 1 } => "single",
-        { Members.Count: 2 } => "pairs of",
+        { IsPair: true } => "pairs of",
         { Tail: not null } => "tails of",
         { IsComplete: true } => "complete",
         _ => "incomplete",

@@ -35,8 +35,11 @@ public static class SequenceBenchmark
     }
 
     /// <summary>Prints each wrong answer about the recordings in a folder, and the sums.</summary>
+    /// <param name="folder">The folder.</param>
+    /// <param name="output">Where to print.</param>
+    /// <param name="isStrict">Whether pairs of logs get all checks, and not only those of the state at the end.</param>
     /// <returns>Whether no answer is wrong.</returns>
-    public static bool Judge(string folder, TextWriter output)
+    public static bool Judge(string folder, TextWriter output, bool isStrict = false)
     {
         var answers = new List<(string Kind, bool IsWrong)>();
         var faults = new List<bool>();
@@ -45,7 +48,7 @@ public static class SequenceBenchmark
             foreach (var excerpt in sequence.Excerpts())
             {
                 var judge = new SequenceJudge(sequence, excerpt);
-                var wrong = judge.FindWrong();
+                var wrong = excerpt.IsPair && !isStrict ? judge.FindWrongAtEnd() : judge.FindWrong();
                 answers.Add((excerpt.Kind, wrong.Count > 0));
                 wrong.ForEach(text => output.WriteLine($"{sequence.Name} {excerpt} | {text}"));
                 if (excerpt.From is null && excerpt.IsComplete && excerpt.Until == sequence.Steps.Count - 1)

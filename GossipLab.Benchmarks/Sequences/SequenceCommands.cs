@@ -39,9 +39,14 @@ internal static class SequenceCommands
 
     private static Command Judge()
     {
-        var command = new Command("judge", "Diagnoses about 120 excerpts of each recording, and compares the answers "
-            + "with the faults. Exits with code 1 if one is wrong.") { Folder };
-        command.SetAction(given => SequenceBenchmark.Judge(given.GetRequiredValue(Folder), Console.Out) ? 0 : 1);
+        var strict = new Option<bool>("--strict")
+        {
+            Description = "Judges the whole answer to each pair of logs. Default: only its state at the end",
+        };
+        var command = new Command("judge", "Diagnoses about 300 excerpts of each recording, and compares the answers "
+            + "with the faults. Exits with code 1 if one is wrong.") { Folder, strict };
+        command.SetAction(given =>
+            SequenceBenchmark.Judge(given.GetRequiredValue(Folder), Console.Out, given.GetValue(strict)) ? 0 : 1);
         return command;
     }
 

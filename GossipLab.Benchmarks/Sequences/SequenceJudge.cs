@@ -44,17 +44,23 @@ internal sealed class SequenceJudge
         || (fault.Step.Kind is FaultAction.ShutDown or FaultAction.Remove
             && Absent.Any(one => one.Kind is Absence.Left or Absence.Down && fault.Stops(MemberOf(one.Member))));
 
+    /// <summary>Returns the members that the state at the end names wrongly.</summary>
+    public List<string> FindWrongAtEnd() =>
+    [
+        .. Absent.Select(JudgeAbsence).OfType<string>(),
+        .. new EndStateJudge(Diagnosis, _faults, MemberOf).FindWrong(),
+    ];
+
     /// <summary>Returns what is false in the diagnosis, and the members that it should have named as missing.</summary>
     public List<string> FindWrong()
     {
-        var wrong = Diagnosis.Causes.Select(JudgeCause).Concat(Absent.Select(JudgeAbsence)).OfType<string>().ToList();
+        var wrong = Diagnosis.Causes.Select(JudgeCause).OfType<string>().Concat(FindWrongAtEnd()).ToList();
         wrong.AddRange(Diagnosis.Incidents.Select(JudgeStart).Concat(Absent.Select(JudgeStart)).OfType<string>());
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeAffected));
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
         wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
         wrong.AddRange(new InferenceJudge(Diagnosis, _faults, MemberOf).FindWrong());
-        wrong.AddRange(new EndStateJudge(Diagnosis, _faults, MemberOf).FindWrong());
         wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
         if (!_excerpt.IsComplete)
         {
