@@ -138,14 +138,10 @@ public sealed record ClusterDiagnosis
             ],
             Causes =
             [
-                .. causes.Select(one => Onsets.Amend(facts, Reservations.Add(facts, one)))
-                    .Select(one => DiagnosisNotes.WithConfiguration(Witnesses.Date(one, state), log)),
+                .. causes.Select(one => Date(facts, Reservations.Add(facts, one), state))
+                    .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
-            Others =
-            [
-                .. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))
-                    .Select(one => Witnesses.Date(one, state)),
-            ],
+            Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
             Coverage = LogCoverage.Describe(facts),
             State = state,
             Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
@@ -185,6 +181,10 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
+
+    // Limits the start and the end of an incident to what its lines show.
+    private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state) =>
+        Witnesses.Date(Onsets.Amend(facts, incident), state);
 
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {

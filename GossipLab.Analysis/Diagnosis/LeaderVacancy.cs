@@ -77,8 +77,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                 : "Unless a server whose log is missing was elected";
             var restart = facts.Next(Leader, LogEventKind.Started, End.At + Moment);
             var back = restart is { } start ? $", was started again at {LogTime.Write(start.At)}" : "";
-            return $"{end}{back}, and no election follows in these logs. {limit}, the cluster has no leader, and writes "
-                + "fail. An election needs a majority of the servers.";
+            return $"{end}{back}, and no election follows in these logs. {limit}, the cluster has no leader, and "
+                + "writes fail. An election needs a majority of the servers.";
         }
 
         var at = LogTime.Write(election.At);
@@ -157,8 +157,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     }
 
     // A member that returns reports the leader as new. One that was replaced would have stepped down at once.
-    private static bool LedOn(LogFacts facts, LogEvent end, TimeSpan news) => end.Kind == LogEventKind.LeadershipLost
-        && end.At - news > 2 * Spreading && facts.By(end.Author, news + Spreading, end.At - 2 * Moment).Any();
+    private static bool LedOn(LogFacts facts, LogEvent end, TimeSpan report) => end.Kind == LogEventKind.LeadershipLost
+        && end.At - report > 2 * Spreading && facts.By(end.Author, report + Spreading, end.At - 2 * Moment).Any();
 
     private static LogEvent? FindEnd(LogFacts facts, LogEvent won, IEnumerable<LogEvent> later)
     {

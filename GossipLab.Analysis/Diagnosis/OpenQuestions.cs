@@ -84,6 +84,7 @@ internal static class OpenQuestions
             _ when ScatteredLosses.IsEverywhere(facts) => ScatteredLosses.Description,
             [var member, ..] when GossipTrouble.FindDoubtOfAuthors(facts, member) is not null => "",
             [var member, ..] when LoneVerdicts.FindLoneAccuser(facts, member) is not null => "",
+            [var member, ..] when HasRecovered(facts, member) && LacksLeaderSince(facts, member) => "",
             [var member, ..] when !facts.Problems.TrueForAll(found => found.IsJoin) => OfMember(facts, member),
             _ => OfJoins(facts),
         };
@@ -97,6 +98,11 @@ internal static class OpenQuestions
 
     private static bool HasRecovered(LogFacts facts, int member) =>
         facts.OutagesOf(member).LastOrDefault() is { IsFailed: true, IsOpen: false };
+
+    // A failure that was over before the leader went missing would point away from the present problem.
+    private static bool LacksLeaderSince(LogFacts facts, int member) =>
+        facts.Log.Elections is [.., { Kind: LogEventKind.LeaderMissing } miss]
+        && facts.OutagesOf(member).All(outage => miss.At - outage.End > UsualSuspicion);
 
     private static bool StaysFailed(LogFacts facts, int member) => facts.OutagesOf(member).Any(outage =>
         outage is { IsOpen: true, First.IsSecondPool: false } && Onsets.HasCredibleWitness(facts, outage)

@@ -365,7 +365,8 @@ internal static class StoppedProcesses
             return false;
         }
 
-        return outage.IsRefusing ? member.HasFile || outageCount == 1 : IsEndOfLog(facts, outage);
+        return outage.IsRefusing ? member.HasFile || outageCount == 1
+            : IsEndOfLog(facts, outage) || RefusingPrimaries.FindOnset(facts, outage) is not null;
     }
 
     // A log that is older than those of the accusers may be in another time zone.

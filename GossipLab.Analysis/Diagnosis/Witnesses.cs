@@ -8,6 +8,7 @@ internal static class Witnesses
 {
     private const int MaxComplete = 12; // Of more members that report a failure, not all are kept.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan UsualNodeTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(3);
 
     /// <summary>Returns the absences with the time for which they hold, and with later signs of life.</summary>
@@ -50,11 +51,8 @@ internal static class Witnesses
         var own = facts.Log.Members[one.Member].Last;
         var dated = one with { RanUntil = own - charges.Max(found => found.At) > Moment ? own : null };
 
-        // A member that is cut off tells of that itself: it misses several others.
-        var isOwnWitness = one.Kind == Absence.Unreached && facts.End - own <= MaxAge
-            && facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member))
-                .DistinctBy(outage => outage.Member).Count() > 1;
-        if (isOwnWitness || charges.Count >= MaxComplete || charges.Exists(found => Runs(facts, found.Author, absent)))
+        if (IsOwnWitness(facts, one) || charges.Count >= MaxComplete
+            || charges.Exists(found => Runs(facts, found.Author, absent)))
         {
             return dated;
         }
@@ -82,16 +80,36 @@ internal static class Witnesses
             return facts.End - last <= Moment;
         }
 
-        // With probes, a member that writes on would miss a witness that has ended.
-        return facts.End - last <= MaxAge || (facts.Log.Program.ReportsProbes
-            && absent.TrueForAll(one => one.Member != witness)
-            && facts.OutagesOf(witness).All(outage => !outage.IsOpen) && IsWatched(facts, witness, absent));
+        return facts.End - last <= MaxAgeOf(facts) || (!IsMissed(facts, witness, absent)
+            && facts.Authors.Any(author => Watches(facts, author, last, absent)));
     }
 
-    private static bool IsWatched(LogFacts facts, int witness, List<AbsentMember> absent) => facts.Authors
-        .Where(author => facts.End - LastOf(facts, author) <= MaxAge && absent.TrueForAll(one => one.Member != author))
-        .Any(author => facts.Log.Members[author].First <= LastOf(facts, witness)
-            && facts.Next(author, LogEventKind.Started, LastOf(facts, witness)) is null);
+    // A log without an id can be that of a failed node.
+    private static bool IsMissed(LogFacts facts, int witness, List<AbsentMember> absent) =>
+        absent.Exists(one => one.Member == witness) || facts.OutagesOf(witness).Any(outage => outage.IsOpen)
+        || LastLines.MayBeFailed(facts, witness) || LastEvidence.FindRefusing(facts).Contains(witness);
+
+    // A member that takes part all the time would have missed a witness that has ended.
+    private static bool Watches(LogFacts facts, int author, TimeSpan since, List<AbsentMember> absent) =>
+        facts.End - LastOf(facts, author) <= MaxAge && facts.Log.Members[author].First <= since
+        && absent.TrueForAll(one => one.Member != author || one.Kind == Absence.StillFlagged)
+        && facts.Next(author, LogEventKind.Started, since) is null
+        && !MajorityLosses.WasUnavailable(facts.By(author), TimeSpan.MaxValue);
+
+    // A member that cannot send, or that is cut off and misses several others, tells of that itself.
+    private static bool IsOwnWitness(LogFacts facts, AbsentMember one)
+    {
+        if (facts.By(one.Member, facts.End - MaxAge, facts.End).Any(found => found.Kind == LogEventKind.SendRefused))
+        {
+            return true;
+        }
+
+        var missed = facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member));
+        return one.Kind == Absence.Unreached && facts.End - facts.Log.Members[one.Member].Last <= MaxAge
+            && missed.DistinctBy(outage => outage.Member).Count() > 1;
+    }
+
+    private static TimeSpan MaxAgeOf(LogFacts facts) => facts.Log.Program.ReportsProbes ? MaxAge : UsualNodeTimeout;
 
     private static TimeSpan LastOf(LogFacts facts, int member) => facts.Log.Members[member].Last ?? facts.End;
 }

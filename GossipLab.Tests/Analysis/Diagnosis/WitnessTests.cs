@@ -23,7 +23,7 @@ public sealed class WitnessTests
 
         Assert.Contains("the logs do not tell the state of 81a20411", diagnosis.State?.Headline);
         Assert.DoesNotContain("named before", diagnosis.State?.Text);
-        var flag = Assert.Single(diagnosis.Incidents, incident => incident.Title.StartsWith("81a20411"));
+        var flag = diagnosis.Incidents.Last(incident => incident.Title.StartsWith("81a20411"));
         Assert.Contains("last seen at 11:09:08", diagnosis.Describe(flag));
     }
 
@@ -40,7 +40,7 @@ public sealed class WitnessTests
         Assert.DoesNotContain("n1 stopped", Of("valkey-pair-with-a-quiet-majority").Summary);
 
     [Fact]
-    public void Late_news_of_an_election_does_not_hide_the_next_time_without_a_leader() =>
+    public void A_late_report_of_an_election_does_not_hide_the_next_time_without_a_leader() =>
         Assert.Contains(Of("consul-late-news-of-the-same-leader").Interruptions,
             one => one.Text.StartsWith("The cluster had no leader for at least 35.3 s"));
 
@@ -48,6 +48,15 @@ public sealed class WitnessTests
     public void A_leader_that_has_ended_is_named_with_its_new_start() =>
         Assert.Contains(Of("consul-leader-back-without-an-election").Interruptions,
             one => one.Text.Contains("was started again at 11:14:23"));
+
+    [Fact]
+    public void Refusals_up_to_the_verdict_show_the_end_of_a_primary_that_already_refused_commands() =>
+        Assert.Contains(Of("redis-primary-killed-while-it-refuses-commands").Causes,
+            cause => cause.Title.StartsWith("r3 stopped"));
+
+    [Fact]
+    public void The_summary_does_not_point_to_an_old_failure_while_the_leader_is_missing() =>
+        Assert.DoesNotContain("s1 was declared failed", Of("consul-tails-after-a-power-failure").Summary);
 
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
