@@ -138,10 +138,10 @@ public sealed record ClusterDiagnosis
             ],
             Causes =
             [
-                .. causes.Select(one => Onsets.Amend(facts, Reservations.Add(facts, one)))
+                .. causes.Select(one => Date(facts, Reservations.Add(facts, one), state))
                     .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
-            Others = [.. others.Select(one => Onsets.Amend(facts, FilteredLogs.Amend(facts, one)))],
+            Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
             Coverage = LogCoverage.Describe(facts),
             State = state,
             Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
@@ -161,8 +161,9 @@ public sealed record ClusterDiagnosis
             return $"{incident.Period}";
         }
 
-        var whom = incident.Returned.Count == 0
-            ? "" : $" for {LogFacts.List([.. incident.Affected.Select(member => Log.Members[member].Name)])}";
+        var lasting = incident.Affected.Where(member => state.AsOf(member) is null).ToList();
+        var whom = lasting.Count == incident.Members.Count
+            ? "" : $" for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
         return $"{incident.Period}{whom} as of the last line at {LogTime.Write(state.At)}";
     }
 
@@ -180,6 +181,10 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
+
+    // Limits the start and the end of an incident to what its lines show.
+    private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state) =>
+        Witnesses.Date(Onsets.Amend(facts, incident), state);
 
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {
