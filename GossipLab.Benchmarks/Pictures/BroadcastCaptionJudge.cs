@@ -137,7 +137,7 @@ internal sealed class BroadcastCaptionJudge
         Add($"No link at all is left to a node that has {Message}", said => IsShown(said[0])
             && !Others.Exists(node => Holders.Exists(peer => Cluster.PayloadLinks?.StyleOf(node, peer) is not null)));
         Add("Packet loss has stalled a copy", _ => Cluster.Counters.LostTo(LossReason.Network) > 0);
-        Add($@"The network loses {Count}\s% of all packets",
+        Add($@"{Count}\s% of all packets are lost and must be repeated",
             said => Math.Abs(100 * Cluster.Network.Loss.Value - said[0]) < 0.5);
         Add("Only paused nodes lack it", _ => Others.TrueForAll(node => Cluster.Condition(node).IsPaused));
         Add($"A partition separates (?:the rest|that part) from {Node}",

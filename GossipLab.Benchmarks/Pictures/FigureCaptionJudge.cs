@@ -166,6 +166,9 @@ internal sealed class FigureCaptionJudge
         Add($"No link connects the {Count} groups", parts => GroupSizes.Count == IntOf(parts[0]));
         Add("There is no partition, but", _ => _run.Cluster.Network.Partitions.Count == 0);
         Add("The network is partitioned", _ => _run.Cluster.Network.Partitions.Count > 0);
+        Add("Only paused nodes lack it", _ => _seen.Up.Select(node => new NodeId(node)).All(node =>
+            _run.Cluster.Condition(node).IsPaused
+            || _run.Cluster.Node(node).Store.Current.Generation == _run.Cluster.Census.Newest));
         Add("[Nn]o link connects them", _ => GroupSizes.Count > 1);
         Add($"{Count} nodes? still lists? {Node}, which has stopped",
             parts => !_seen.IsUp(IntOf(parts[1])) && _seen.CountListing(IntOf(parts[1])) == IntOf(parts[0]));

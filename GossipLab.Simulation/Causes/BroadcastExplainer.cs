@@ -41,6 +41,11 @@ internal sealed class BroadcastExplainer(
             return $"{question.Node} lacks {name}";
         }
 
+        if (receipt.Hop == 0)
+        {
+            return $"{question.Node} has published {name}";
+        }
+
         var delay = CausePhrases.Span(receipt.At - message.Message.At);
         var way = NeededRequest(message, question.Node) ? ", and a node on its way has to ask for it" : "";
         return $"{question.Node} gets {name} after {delay}{way}";

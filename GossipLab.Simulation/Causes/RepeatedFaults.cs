@@ -45,7 +45,7 @@ internal static class RepeatedFaults
     }
 
     private static RunChange Join(List<RunChange> parts) =>
-        new($"{parts[^1].Text} and {ItemPhrases.Count(parts.Count - 1, "earlier step")} of that fault")
+        new($"{parts[^1].Text} and {ItemPhrases.Count(parts.Count - 1, "earlier change")} of the same setting")
         {
             Removed = [.. parts.SelectMany(part => part.Removed)],
             Parts = parts.ConvertAll(part => part.Text),

@@ -40,6 +40,7 @@ internal static class FigureText
     public static IEnumerable<LegendEntry> LegendOf(LinkSummary links, string selected) =>
     [
         new("stale-link", "lists a stopped node"), new("bridge-link", "unites the groups"),
+        new("one-way-link", "lists, but is not listed"),
         new("own-link", links.IsDirected ? $"{selected} lists" : $"link of {selected}"),
         new("incoming-link", $"lists {selected}"), new("view-link", links.IsDirected ? "lists another" : "link"),
         new("isolated", "has no link"), new("in-degree", "larger: listed by more"),

@@ -198,7 +198,7 @@ internal static class BroadcastSentences
 
         if (!shown.IsDone && !cluster.Network.Loss.IsZero)
         {
-            return $"The network loses {cluster.Network.Loss} of all packets.";
+            return $"{cluster.Network.Loss} of all packets are lost and must be repeated.";
         }
 
         var queued = cluster.UplinkOf(author).Count(transfer => shown.IsCopy(transfer.Message));

@@ -62,6 +62,11 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
             return new(ofValue.Sentence with { Detail = apart, Node = null }, apart);
         }
 
+        if (IsSpreading && ofValue.Sentence.HasWholeLead && FindObstacle() is { } obstacle)
+        {
+            return new(ofValue.Sentence with { Detail = obstacle, Node = null }, obstacle);
+        }
+
         return IsAboutValue && !Links.IsSplit ? ofValue : Describe();
     }
 
@@ -177,6 +182,19 @@ internal sealed class LinkNarrator(RunNarration run) : IFigureNarrator
             _ => Plain("whole", $"Each of the {running} nodes lists at most {Quantity.Of(links.MaxView, "other")}.",
                 isPartitioned ? "A partition blocks some of their links." : "Their links connect them all."),
         };
+    }
+
+    private string? FindObstacle()
+    {
+        var newest = run.Holders.Newest;
+        var awake = Enumerable.Range(0, run.NodeCount).Select(index => new NodeId(index))
+            .Where(node => run.ProcessOf(node) is ProcessState.Running or ProcessState.Left);
+        if (run.Holders.Values.Count == 1 && awake.All(node => !(run.ValueOf(node)?.Generation < newest)))
+        {
+            return "Only paused nodes lack it.";
+        }
+
+        return IsPartitioned() ? "The network is partitioned." : null;
     }
 
     // A paused node keeps its entries for any time, which would hide everything else.

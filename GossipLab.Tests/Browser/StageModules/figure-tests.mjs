@@ -41,6 +41,14 @@ export function A_link_between_two_groups_has_its_own_mark() {
   equal(marksOfLinks({ figure, badges: [0, 0, 0], count: 3 }).filter(Boolean), ['view-link', 'bridge-link']);
 }
 
+export function The_arrow_of_a_link_that_only_one_end_keeps_is_in_the_legend() {
+  const figure = new Figure();
+
+  figure.apply({ links0: [1], links1: [] }, true);
+
+  equal(marksOfLinks({ figure, badges: [0, 0], count: 2 }).filter(Boolean), ['view-link', 'one-way-link']);
+}
+
 export function A_frame_changes_only_its_parts_and_a_snapshot_replaces_all() {
   const figure = new Figure();
   figure.apply({ links0: [1], links1: [0], links2: [0] }, true);

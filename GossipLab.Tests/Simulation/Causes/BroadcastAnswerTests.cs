@@ -411,7 +411,7 @@ public sealed class BroadcastAnswerTests
         var (inquiry, graph) = Ask(scenario, 1, 4);
 
         var change = Assert.Single(new CounterfactualSearch(inquiry, graph).Candidates);
-        Assert.EndsWith("at 1.0 s and 2 earlier steps of that fault", Assert.Single(FlipsOf(inquiry, graph)));
+        Assert.EndsWith("and 2 earlier changes of the same setting", Assert.Single(FlipsOf(inquiry, graph)));
         Assert.Contains(graph.Nodes, cause => change.Includes(cause.Removal));
     }
 

@@ -5,7 +5,7 @@
  */
 import { radiusOf } from './figure.mjs';
 import { Badge } from './frame-format.mjs';
-import { bendOfNeighbors, drawLink, linkBetween } from './links.mjs';
+import { bendOfNeighbors, drawLink, isPartitioned, linkBetween } from './links.mjs';
 
 /** By their names in the legend, in the order in which they are drawn. */
 const Looks = {
@@ -17,6 +17,8 @@ const Looks = {
 };
 /** The share of its color that a faint link keeps beside those of a selected node. */
 const BesideSelected = 0.5;
+/** The opacity of a link that crosses a partition, and so carries nothing. */
+const AcrossPartition = 0.3;
 /** A thin gray line needs more of its color on a dark ground. */
 const MinShareInDark = 0.9;
 
@@ -46,8 +48,10 @@ function linesOf({ figure, badges, count }) {
 export function marksOfLinks(cluster) {
   const { figure, count } = cluster;
   const sizes = new Set(Array.from({ length: Math.min(64, count) }, (_, index) => figure.radiusShareOf(index)));
+  const lines = linesOf(cluster);
+  const hasOneWay = !figure.style.isDirected && lines.some(line => line.hasHead && line.mark !== 'stale-link');
   return [
-    ...linesOf(cluster).map(line => line.mark), figure.isolated.length > 0 ? 'isolated' : '',
+    ...lines.map(line => line.mark), hasOneWay ? 'one-way-link' : '', figure.isolated.length > 0 ? 'isolated' : '',
     sizes.size > 1 ? 'in-degree' : '',
   ];
 }
@@ -71,9 +75,11 @@ export function drawViewLinks(ctx, picture) {
     ctx.fillStyle = blend;
     for (const { from, to, hasHead } of lines.filter(line => line.mark === mark)) {
       const { x, y } = between(from, to, from);
+      ctx.globalAlpha = isPartitioned(layout, from, to) ? AcrossPartition : 1;
       drawLink(ctx, { ...between(from, to, to), x, y }, { width, dash, head: hasHead ? 3 + 3 * width : 0 });
     }
   }
+  ctx.globalAlpha = 1;
   drawIsolated(ctx, picture);
 }
 

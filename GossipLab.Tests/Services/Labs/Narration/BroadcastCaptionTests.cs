@@ -152,7 +152,7 @@ public sealed class BroadcastCaptionTests
 
     [Theory]
     [InlineData(100, 9_000, "Packet loss has stalled a copy.")]
-    [InlineData(30, 8_100, "of all packets.")]
+    [InlineData(30, 8_100, "of all packets are lost and must be repeated.")]
     public void A_message_that_loss_holds_up_gets_that_reason(uint percent, int atMs, string ending)
     {
         TimedCommand loss = new(Ms(7_000), new SetNetwork(Ratio.Percent(percent), Latency: null));

@@ -66,6 +66,26 @@ public sealed class PartialViewCaptionTests
         Assert.EndsWith("Their links connect them all.", run.Narrator.Describe().Sentence.Text);
     }
 
+    [Theory]
+    [InlineData(19, "11 of 26 nodes have 8. The network is partitioned.")]
+    [InlineData(60, "25 of 26 nodes have 8. Only paused nodes lack it.")]
+    public void A_value_that_stops_spreading_gets_its_reason(int seconds, string caption)
+    {
+        var side = new CreatePartition("side", [.. Enumerable.Range(0, 12).Select(N)]);
+        var run = new LabRun(KeyVisits.With("hyparview") with
+        {
+            Commands =
+            [
+                AtSecond(4, new PauseNode(N(3), null)), AtSecond(5, side), AtSecond(5, new SetValue(N(0), 8)),
+                AtSecond(20, new HealNetwork()), AtSecond(21, new JoinNode(N(0), N(20))),
+            ],
+        });
+
+        run.RunWhile(Instant.FromMilliseconds(1_000 * seconds), static () => true);
+
+        Assert.Equal(caption, run.Narrator.Describe().Sentence.Text);
+    }
+
     private static string LastCaptionOf(int seconds, params TimedCommand[] commands)
     {
         var scenario = KeyVisits.With("cyclon") with { Commands = commands };
