@@ -29,6 +29,7 @@ internal static class WhyText
     public const string WhatIf = "What would have changed it";
     public const string Prevents = "Prevents it";
     public const string ChangesItsWay = "Changes when or how the message gets there";
+    public const string BringsMessage = "Brings the message";
     public const string ChangesNumbers = "Changes the estimate or the truth";
     public const string Moves = "Only moves it to another time";
     public const string Verified = "verified by re-run";
@@ -150,6 +151,7 @@ internal static class WhyText
     {
         false => Moves,
         true when run.Question.Kind == CauseQuestionKind.Delivery => ChangesItsWay,
+        true when run.Question.Kind == CauseQuestionKind.MissingMessage => BringsMessage,
         true when run.Question.Kind == CauseQuestionKind.Estimate => ChangesNumbers,
         true => Prevents,
     };
@@ -166,6 +168,7 @@ internal static class WhyText
         var effect = run.Question.Kind switch
         {
             CauseQuestionKind.Delivery => "changed its time or way",
+            CauseQuestionKind.MissingMessage => "brought the message",
             CauseQuestionKind.Estimate => "changed the numbers",
             _ => "prevented it",
         };
