@@ -184,7 +184,7 @@ public sealed record ClusterDiagnosis
 
     // Limits the start and the end of an incident to what its lines show.
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state) =>
-        Witnesses.Date(Onsets.Amend(facts, incident), state);
+        Witnesses.Date(facts, Onsets.Amend(facts, incident), state);
 
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {

@@ -217,7 +217,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             kind = Absence.ListedAsFailed;
         }
 
-        if (kind == Absence.ListedAsFailed && StaleVerdicts.IsStale(facts, outage))
+        if (kind == Absence.ListedAsFailed && (StaleVerdicts.IsStale(facts, outage) || HasLeftLater(facts, outage)))
         {
             return null;
         }
@@ -251,6 +251,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         cause.Kind != FaultKind.Partition && outage is { IsOpen: true, IsListed: true, First.IsSecondPool: false }
         && (outage.Listers.Except(cause.Members).Any()
             || (cause.Period.Until < outage.To && !(facts.Log.Members[outage.Member].Last > outage.To)));
+
+    // The logs with the verdict have ended, and another has newer word of the member.
+    private static bool HasLeftLater(LogFacts facts, LogOutage outage) => Removals.FindForced(facts, outage) is null
+        && FindLeave(facts, outage.Member) is { Kind: Absence.Left or Absence.LeftOrRemoved } leave
+        && outage.Listers.All(lister => facts.Log.Members[lister].Last < leave.Since.At - MaxJoin);
 
     private static bool IsOnlyInferred(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.From, outage.To).All(one => !one.IsFailure || one.Kind == LogEventKind.Unheard);

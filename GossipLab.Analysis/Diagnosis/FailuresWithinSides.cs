@@ -1,12 +1,15 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// The members that both sides of a partition miss, and that have fallen silent. They have a fault of their own, so
-/// that what is reported of them tells nothing about the sides.
+/// The members that both sides of a partition miss, and that have fallen silent, and those that were lost at another
+/// time. They can have a fault of their own, so that what is reported of them tells nothing about the sides.
 /// </summary>
 internal sealed class FailuresWithinSides
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    // The larger side of a cut lists all members of the other as failed within this time.
+    private static readonly TimeSpan SameCut = TimeSpan.FromSeconds(8);
 
     private readonly Dictionary<int, TimeSpan> _lastAccusations = [];
     private readonly HashSet<int> _members = [];
@@ -33,7 +36,13 @@ internal sealed class FailuresWithinSides
                 _members.Add(about.Key);
             }
         }
+
+        LostApart = FindLostApart(log, side, suspicions, failures);
+        _members.UnionWith(LostApart);
     }
+
+    /// <summary>Those without a log that were lost at another time than the running members of their side.</summary>
+    public int[] LostApart { get; }
 
     /// <summary>Whether there is no such member.</summary>
     public bool IsEmpty => _members.Count == 0;
@@ -43,6 +52,35 @@ internal sealed class FailuresWithinSides
 
     /// <summary>Returns whether a line is about such a member after its last sign of life.</summary>
     public bool Covers(LogEvent found) => _members.Contains(found.Subject) && IsAfterLastAccusation(found);
+
+    private int[] FindLostApart(ClusterLog log, HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> failures)
+    {
+        var named = suspicions.Concat(failures).SelectMany(found => new[] { found.Author, found.Subject })
+            .Except(_members).ToList();
+        var lead = named.Count(side.Contains) - named.Count(member => !side.Contains(member));
+        var verdicts = failures.Where(found => found.IsFailure && IsByLargerSide(found))
+            .DistinctBy(found => found.Subject).ToList();
+        var ofRunning = verdicts.FindAll(found => _lastAccusations.ContainsKey(found.Subject));
+        var last = verdicts.UnionBy(suspicions.Where(IsByLargerSide).Reverse(), found => found.Subject);
+        return [.. last.Where(IsApart).Select(found => found.Subject).Except(_members)];
+
+        bool IsByLargerSide(LogEvent found) => side.Contains(found.Author) != side.Contains(found.Subject)
+            && (side.Contains(found.Subject) ? lead <= 0 : lead >= 0);
+
+        bool IsApart(LogEvent sign)
+        {
+            if (log.Members[sign.Subject].HasLog)
+            {
+                return false;
+            }
+
+            var others = ofRunning.FindAll(found => side.Contains(found.Subject) == side.Contains(sign.Subject));
+
+            // A suspicion can come long before the verdicts of the same cut.
+            return others.Count > 0 && others.TrueForAll(found =>
+                sign.At - found.At > SameCut || (sign.IsFailure && found.At - sign.At > SameCut));
+        }
+    }
 
     private bool IsAfterLastAccusation(LogEvent found) =>
         !_lastAccusations.TryGetValue(found.Subject, out var last) || found.At > last - Moment;

@@ -58,14 +58,15 @@ internal static class InterruptionSearch
         var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
             .OrderByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
         var serverless = Longest(Group(FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling), IsSameGap));
-        var all = outages
-            .Select(same => Summarize(same) with
-            {
-                Text = DescribeRefusal(facts, same, silent),
-                Basis = TimeBasis.Exact,
-            })
+        var described = outages.Select(same => Summarize(same) with
+        {
+            Text = DescribeRefusal(facts, same, silent),
+            Basis = TimeBasis.Exact,
+        });
+        var all = RefusalPeriods.Merge(facts, described)
             .Concat(FindLastRefusals(facts, doubted))
-            .Concat(FindEarlierRefusals(facts))
+            .Concat(RefusalPeriods.FindEarlier(facts))
+            .Concat(RefusalPeriods.FindBeforeRestarts(facts))
             .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
@@ -102,9 +103,17 @@ internal static class InterruptionSearch
             {
                 first ??= found;
             }
+            else if (found.Kind == LogEventKind.Started && first is not null)
+            {
+                first = found; // The time before is told apart: the node was down for a part of it.
+            }
             else if (found.Kind == LogEventKind.Available && first is { } start)
             {
-                yield return WithCut(facts, new Report(start, found.At, found.At, IsOngoing: false));
+                if (start.Kind != LogEventKind.Started || found.At - start.At > SameEnd)
+                {
+                    yield return WithCut(facts, new Report(start, found.At, found.At, IsOngoing: false));
+                }
+
                 first = null;
             }
         }
@@ -136,29 +145,6 @@ internal static class InterruptionSearch
                 Basis = TimeBasis.Exact,
                 Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {LogTime.Write(all.From)}"
                     + $"{later}, and no line ends that. It lasts while the process runs.",
-            };
-        }
-    }
-
-    // A node reports only changes of its state. So one that begins to serve has refused commands until then.
-    private static IEnumerable<Interruption> FindEarlierRefusals(LogFacts facts)
-    {
-        var ends = facts.Authors
-            .Select(member => facts.By(member).FirstOf(found => MajorityLosses.IsRefusal(found) || found.Kind
-                is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed))
-            .OfType<LogEvent>().Where(found => found.Kind == LogEventKind.Available).OrderBy(found => found.At);
-        foreach (var same in LogFacts.Split(ends, SameStart).Take(MaxListed))
-        {
-            int[] members = [.. same.Select(found => found.Author).Order()];
-            var from = members.Min(member => facts.Log.Members[member].First).GetValueOrDefault();
-            var first = LogTime.Write(same[0].At);
-            var last = LogTime.Write(same[^1].At);
-            var when = first == last ? last : $"times between {first} and {last}";
-            yield return new Interruption(members, from, same[^1].At, IsOngoing: false)
-            {
-                Basis = TimeBasis.Open,
-                Text = $"{facts.NamesOf(members)} refused commands until {when}, in an outage or during a start. That "
-                    + "began before these logs, so its length is unknown.",
             };
         }
     }
@@ -352,9 +338,7 @@ internal static class InterruptionSearch
                 + "those refusals have ended.";
         }
 
-        var hasRestart = same.Exists(report => facts.By(report.First.Author, report.First.At, report.Last)
-            .Any(found => found.Kind == LogEventKind.Started));
-        return hasRestart ? $"{text} That includes the time of a restart." : text;
+        return text;
     }
 
     private static string DescribeLasting(LogFacts facts, List<Report> lasting, List<AbsentMember> silent)

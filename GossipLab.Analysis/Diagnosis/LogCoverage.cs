@@ -76,6 +76,14 @@ internal static class LogCoverage
         var across = cause.Problems.Where(found => found.Kind == LogEventKind.Suspicion && IsAcross(found)).ToList();
         var inward = across.FindAll(found => side.Contains(found.Subject));
         var outward = across.FindAll(found => side.Contains(found.Author));
+
+        // Members that accuse nobody, and had fallen silent before they were missed, may have ended.
+        if (outward.Count == 0 && inward.Count > 0
+            && side.All(member => facts.Log.Members[member].Last < inward[0].At - Detection))
+        {
+            return false;
+        }
+
         if (inward.Count == 0 || outward.Count == 0)
         {
             return across.Count == 0 || PlacesLateLogs(facts, side, across);

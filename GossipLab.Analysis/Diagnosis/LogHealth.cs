@@ -114,7 +114,7 @@ internal static class LogHealth
         return CountGroups(facts) > 1
             ? "No fault was found, but the members form groups that never saw each other. "
                 + "If they should be one cluster, check the lists of contacts."
-            : null;
+            : FindUncovered(facts);
 
         int[] Subjects(LogEventKind kind) =>
             [.. log.Events.Where(found => found.Kind == kind).Select(found => found.Subject).Distinct().Order()];
@@ -158,7 +158,8 @@ internal static class LogHealth
             : "The members saw each other, and the logs report no more problems than a healthy cluster has.")
         + LimitOf(facts)
         + (facts.Log.Members.Any(member => member.IsVerbose) || !facts.Log.Program.ReportsProbes ? ""
-            : " Single lost pings and faulty links appear only at level DEBUG.");
+            : " Single lost pings and faulty links appear only at level DEBUG: in these logs, a cut link between "
+                + "two members can leave no line at all.");
 
     private static string? FindOtherTrouble(LogFacts facts)
     {
@@ -230,9 +231,31 @@ internal static class LogHealth
         LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is not null);
 
     // A process that has to refute at its start was a member before.
-    private static bool HasJustReturned(LogFacts facts) => facts.OnlyAuthor >= 0
-        && facts.By(facts.OnlyAuthor, facts.End - Minute, facts.End)
-            .Any(found => found.Kind == LogEventKind.Refutation && IsOfRestart(facts, found));
+    private static bool HasJustReturned(LogFacts facts) => facts.Within(facts.End - Minute, facts.End)
+        .Where(found => found.Kind == LogEventKind.Refutation && IsOfRestart(facts, found))
+        .Any(found => facts.Authors.All(other => other == found.Author || facts.Log.Members[other].Last < found.At));
+
+    // A failure is reported once, so it can lie between the end of one log and the first line of all others.
+    private static string? FindUncovered(LogFacts facts)
+    {
+        var logs = facts.Authors.Select(member => facts.Log.Members[member]).OrderBy(log => log.First).ToList();
+        var until = logs.FirstOrDefault()?.Last;
+        foreach (var log in logs.Skip(1))
+        {
+            if (until is { } from && log.First is { } to && to - from > MinSpan)
+            {
+                return $"No fault was found, but no log covers the time {LogTime.Write(from, to)}. Use logs of the "
+                    + "same time.";
+            }
+
+            if (log.Last > until)
+            {
+                until = log.Last;
+            }
+        }
+
+        return null;
+    }
 
     private static string LimitOf(LogFacts facts)
     {

@@ -105,17 +105,21 @@ internal static class Onsets
 
     /// <summary>Returns since when the member of an outage is missed, whether it runs or not.</summary>
     public static StatedTime OfAbsence(LogFacts facts, LogOutage outage) =>
-        Bound(facts, outage.Member, FindCredible(facts, outage, outage.From) ?? outage.From);
+        Bound(facts, outage.Member,
+            FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From) ?? outage.From);
 
     /// <summary>Returns whether a member accuses it that most others do not miss at that time.</summary>
     public static bool HasCredibleWitness(LogFacts facts, LogOutage outage) =>
         facts.About(outage.Member, outage.From, outage.To).Any(found =>
             (found.Kind == LogEventKind.Suspicion || found.IsFailure) && !IsMissedByMost(facts, found));
 
-    /// <summary>Returns when a member was missed well before a time, if it has not returned since.</summary>
+    /// <summary>Returns when a member was missed well before a time, if logs show that it has not returned.</summary>
     public static TimeSpan? FindEarlierMiss(LogFacts facts, int member, TimeSpan before) => facts.OutagesOf(member)
         .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
-        .Select(outage => FindCredible(facts, outage, outage.From)).FirstOrDefault(at => at < before - Noticing);
+        .Where(outage => !facts.Log.Program.ReportsProbes
+            || outage.Listers.Any(lister => facts.Log.Members[lister].Last >= before - Noticing))
+        .Select(outage => FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From))
+        .FirstOrDefault(at => at < before - Noticing);
 
     /// <summary>Returns a time at which the fault of a member had begun, but that is not its start.</summary>
     public static StatedTime Bound(LogFacts facts, int member, TimeSpan at) => new(at, BoundOf(facts, [member], at));
@@ -123,6 +127,26 @@ internal static class Onsets
     private static bool HasAccusedAtStart(LogFacts facts, LogOutage outage) =>
         facts.By(outage.Member, outage.From - Noticing, outage.From + Noticing)
             .Any(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject));
+
+    // A new verdict in a log that begins after all earlier witnesses have fallen silent can follow an unseen return.
+    private static TimeSpan? FindAfterGap(LogFacts facts, LogOutage outage)
+    {
+        if (outage is not { IsOpen: true, FirstFailure: { } verdict } || !facts.Log.Program.ReportsProbes
+            || facts.Log.Members[outage.Member].HasLog)
+        {
+            return null;
+        }
+
+        var lines = facts.About(outage.Member, outage.From, outage.To).Where(found => found.Author >= 0)
+            .Where(found => found.IsSecondPool == verdict.IsSecondPool)
+            .Where(found => found.Kind == LogEventKind.Suspicion || found.IsFailure).ToList();
+        var until = lines.Where(found => found.At <= verdict.At + Noticing)
+            .Max(found => facts.Log.Members[found.Author].Last);
+        var later = lines.FindAll(found => found.At > verdict.At + Noticing && found.At > until);
+        var isAfterGap = later.Exists(found => found.IsFailure)
+            && later.TrueForAll(found => facts.Log.Members[found.Author].First > until + Noticing);
+        return isAfterGap ? later[0].At : null;
+    }
 
     private static TimeSpan? FindCredible(LogFacts facts, LogOutage outage, TimeSpan from)
     {
@@ -195,12 +219,9 @@ internal static class Onsets
             return cause.Problems.FirstOf(found => found.At > served.At + Noticing)?.At ?? from;
         }
 
-        // Accusations that ended long before the members were missed belong to an earlier fault.
         if (cause.Kind == FaultKind.Partition && facts.Log.Program.ReportsProbes)
         {
-            var missed = own.Min(outage => outage.From);
-            var earlier = cause.Problems.Where(found => found.At <= missed);
-            return LogFacts.Split(earlier, MaxPauseOfCut) is [_, .., var last] && last[0].At > from ? last[0].At : from;
+            return StartOfCut(facts, cause, own);
         }
 
         var onset = cause.Kind switch
@@ -220,6 +241,24 @@ internal static class Onsets
             outage.From == from && outage.Next is { } next && own.Contains(next) && !own.Contains(outage));
         var isLater = (isOfOtherSide || onset > own.Min(outage => outage.From)) && onset > from;
         return isLater && !(onset > cause.Period.Until) ? onset : from;
+    }
+
+    private static TimeSpan StartOfCut(LogFacts facts, LikelyCause cause, List<LogOutage> own)
+    {
+        // Accusations that ended long before the members failed belong to an earlier fault.
+        var from = cause.Period.From;
+        var missed = own.Where(outage => outage.IsFailed).DefaultIfEmpty(own[0]).Min(outage => outage.From);
+        var earlier = cause.Problems.Where(found => found.At <= missed);
+        if (LogFacts.Split(earlier, MaxPauseOfCut) is [_, .., var last] && last[0].At > from)
+        {
+            from = last[0].At;
+        }
+
+        // So can a verdict on a member without a log, if it comes before all suspicions.
+        var first = cause.Problems.FirstOf(found => found.At >= from && !found.IsSecondPool
+            && (!found.IsFailure || facts.Log.Members[found.Subject].HasLog));
+        var isAfterVerdict = cause.Problems.Any(found => found.IsFailure && found.At >= from && found.At < first?.At);
+        return isAfterVerdict && first is { } sign ? sign.At : from;
     }
 
     private static bool IsRefusedAt(LogFacts facts, int member, TimeSpan at) =>

@@ -264,7 +264,8 @@ internal static class OpenQuestions
                 + "its inbound firewall. ";
         }
 
-        if (isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats)
+        if (isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats
+            && !about.Exists(found => found.At > facts.Log.Members[member].Last + UsualSuspicion))
         {
             return OfRefuting(facts, member, about);
         }

@@ -5,6 +5,8 @@ internal static class OverloadedMembers
 {
     private const int MinSuspicions = 3;
     private const int MinSilent = 2;
+    private const int MinSilentWithoutLog = 6; // One or two freezes cause fewer.
+    private const int MinReturns = 3;
     private const double Most = 0.6;
     private static readonly TimeSpan UntilVerdict = TimeSpan.FromSeconds(8);
 
@@ -24,6 +26,7 @@ internal static class OverloadedMembers
         [
             .. Enumerable.Range(0, facts.MemberCount).Where(member => member != facts.OnlyAuthor
                     && silent[member] >= MinSilent && silent[member] >= Most * received[member]
+                    && (silent[member] >= MinSilentWithoutLog || IsHeard(facts, member))
                     && unsteady.Contains(member))
                 .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
         ];
@@ -43,12 +46,17 @@ internal static class OverloadedMembers
         return IsOnlyAuthorLate(facts) ? Describe(facts, [facts.OnlyAuthor]) : null;
     }
 
+    // Without its log, only its accusations or many returns show that a member ran between the missed probes.
+    private static bool IsHeard(LogFacts facts, int member) => facts.Log.Members[member].HasLog
+        || facts.About(member).Any(found => found.Kind == LogEventKind.Refutation)
+        || facts.OutagesOf(member).Count(outage => outage.ReturnedAt is not null) >= MinReturns;
+
     // A frozen member that wakes up only to shut down fails twice. Without its log, nothing shows that shutdown.
     // One that has written nothing since it was first missed has not come back.
     private static bool HasFailedOnce(LogFacts facts, List<LogOutage> outages) => outages switch
     {
         [var only] => only.IsFailed || ShowsNoLife(facts, only),
-        [var first, .., { IsOpen: true }] when facts.Log.Members[first.Member].Last < first.From => true,
+        [var first, ..] when facts.Log.Members[first.Member].Last < first.From => true,
         [{ IsFailed: true } first, { ReturnedAt: null }] => !facts.Log.Members[first.Member].HasLog,
         [.., { IsOpen: true }] => outages.TrueForAll(outage => outage.ReturnedAt is null),
         _ => false,

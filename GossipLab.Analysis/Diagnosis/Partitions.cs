@@ -19,6 +19,7 @@ internal static class Partitions
     private const double Most = 0.8;
     private const int SecondsToRefute = 5;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(60);
@@ -312,6 +313,14 @@ internal static class Partitions
             .Select(outage => outage.Member).Except(missed.Append(alone));
     }
 
+    // A verdict seconds before the first suspicion can be about an earlier fault, on either side.
+    private static IEnumerable<int> FindLostFirst(LogFacts facts, List<LogEvent> problems)
+    {
+        var first = problems.FirstOf(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })?.At;
+        return problems.Where(found => found is { IsFailure: true, IsSecondPool: false } && found.At < first - Lead)
+            .Select(found => found.Subject).Where(member => !facts.Log.Members[member].HasLog);
+    }
+
     // The smaller side cannot have learned of these through the larger one: they join before the two meet again.
     private static int[] FindCompanions(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems)
     {
@@ -334,12 +343,12 @@ internal static class Partitions
     }
 
     // A member without a log that no line names can be on either side: it may just not have been probed yet.
-    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems, TimeSpan from)
+    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems, int[] doubted)
     {
         var placed = MembersOf(problems);
         var companions = FindCompanions(facts, smaller, larger, problems);
         var unnamed = smaller.Concat(larger).Except(placed).Where(member => !facts.Log.Members[member].HasLog);
-        int[] unknown = [.. unnamed.Union(FindLostTogether(facts, smaller, from)).Except(companions).Order()];
+        int[] unknown = [.. unnamed.Union(doubted).Except(companions).Order()];
         if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0)
         {
             return $"{facts.NameOf(smaller[0])} was cut off from all others.";
@@ -371,9 +380,11 @@ internal static class Partitions
         var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
         var (smaller, larger) = isSmaller ? (side, others) : (others, side);
         var inSmaller = smaller.ToHashSet();
+        var first = FindLostFirst(facts, problems).Intersect(larger);
+        int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
-            Title = NameSides(facts, smaller, larger, problems, from),
+            Title = NameSides(facts, smaller, larger, problems, doubted),
             Advice = Advice,
 
             // TCP connections show whether a machine can be reached. Without them, only the figures can.

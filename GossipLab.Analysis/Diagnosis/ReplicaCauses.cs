@@ -11,6 +11,7 @@ internal static class ReplicaCauses
         + "shutdown, nothing is wrong, but a primary cannot be replaced while it has no replica.";
 
     private const int MinAttempts = 2;
+    private const int MinPrimaries = 3;
     private const int MaxIdle = 3;
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
@@ -24,7 +25,9 @@ internal static class ReplicaCauses
                 && HasMetNobodySinceRestart(facts, found))
             .ToList();
         int[] members = [.. lost.Select(found => found.Author).Distinct().Order()];
-        if (members.Length < 2 || 2 * members.Length <= facts.Authors.Count)
+
+        // Two nodes that restart behind a cut miss the majority too.
+        if (members.Length < MinPrimaries || 2 * members.Length <= facts.Authors.Count)
         {
             return null;
         }

@@ -99,6 +99,9 @@ internal static class SecondPool
         .By(problem.Author, problem.At - After, problem.At + Before)
         .Any(found => found is { Kind: LogEventKind.SendRefused, IsSecondPool: false });
 
+    private static bool Covers(LogFacts facts, int member, TimeSpan at) =>
+        facts.Log.Members[member].First <= at - Before && facts.Log.Members[member].Last >= at;
+
     private static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
         facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
 
@@ -132,6 +135,13 @@ internal static class SecondPool
         // Logs that begin with these lines have had no time to show the same fault in the first pool.
         if (problems.Count < MinProblems
             || (problems[^1].At - problems[0].At < Moment && !HasStartBefore(facts, problems[0])))
+        {
+            return null;
+        }
+
+        // A single accuser may miss servers that ended before its log begins, unless a log covers that time.
+        if (accusers.Count == 1 && !HasStartBefore(facts, problems[0])
+            && !facts.Authors.Any(member => Covers(facts, member, problems[0].At)))
         {
             return null;
         }

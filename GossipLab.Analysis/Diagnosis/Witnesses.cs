@@ -16,9 +16,9 @@ internal static class Witnesses
         absent.ConvertAll(one => RestsOnOthers(facts, one) ? Date(facts, one, absent) : one);
 
     /// <summary>Returns an incident as "last seen" if nothing but dated absences keeps it going.</summary>
-    public static LikelyCause Date(LikelyCause incident, EndState state)
+    public static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
-        var times = incident.Affected.Select(state.AsOf).ToList();
+        var times = incident.Affected.Select(one => state.AsOf(one) ?? DateGone(facts, incident, one, state)).ToList();
         if (times.Count == 0 || times.Contains(null))
         {
             return incident;
@@ -58,6 +58,28 @@ internal static class Witnesses
         }
 
         return dated with { AsOf = charges.Max(found => LastOf(facts, found.Author)) };
+    }
+
+    // A removal or a leave is an event. That the failure before it lasts needs a witness.
+    private static TimeSpan? DateGone(LogFacts facts, LikelyCause incident, int member, EndState state)
+    {
+        var kind = state.Absent.FirstOrDefault(one => one.Member == member)?.Kind;
+        var hasLeft = kind is Absence.Left or Absence.LeftOrRemoved && incident.Kind == FaultKind.Unknown;
+        if (kind != Absence.Removed && !hasLeft)
+        {
+            return null;
+        }
+
+        var removals = facts.About(member).Reverse().TakeWhile(found => found.Kind != LogEventKind.Joined)
+            .Where(found => found is { Kind: LogEventKind.Left, IsForced: true, Author: >= 0 });
+        var witnesses = Of(facts, member).Union(removals.Select(found => found.Author)).ToList();
+        List<AbsentMember> absent = [.. state.Absent];
+        if (witnesses.Count is 0 or >= MaxComplete || witnesses.Exists(witness => Runs(facts, witness, absent)))
+        {
+            return null;
+        }
+
+        return witnesses.Max(witness => LastOf(facts, witness));
     }
 
     private static List<LogEvent> FindCharges(LogFacts facts, int member) =>

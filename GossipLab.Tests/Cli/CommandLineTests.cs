@@ -177,6 +177,24 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public async Task An_absence_whose_witness_has_ended_is_listed_apart_with_its_times()
+    {
+        var log = Repository.PathOf(
+            "GossipLab.Tests", "Assets", "logs", "sequences", "redis-pair-with-an-ended-witness.log");
+
+        await RunAsync("diagnose", log, "--json");
+
+        using var json = JsonDocument.Parse($"{_out}");
+        var state = json.RootElement.GetProperty("state");
+        var earlier = Assert.Single(state.GetProperty("absentEarlier").EnumerateArray(), IsR1);
+        Assert.EndsWith("T11:09:08", earlier.GetProperty("asOf").GetString());
+        Assert.EndsWith("T11:09:43", earlier.GetProperty("ranUntil").GetString());
+        Assert.DoesNotContain(state.GetProperty("absent").EnumerateArray(), IsR1);
+
+        static bool IsR1(JsonElement absent) => absent.GetProperty("member").GetString() == "r1";
+    }
+
+    [Fact]
     public async Task Text_that_is_no_log_has_exit_code_2()
     {
         var code = await RunAsync("diagnose", Put("poem.txt", "Roses are red"));

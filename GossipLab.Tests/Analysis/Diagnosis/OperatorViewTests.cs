@@ -37,11 +37,20 @@ public sealed class OperatorViewTests
     [InlineData("redis-restart-without-its-lines", FaultKind.FrozenProcess)]
     [InlineData("consul-restart-without-its-lines", FaultKind.FrozenProcess)]
     [InlineData("consul-first-seconds-of-a-freeze", FaultKind.OverloadedMember)]
-    [InlineData("consul-killed-before-a-cut", FaultKind.Partition)]
     [InlineData("consul-first-lines-of-the-wan-pool", FaultKind.SecondPool)]
     [InlineData("consul-two-seconds-of-hearsay", FaultKind.StoppedOrHung)]
     public void A_cause_does_not_rest_on_lines_that_were_left_out(string log, FaultKind wrong) =>
         Assert.DoesNotContain(Of(log).Causes, cause => cause.Kind == wrong);
+
+    [Fact]
+    public void A_member_that_was_killed_before_a_cut_is_on_no_side()
+    {
+        var diagnosis = Of("consul-killed-before-a-cut");
+
+        var cut = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
+        Assert.Equal("n4", diagnosis.Log.Members[Assert.Single(cut.Members)].Name);
+        Assert.EndsWith("No line tells the side of n5.", cut.Title);
+    }
 
     [Fact]
     public void Filtered_logs_do_not_show_that_commands_are_still_refused()

@@ -14,6 +14,17 @@ public sealed class RedisSentenceTests
         Of("redis-replica-refuses-last").Interruptions[0].Text);
 
     [Fact]
+    public void A_refusal_does_not_span_a_restart_and_overlapping_ones_share_a_sentence()
+    {
+        var effects = Diagnose(Read("sequences/redis-restarts-during-refusals")).Interruptions.Select(one => one.Text);
+
+        Assert.Contains(
+            "r2 and r3 began to refuse commands at 11:08:59, and were restarted before a line ended that.", effects);
+        Assert.DoesNotContain(effects, text => text.Contains("125.9 s") || text.Contains("86 s"));
+        Assert.Contains(effects, text => text.EndsWith("periods that overlap."));
+    }
+
+    [Fact]
     public void Nodes_that_began_at_different_times_share_only_the_latest() => Assert.Contains(
         "began at 19:17:32, the last at 19:17:58", Assert.Single(Of("redis-shard-killed").Interruptions).Text);
 

@@ -33,7 +33,7 @@ public sealed class WitnessTests
 
     [Fact]
     public void The_probes_of_a_witness_that_loses_two_members_at_once_do_not_rule_out_a_freeze() =>
-        Assert.DoesNotContain("probably stopped", Of("consul-pair-with-a-freeze-behind-a-cut").Summary);
+        Assert.DoesNotMatch("probably stopped|while cut off", Of("consul-pair-with-a-freeze-behind-a-cut").Summary);
 
     [Fact]
     public void One_quiet_log_of_two_does_not_explain_a_lost_majority() =>
@@ -57,6 +57,22 @@ public sealed class WitnessTests
     [Fact]
     public void The_summary_does_not_point_to_an_old_failure_while_the_leader_is_missing() =>
         Assert.DoesNotContain("s1 was declared failed", Of("consul-tails-after-a-power-failure").Summary);
+
+    [Fact]
+    public void The_incident_of_a_removed_member_is_dated_to_its_witness()
+    {
+        var diagnosis = Diagnose("""
+            ==> n1 <==
+            2026-12-29T15:00:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: n3 10.0.0.3
+            2026-12-29T15:00:20.000Z [INFO]  agent.server.serf.lan: serf: EventMemberFailed: n3 10.0.0.3
+            2026-12-29T15:00:26.000Z [INFO]  agent.server.serf.lan: serf: EventMemberLeave (forced): n3 10.0.0.3
+            ==> n2 <==
+            2026-12-29T15:05:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: n4 10.0.0.4
+
+            """);
+
+        Assert.Contains("last seen at 15:00:26", diagnosis.Describe(Assert.Single(diagnosis.Incidents)));
+    }
 
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -1,0 +1,105 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Describes the refusals of commands for which the logs give no single duration.</summary>
+internal static class RefusalPeriods
+{
+    private const int MaxListed = 10;
+    private const int MinMerged = 3;
+
+    // Members notice the same thing within this time.
+    private static readonly TimeSpan SameStart = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the refusals that began before the logs. A node reports only changes of its state.</summary>
+    public static IEnumerable<Interruption> FindEarlier(LogFacts facts)
+    {
+        var ends = facts.Authors
+            .Select(member => facts.By(member).FirstOf(found => MajorityLosses.IsRefusal(found) || found.Kind
+                is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed))
+            .OfType<LogEvent>().Where(found => found.Kind == LogEventKind.Available).OrderBy(found => found.At);
+        foreach (var same in LogFacts.Split(ends, SameStart).Take(MaxListed))
+        {
+            int[] members = [.. same.Select(found => found.Author).Order()];
+            var from = members.Min(member => facts.Log.Members[member].First).GetValueOrDefault();
+            var first = LogTime.Write(same[0].At);
+            var last = LogTime.Write(same[^1].At);
+            var when = first == last ? last : $"times between {first} and {last}";
+            yield return new Interruption(members, from, same[^1].At, IsOngoing: false)
+            {
+                Basis = TimeBasis.Open,
+                Text = $"{facts.NamesOf(members)} refused commands until {when}, in an outage or during a start. That "
+                    + "began before these logs, so its length is unknown.",
+            };
+        }
+    }
+
+    /// <summary>Returns the refusals whose process ended before they did. No line need tell when that was.</summary>
+    public static IEnumerable<Interruption> FindBeforeRestarts(LogFacts facts)
+    {
+        var starts = facts.Authors.SelectMany(member => FindUnended(facts, member)).OrderBy(found => found.At);
+        foreach (var same in LogFacts.Split(starts, SameStart).Take(MaxListed))
+        {
+            int[] members = [.. same.Select(found => found.Author).Distinct().Order()];
+            var first = LogTime.Write(same[0].At);
+            var later = first == LogTime.Write(same[^1].At) ? "" : " or later";
+            var was = members.Length == 1 ? "was" : "were";
+            yield return new Interruption(members, same[0].At, Until: null, IsOngoing: false)
+            {
+                Basis = TimeBasis.Exact,
+                Text = $"{facts.NamesOf(members)} began to refuse commands at {first}{later}, and {was} restarted "
+                    + "before a line ended that.",
+            };
+        }
+    }
+
+    /// <summary>Replaces three or more refusals that have ended, and that overlap, by one.</summary>
+    public static IEnumerable<Interruption> Merge(LogFacts facts, IEnumerable<Interruption> refusals)
+    {
+        var byEnd = refusals.ToLookup(one => one.Until is not null);
+        var chains = new List<List<Interruption>>();
+        foreach (var refusal in byEnd[true].OrderBy(one => one.From))
+        {
+            if (chains.Count == 0 || refusal.From > chains[^1].Max(one => one.Until))
+            {
+                chains.Add([]);
+            }
+
+            chains[^1].Add(refusal);
+        }
+
+        return byEnd[false].Concat(chains.SelectMany(chain => chain.Count < MinMerged ? chain : [Join(facts, chain)]));
+    }
+
+    private static Interruption Join(LogFacts facts, List<Interruption> chain)
+    {
+        int[] members = [.. chain.SelectMany(one => one.Members).Distinct().Order()];
+        var from = chain[0].From;
+        var until = chain.Max(one => one.Until).GetValueOrDefault();
+        return new Interruption(members, from, until, IsOngoing: false)
+        {
+            Basis = TimeBasis.Exact,
+            Text = $"{facts.NamesOf(members)} refused commands at different times {LogTime.Write(from, until)}, in "
+                + $"{chain.Count} periods that overlap.",
+        };
+    }
+
+    private static IEnumerable<LogEvent> FindUnended(LogFacts facts, int member)
+    {
+        LogEvent? first = null;
+        foreach (var found in facts.By(member))
+        {
+            if (MajorityLosses.IsRefusal(found))
+            {
+                first ??= found;
+            }
+            else if (found.Kind is LogEventKind.Available or LogEventKind.Started)
+            {
+                if (found.Kind == LogEventKind.Started && first is { } start)
+                {
+                    yield return start;
+                }
+
+                first = null;
+            }
+        }
+    }
+}
