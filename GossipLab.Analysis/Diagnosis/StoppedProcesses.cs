@@ -150,11 +150,9 @@ internal static class StoppedProcesses
     private static LikelyCause Describe(LogFacts facts, List<ProcessEnd> ends, int[] members)
     {
         var was = members.Length == 1 ? "was" : "were";
-        var isUnanswered = ends.TrueForAll(end => end is { Kind: EndKind.Stopped, IsRefusing: false, EndedAt: null });
         var (kind, verb) = ends[0].Kind switch
         {
-            EndKind.Stopped when isUnanswered => (FaultKind.StoppedOrHung, "stopped, or hung while cut off"),
-            EndKind.Stopped when ends.Exists(end => end.IsByElimination) =>
+            EndKind.Stopped when !ends.Exists(end => end.IsRefusing) || ends.Exists(end => end.IsByElimination) =>
                 (FaultKind.StoppedProcess, "probably stopped"),
             EndKind.Stopped => (FaultKind.StoppedProcess, "stopped"),
             EndKind.StoppedOrHung => (FaultKind.StoppedOrHung, "stopped or hung"),
@@ -171,7 +169,7 @@ internal static class StoppedProcesses
         var order = members.Length > 1 && together.Length == 1 && !WereDownAtOnce(ends) ? " one after the other" : "";
         var rest = ends[0].Kind switch
         {
-            _ when kind == FaultKind.StoppedOrHung => "; these logs cannot tell which.",
+            EndKind.StoppedOrHung => "; these logs cannot tell which.",
             EndKind.Restarted when ends.Exists(end => facts.Starts.MayHideShutdown(end.Restart)) => $". {LateLog}",
             EndKind.Restarted when members.Length == 1
                 && ends.Exists(end => end.Outage is { IsListening: true, IsFailed: true }) =>

@@ -160,8 +160,7 @@ public sealed class ClusterDiagnosisTests
     {
         var diagnosis = Diagnose(Read("sequences/consul-killed-beside-an-unknown-fault")).WithSimulation();
 
-        Assert.Equal("client6 stopped, or hung while cut off; these logs cannot tell which.",
-            Assert.Single(diagnosis.Causes).Title);
+        Assert.Equal("client6 probably stopped.", Assert.Single(diagnosis.Causes).Title);
         Assert.True(diagnosis.Check?.IsMatch);
     }
 

@@ -40,7 +40,7 @@ public sealed class ConsistencyTests
         var diagnosis = Of("consul-crash-within-a-side");
 
         Assert.Contains("n4 (since 10:07:39 or earlier) and n5 (noticed at 10:09:05) are down", diagnosis.State?.Text);
-        Assert.StartsWith("n5 stopped, or hung while cut off;", diagnosis.Incidents[^1].Title);
+        Assert.StartsWith("n5 probably stopped.", diagnosis.Incidents[^1].Title);
         Assert.Equal("noticed at 10:09:05, still going on", $"{diagnosis.Incidents[^1].Period}");
     }
 

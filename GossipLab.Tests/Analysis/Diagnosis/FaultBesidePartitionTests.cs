@@ -9,7 +9,7 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class FaultBesidePartitionTests
 {
     [Theory]
-    [InlineData("consul-killed-and-frozen-within-sides", "Partition n1 n4 n5, StoppedOrHung n1, FrozenProcess n6")]
+    [InlineData("consul-killed-and-frozen-within-sides", "Partition n1 n4 n5, StoppedProcess n1, FrozenProcess n6")]
     [InlineData("consul-frozen-before-the-healing", "Partition n1 n3, FrozenProcess n3")]
     [InlineData("consul-cut-off-within-a-side-and-wan", "Partition n2 n5, Partition n3, SecondPool n1 n2")]
     [InlineData("consul-restart-within-a-side", "Partition n1 n3 n5, StoppedProcess n5, FrozenProcess n3")]

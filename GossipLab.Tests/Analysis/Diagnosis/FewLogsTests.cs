@@ -7,7 +7,6 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class FewLogsTests
 {
     [Theory]
-    [InlineData("consul-pair-with-a-freeze-behind-a-cut-link", FaultKind.StoppedProcess)]
     [InlineData("consul-pair-of-one-side-with-a-kill", FaultKind.Partition)]
     [InlineData("redis-pair-restarted-behind-a-cut", FaultKind.OldAddresses)]
     [InlineData("consul-pair-with-two-freezes-of-a-third", FaultKind.OverloadedMember)]
@@ -15,6 +14,16 @@ public sealed class FewLogsTests
     [InlineData("consul-pair-with-only-wan-lines", FaultKind.SecondPool)]
     public void A_cause_that_another_fault_imitates_is_not_named(string log, FaultKind kind) =>
         Assert.DoesNotContain(Of(log).Causes, cause => cause.Kind == kind);
+
+    [Fact]
+    public void A_member_that_is_frozen_behind_a_cut_looks_stopped_and_the_answer_says_that_it_may_hang()
+    {
+        var cause = Assert.Single(
+            Of("consul-pair-with-a-freeze-behind-a-cut-link").Causes, one => one.Kind == FaultKind.StoppedProcess);
+
+        Assert.Contains("probably stopped", cause.Title);
+        Assert.Contains(cause.Against, doubt => doubt.Text.Contains("if the process hangs"));
+    }
 
     [Fact]
     public void A_member_that_was_lost_long_after_a_cut_began_gets_no_side() =>

@@ -26,7 +26,7 @@ public sealed class IncidentTests
     }
 
     [Theory]
-    [InlineData("udp-and-crash", "BlockedUdp lime, StoppedOrHung fir")]
+    [InlineData("udp-and-crash", "BlockedUdp lime, StoppedProcess fir")]
     [InlineData("redis-no-failover", "StoppedProcess r6, ReplicationBroken r6, StoppedProcess r2, FailoverBlocked r6")]
     public void One_fault_does_not_hide_another(string log, string expected)
     {

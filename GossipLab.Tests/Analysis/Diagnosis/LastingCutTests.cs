@@ -16,7 +16,6 @@ public sealed class LastingCutTests
 
         Assert.Equal(Absence.Unreached, AbsenceOf(diagnosis, "n1"));
         Assert.DoesNotContain(diagnosis.Incidents, incident => incident.Title.Contains("n1 probably stopped"));
-        Assert.DoesNotContain(diagnosis.Incidents, incident => incident.Title.Contains("n1 stopped, or hung while"));
     }
 
     [Fact]

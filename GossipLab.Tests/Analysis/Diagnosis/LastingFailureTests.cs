@@ -85,8 +85,7 @@ public sealed class LastingFailureTests
 
     [Fact]
     public void An_end_that_only_silence_shows_is_not_stated_as_a_fact() =>
-        Assert.Contains(Of("consul-client-falls-silent").Causes,
-            cause => cause.Title == "client5 stopped, or hung while cut off; these logs cannot tell which.");
+        Assert.Contains(Of("consul-client-falls-silent").Causes, cause => cause.Title == "client5 probably stopped.");
 
     [Fact]
     public void A_client_that_reaches_no_server_is_an_incident() => Assert.StartsWith(
