@@ -184,7 +184,7 @@ public sealed record ClusterDiagnosis
 
     // Limits the start and the end of an incident to what its lines show.
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state) =>
-        Witnesses.Date(Onsets.Amend(facts, incident), state);
+        Witnesses.Date(LastingCuts.Amend(facts, Onsets.Amend(facts, incident)), state);
 
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {
@@ -224,7 +224,7 @@ public sealed record ClusterDiagnosis
     {
         var amended = causes.ConvertAll(cause => FailedStarts.Amend(facts, NewIdentities.Amend(facts, cause)));
         amended = LostService.Amend(facts, amended, state);
-        return amended.ConvertAll(cause => EmptyServers.Amend(facts, cause));
+        return amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
     }
 
     private static List<LikelyCause> FindOthers(

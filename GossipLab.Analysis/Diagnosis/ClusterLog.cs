@@ -16,6 +16,9 @@ public sealed record ClusterLog
     /// <summary>The lines about the leader of the servers. They are no events of the gossip.</summary>
     internal IReadOnlyList<LogEvent> Elections { get; init; } = [];
 
+    /// <summary>The lines of servers that name their leader, but report no election.</summary>
+    internal IReadOnlyList<LogEvent> KnownLeaders { get; init; } = [];
+
     /// <summary>The lines of clients that miss or find a server. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> ServerSearches { get; init; } = [];
 

@@ -192,6 +192,7 @@ internal sealed class ClusterLogBuilder
         return side.Length == 0 ? log : log with
         {
             Elections = [.. side.Where(IsOfLeader)],
+            KnownLeaders = [.. side.Where(found => found.Kind == LogEventKind.LeaderKnown)],
             ServerSearches =
                 [.. side.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
@@ -212,7 +213,7 @@ internal sealed class ClusterLogBuilder
 
         static bool IsSideEvent(LogEvent found) => IsOfLeader(found) || found.Kind == LogEventKind.RequestTimeout
             || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected or LogEventKind.Rejoining
-            || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated
+            || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
     }

@@ -203,7 +203,7 @@ internal sealed class IncidentSearch(LogFacts facts)
 
         if (Removals.FindForced(facts, outages[^1]) is { } removal)
         {
-            title += $" It was removed at {LogTime.Write(removal.At)}, by force-leave or automatically.";
+            title += $" {Removals.Describe(removal)}";
         }
 
         var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End);

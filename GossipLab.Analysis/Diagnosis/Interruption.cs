@@ -88,7 +88,7 @@ internal static class InterruptionSearch
 
     private static IEnumerable<Report> FindGaps(LogFacts facts, IReadOnlyList<LogEvent> lines) =>
         lines.Where(found => found.Kind != LogEventKind.LeadershipLost).GroupBy(found => found.Author)
-            .SelectMany(own => GapsOf(facts, own));
+            .SelectMany(own => GapsOf(facts, own)).Select(gap => WithKnownLeader(facts, gap));
 
     private static bool Covers(LeaderVacancy vacancy, Report gap) =>
         vacancy.Covers(gap.First.At, gap.Until ?? gap.Last);
@@ -193,6 +193,18 @@ internal static class InterruptionSearch
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
             .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) })
             .Select(gap => WithLaterElection(facts, gap));
+    }
+
+    // A server can name its leader without ever reporting the election.
+    private static Report WithKnownLeader(LogFacts facts, Report gap)
+    {
+        if (gap is not { Until: null, First.Kind: LogEventKind.LeaderMissing })
+        {
+            return gap;
+        }
+
+        return LeaderVacancy.FindKnown(facts, gap.First.Author, gap.Last) is { } known
+            ? gap with { Until = known.At, IsOngoing = false } : gap;
     }
 
     // The news of an election is gossip, which a member can miss although it follows the new leader.

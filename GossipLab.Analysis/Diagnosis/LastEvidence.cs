@@ -118,6 +118,10 @@ internal static class LastEvidence
     public static IEnumerable<int> FindEnded(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
         FindLastingRefusals(facts, absent).Select(refusal => refusal.Owner).OfType<int>();
 
+    /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
+    public static bool StillRefuses(LogFacts facts, int member) =>
+        FindRefusals(facts, []).Any(refusal => refusal.Owner == member && facts.End - refusal.Last <= MaxPause);
+
     /// <summary>Returns the authors that may have ended, as an address that is or can be theirs refuses.</summary>
     public static IEnumerable<int> FindRefusing(LogFacts facts) =>
         from refusal in FindRefusals(facts, [])

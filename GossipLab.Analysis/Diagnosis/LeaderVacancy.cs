@@ -41,6 +41,11 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             // A leader that is frozen or cut off can be replaced before any line shows its end.
             var next = later.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired
                 || (found.IsElection && found.At - won.At > Spreading && !LedOn(facts, end, found.At)));
+            if (end.Kind != LogEventKind.Stopped)
+            {
+                next ??= FindKnown(facts, won.Author, end.At);
+            }
+
             if (next is not { } election)
             {
                 vacancies.Add(new LeaderVacancy(won.Author, end, Election: null));
@@ -55,6 +60,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts));
     }
+
+    /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>
+    public static LogEvent? FindKnown(LogFacts facts, int server, TimeSpan after) =>
+        facts.Log.KnownLeaders.FirstOf(found => found.Author == server && found.At > after);
 
     /// <summary>Returns whether a time in which a member found no leader lies within this one.</summary>
     public bool Covers(TimeSpan from, TimeSpan to) => from >= From - Moment && !(to > Election?.At + Spreading);

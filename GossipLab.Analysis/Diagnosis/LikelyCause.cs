@@ -176,6 +176,9 @@ public enum IncidentStatus
 /// <param name="Until">Time of its end; null if the logs show none. See <see cref="Status"/>.</param>
 public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
 {
+    /// <summary>Time of its end, never before its start; null if the logs show none.</summary>
+    public TimeSpan? Until { get => NotBeforeStart(field); init; } = Until;
+
     /// <summary>What <see cref="From"/> tells about the real start.</summary>
     public TimeBasis Basis { get; init; }
 
@@ -189,7 +192,7 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
     public bool IsFlagHeld { get; init; }
 
     /// <summary>Time of its last sign, if the logs show neither its end nor that it lasts; otherwise null.</summary>
-    public TimeSpan? LastSeen { get => Until is null ? field : null; init; }
+    public TimeSpan? LastSeen { get => Until is null ? NotBeforeStart(field) : null; init; }
 
     /// <summary>Whether it lasts at the end of the logs.</summary>
     public IncidentStatus Status => (Until, LastSeen) switch
@@ -218,6 +221,9 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
         _ when Basis == TimeBasis.Exact => $"at {LogTime.Write(From)}",
         _ => $"{Start}, now over",
     };
+
+    // The first sign of an incident is a sign of it too.
+    private TimeSpan? NotBeforeStart(TimeSpan? time) => time < From ? From : time;
 }
 
 /// <summary>An observation in the logs.</summary>

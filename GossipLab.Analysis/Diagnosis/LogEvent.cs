@@ -287,6 +287,9 @@ public enum LogEventKind
     /// <summary>The author is no longer the leader of the servers.</summary>
     LeadershipLost,
 
+    /// <summary>The author names the leader that it follows. That need not be a new one.</summary>
+    LeaderKnown,
+
     /// <summary>The author asks its primary to continue a replication that has made progress before.</summary>
     ReplicationResumed,
 

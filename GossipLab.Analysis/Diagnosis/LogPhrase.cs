@@ -57,6 +57,9 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <summary>Reads the rest of a message whose form is not that of memberlist; default none.</summary>
     public MessageReader? Read { get; init; }
 
+    /// <summary>Tells by the text after the phrase whether a line has the message; by default all have.</summary>
+    public Func<ReadOnlySpan<char>, bool>? Condition { get; init; }
+
     public static LogPhrase OfAddress(string text, LogEventKind kind) => new(text, kind) { Form = SubjectForm.Address };
 
     public static LogPhrase OfAuthor(string text, LogEventKind kind) => new(text, kind) { Form = SubjectForm.Author };
@@ -68,6 +71,12 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <returns>Whether the rest of the line fits.</returns>
     public bool TryRead(ReadOnlySpan<char> line, int start, out LogMessage message)
     {
+        if (Condition?.Invoke(line[(start + Text.Length)..]) == false)
+        {
+            message = default;
+            return false;
+        }
+
         if (Read is null)
         {
             return TryReadUsual(line, start, out message);

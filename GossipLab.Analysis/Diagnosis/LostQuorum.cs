@@ -67,6 +67,7 @@ internal sealed record LostQuorum(string Headline, string Reason)
         var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At ?? TimeSpan.MinValue;
         var misses = facts.Log.Elections.Concat(facts.Log.ServerSearches).Concat(facts.Log.RaftExclusions)
             .Where(found => found.At > elected && authors.Contains(found.Author))
+            .Where(found => LeaderVacancy.FindKnown(facts, found.Author, found.At) is null)
             .Where(found => found.Kind is not (LogEventKind.LeadershipLost or LogEventKind.ServerFound))
             .OrderBy(found => found.At).ToList();
         return misses.Count >= MinMisses && facts.End - misses[^1].At <= MaxPause ? misses[^1] : null;

@@ -33,6 +33,11 @@ internal static class RaftPort
     public static IEnumerable<LogEvent> During(LogFacts facts, LogOutage outage) => AfterLog(facts, outage.Member)
         .Where(found => found.At >= outage.From - MaxPause && (outage.IsOpen || found.At <= outage.End));
 
+    /// <summary>Returns whether a member is silent, and refuses connections up to the end of the logs.</summary>
+    public static bool StillRefuses(LogFacts facts, int member) => AfterLog(facts, member)
+        .Any(refusal => facts.End - refusal.At <= MaxPause
+            && !facts.About(member, refusal.At, facts.End).Any(found => found.Kind == LogEventKind.Joined));
+
     /// <summary>Returns an incident for each member that nobody misses, but that is silent and refuses.</summary>
     public static IEnumerable<LikelyCause> FindStopped(LogFacts facts, EndState state)
     {

@@ -60,6 +60,24 @@ internal static class Removals
         return isRemoved ? latestFirst.LastOf(IsForcedLeave) : null;
     }
 
+    /// <summary>Adds to the cause of a single member that the member was removed since.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Members: [var member], Period.Until: null }
+            || cause.Outages.LastOrDefault(one => one.Member == member && !one.First.IsSecondPool) is not { } outage
+            || FindForced(facts, outage) is not { } removal)
+        {
+            return cause;
+        }
+
+        var told = facts.Cite(Describe(removal), found => found == removal);
+        return cause with { For = [.. cause.For, told] };
+    }
+
+    /// <summary>Returns a forced leave as a sentence.</summary>
+    public static string Describe(LogEvent removal) =>
+        $"It was removed at {LogTime.Write(removal.At)}, by force-leave or automatically.";
+
     /// <summary>Returns whether a plain leave can be the removal of a member that had failed or was cut off.</summary>
     /// <remarks>
     /// Serf writes "(forced)" only if the author itself lists the member as failed. So a leave shows an orderly exit

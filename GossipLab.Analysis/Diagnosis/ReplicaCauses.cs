@@ -212,8 +212,9 @@ internal static class ReplicaCauses
         {
             (0, 1) => $"{facts.NamesOf(members)} became primary because somebody asked for a failover.",
             (0, var count) => $"Somebody asked for {count} failovers, to {facts.NamesOf(members)}.",
-            _ => $"{LogFacts.Count(restarts.Count, "planned restart")} and "
-                + $"{LogFacts.Count(requests.Count, "requested failover")}.",
+
+            // The restarts of members that were ever missed are left out here, so a count could be too low.
+            _ => $"Planned work: {LogFacts.Count(requests.Count, "requested failover")}, and one or more restarts.",
         };
         int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
         var result = forced.Length == 0 ? "That is no fault."

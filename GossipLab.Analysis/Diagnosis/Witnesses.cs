@@ -52,7 +52,7 @@ internal static class Witnesses
         var dated = one with { RanUntil = own - charges.Max(found => found.At) > Moment ? own : null };
 
         if (IsOwnWitness(facts, one) || charges.Count >= MaxComplete
-            || charges.Exists(found => Runs(facts, found.Author, absent)))
+            || charges.Exists(found => Runs(facts, found.Author, absent)) || StillRefuses(facts, one.Member))
         {
             return dated;
         }
@@ -108,6 +108,10 @@ internal static class Witnesses
         return one.Kind == Absence.Unreached && facts.End - facts.Log.Members[one.Member].Last <= MaxAge
             && missed.DistinctBy(outage => outage.Member).Count() > 1;
     }
+
+    // Whoever is refused at the address of a member is a witness too, also without a verdict.
+    private static bool StillRefuses(LogFacts facts, int member) =>
+        RaftPort.StillRefuses(facts, member) || LastEvidence.StillRefuses(facts, member);
 
     private static TimeSpan MaxAgeOf(LogFacts facts) => facts.Log.Program.ReportsProbes ? MaxAge : UsualNodeTimeout;
 

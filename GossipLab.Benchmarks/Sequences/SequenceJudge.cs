@@ -59,6 +59,7 @@ internal sealed class SequenceJudge
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeAffected));
         wrong.AddRange(Diagnosis.Incidents.SelectMany(JudgeEnd));
         wrong.AddRange(Diagnosis.Others.SelectMany(JudgeReturn));
+        wrong.AddRange(FindReversedPeriods());
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
         wrong.AddRange(new InferenceJudge(Diagnosis, _faults, MemberOf).FindWrong());
         wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
@@ -199,6 +200,11 @@ internal sealed class SequenceJudge
                 : fault.Stops(MemberOf(member)) && fault.Overlaps(at - _notice, _end));
         }
     }
+
+    private IEnumerable<string> FindReversedPeriods() => Diagnosis.Incidents
+        .Where(one => (one.Period.Until ?? one.Period.LastSeen) < one.Period.From).Select(one => one.Title)
+        .Concat(Diagnosis.Interruptions.Where(one => one.Until < one.From).Select(one => one.Text))
+        .Select(text => $"ends before its start: {text}");
 
     // A member that has not run since before the incident began cannot be back.
     private IEnumerable<string> JudgeEnd(LikelyCause incident)

@@ -66,6 +66,8 @@ internal static class ConsulLog
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
             OfAuthor("cluster leadership acquired", LogEventKind.LeadershipAcquired),
             OfAuthor("cluster leadership lost", LogEventKind.LeadershipLost),
+            OfAuthor("entering follower state", LogEventKind.LeaderKnown) with { Condition = NamesLeader },
+            OfAuthor("since we have a leader", LogEventKind.LeaderKnown),
 
             // The greeting has no time, or is missing. Servers, also those of Nomad, begin with Raft.
             OfAuthor("raft: initial configuration: ", LogEventKind.Started) with { Read = ReadIndex },
@@ -99,6 +101,21 @@ internal static class ConsulLog
             Subject = before.LastIndexOf(BeforeName) is >= 0 and var at ? before[(at + BeforeName.Length)..] : default,
             IsJoin = before.Contains("Failed to join", StringComparison.OrdinalIgnoreCase),
         };
+
+    // The field is empty if the server knows no leader. Its form depends on the version and on the format of the log.
+    private static bool NamesLeader(ReadOnlySpan<char> after)
+    {
+        foreach (var field in (string[])[" leader=", " leader-address=", "(Leader: ", "\"leader\":"])
+        {
+            if (after.IndexOf(field) is >= 0 and var at)
+            {
+                var value = after[(at + field.Length)..].TrimStart('"');
+                return value is [var first, ..] && (first == '[' || char.IsAsciiLetterOrDigit(first));
+            }
+        }
+
+        return false;
+    }
 
     // Only a server without a saved state starts at 0.
     private static LogMessage ReadIndex(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

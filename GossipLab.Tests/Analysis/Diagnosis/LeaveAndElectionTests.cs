@@ -70,7 +70,7 @@ public sealed class LeaveAndElectionTests
         var incidents = Of("redis-takeover-then-rolling-restart").Incidents;
 
         var takeover = Assert.Single(incidents, one => one.Kind == FaultKind.PlannedFailover);
-        Assert.DoesNotContain("planned restart", takeover.Title);
+        Assert.DoesNotContain("restart", takeover.Title);
         Assert.Equal(takeover.Period.From, takeover.Period.Until);
     }
 
