@@ -35,7 +35,7 @@ internal static class Consequences
             if (!HasOtherPrimaryFailed(facts, members, from, ok?.At ?? facts.End))
             {
                 var what = ok is { } end ? $"refused commands for {LogFacts.Seconds(end.At - down.At)}"
-                    : "began to refuse commands. No line shows that it served again";
+                    : "began to refuse commands. No known line shows that it served again";
                 yield return facts.Cite(
                     $"At {LogTime.Write(down.At)}, {facts.NameOf(down.Author)} {what}.", found => found == down);
             }

@@ -17,7 +17,7 @@ internal static class Consistency
         if (Recoveries.HaveRestoredMajority(facts, silent))
         {
             var each = silent.Length == 1 ? "" : "each of ";
-            return $"No line tells whether {each}{facts.NamesOf(silent)} runs again: a node that wakes up often "
+            return $"No known line tells whether {each}{facts.NamesOf(silent)} runs again: a node that wakes up often "
                 + "writes none. CLUSTER NODES shows it.";
         }
 

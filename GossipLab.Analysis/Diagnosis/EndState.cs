@@ -391,7 +391,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var isWhole = Enumerable.Range(0, facts.MemberCount).Where(member => facts.Log.Members[member].HasFile)
             .All(member => facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Started, TimeSpan.MinValue)));
         var word = facts.Log.Program.FailedWord + SecondPool.DescribeFailed(facts);
-        var noLine = $"no line shows a member that is {word}";
+        var noLine = $"no known line shows a member that is {word}";
         if (!isWhole || facts.Restarts.Any(restart => facts.Starts.BeginsLog(restart)))
         {
             return $"{noLine}. Logs without their start cannot show one that failed earlier";

@@ -115,7 +115,8 @@ internal sealed class FailedJoins
             For =
             [
                 facts.Cite($"The attempts fail from {LogTime.Write(named.Min(one => one.First.At))} to "
-                    + $"{LogTime.Write(named.Max(one => one.Last.At))}, and no line reports a later success.", IsNamed),
+                    + $"{LogTime.Write(named.Max(one => one.Last.At))}, and no known line reports a later success.",
+                    IsNamed),
             ],
             Against = FindCounterEvidence(),
         }, IsNamed)

@@ -125,8 +125,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         int[] inferred = [.. Enumerable.Range(0, facts.MemberCount).Where(one => facts.Log.Members[one].IsInferred)];
         if (inferred.Length > 0)
         {
-            yield return $"No line has the id of {facts.NamesOf(inferred)}. A failed node was matched with the only "
-                + "log that does not report its failure, which is right if these are the logs of all nodes."
+            yield return $"No known line has the id of {facts.NamesOf(inferred)}. A failed node was matched with the "
+                + "only log that does not report its failure, which is right if these are the logs of all nodes."
                 + (inferred.Length > 1 ? $" {MayBeSwapped}" : "");
         }
     }
@@ -209,8 +209,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End);
         if (!isOpen && outages[^1].IsEndUnreported)
         {
-            title += $" It ran at {LogTime.Write(outages[^1].End)}, but no line of {facts.NamesOf(listers)} takes the "
-                + "verdict back.";
+            title += $" It ran at {LogTime.Write(outages[^1].End)}, but no known line of {facts.NamesOf(listers)} "
+                + "takes the verdict back.";
             period = period with { Until = null, LastSeen = outages[^1].To };
         }
 

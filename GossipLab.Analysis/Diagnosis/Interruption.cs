@@ -135,7 +135,7 @@ internal static class InterruptionSearch
                 IsOngoing = false,
                 Basis = TimeBasis.Exact,
                 Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {LogTime.Write(all.From)}"
-                    + $"{later}, and no line ends that. It lasts while the process runs.",
+                    + $"{later}, and no known line ends that. It lasts while the process runs.",
             };
         }
     }
@@ -198,12 +198,8 @@ internal static class InterruptionSearch
     // A server can name its leader without ever reporting the election.
     private static Report WithKnownLeader(LogFacts facts, Report gap)
     {
-        if (gap is not { Until: null, First.Kind: LogEventKind.LeaderMissing })
-        {
-            return gap;
-        }
-
-        return LeaderVacancy.FindKnown(facts, gap.First.Author, gap.Last) is { } known
+        var isOpen = gap is { Until: null, First.Kind: LogEventKind.LeaderMissing };
+        return isOpen && LeaderVacancy.FindKnown(facts, gap.First.Author, gap.Last) is { } known
             ? gap with { Until = known.At, IsOngoing = false } : gap;
     }
 
@@ -455,11 +451,11 @@ internal static class InterruptionSearch
         var end = all switch
         {
             { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
-            { IsOngoing: true } => ". No line tells of a new one, so that seems to be still going on"
+            { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } news => $". {facts.NameOf(news.Author)} knew a new one at "
-                + $"{LogTime.Write(news.At)}. No line tells when {facts.NamesOf(all.Members)} learned of it.",
-            _ => ". No line tells when that ended.",
+                + $"{LogTime.Write(news.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
+            _ => ". No known line tells when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)
         {
@@ -484,7 +480,7 @@ internal static class InterruptionSearch
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}. Requests that need a server fail there, such as writes and "
                 + "lookups without a cache.",
-            _ => $"{start}, so requests that need one failed there. No line tells when that ended.",
+            _ => $"{start}, so requests that need one failed there. No known line tells when that ended.",
         };
     }
 

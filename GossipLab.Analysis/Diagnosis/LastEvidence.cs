@@ -82,7 +82,7 @@ internal static class LastEvidence
         if (listed.Count > 0)
         {
             var names = facts.NamesOf([.. listed.Select(one => one.Member).Order()]);
-            yield return $"The failure of {names} can be a result of another fault, but no line takes it back.";
+            yield return $"The failure of {names} can be a result of another fault, but no known line takes it back.";
         }
 
         var unseen = FindVerdicts(facts, [.. absent.Select(one => one.Member)])
@@ -92,7 +92,7 @@ internal static class LastEvidence
             var names = facts.NamesOf([.. unseen.Select(outage => outage.Member).Distinct().Order()]);
             var listers = facts.NamesOf([.. unseen.SelectMany(outage => outage.Listers).Distinct().Order()]);
             yield return $"{listers} also took {names} for failed. That can be a result of the same fault, but no "
-                + "line takes it back.";
+                + "known line takes it back.";
         }
     }
 

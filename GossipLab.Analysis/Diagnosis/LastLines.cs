@@ -36,8 +36,8 @@ internal static class LastLines
 
         var text = $"{names} refused commands{limit}.";
         int[] doubted = [.. refusing.Where(member => MayBeFailed(facts, member))];
-        return doubted.Length == 0 ? text : $"{text} No line tells the id of {facts.NamesOf(doubted)}: such a log can "
-            + "be that of a failed node, which may have ended since.";
+        return doubted.Length == 0 ? text : $"{text} No known line tells the id of {facts.NamesOf(doubted)}: such a "
+            + "log can be that of a failed node, which may have ended since.";
     }
 
     /// <summary>Returns whether a log without an id ends early, and can be that of a node that is failed.</summary>

@@ -66,7 +66,7 @@ internal static class LastingFailures
         var silence = facts.Log.Members[member].Last is { } last ? $" Its log ends at {LogTime.Write(last)}." : "";
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var rest = FindFutileStart(facts, outage) is { } start
-            ? $", and no line ends that, although it was started again at {LogTime.Write(start.At)}."
+            ? $", and no known line ends that, although it was started again at {LogTime.Write(start.At)}."
             : $", and has not come back.{silence} The logs do not tell whether it still runs.";
         return new LikelyCause(FaultKind.Unknown, [member])
         {

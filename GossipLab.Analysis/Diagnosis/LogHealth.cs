@@ -88,7 +88,7 @@ internal static class LogHealth
 
         if (alone.Length > 0)
         {
-            return $"No fault was found, but no line shows that {facts.NamesOf(alone)} saw another "
+            return $"No fault was found, but no known line shows that {facts.NamesOf(alone)} saw another "
                 + "member. " + (log.Program.SendsOverTcp ? OfDskit
                     : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.");
         }
@@ -165,7 +165,7 @@ internal static class LogHealth
         if (HasWarnings(facts.Log))
         {
             var warnings = GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
-                : "No line shows a suspicion, but the logs have warnings that need attention.";
+                : "No known line shows a suspicion, but the logs have warnings that need attention.";
             return string.Join(' ', ReplicaCauses.DescribeLostPrimaries(facts).Prepend(warnings));
         }
 
@@ -194,7 +194,7 @@ internal static class LogHealth
 
         if (DataLosses.Find(facts).Any())
         {
-            return "No line shows a suspicion, but a node has replaced its data by an empty copy.";
+            return "No known line shows a suspicion, but a node has replaced its data by an empty copy.";
         }
 
         if (UnreachedVoters.FindOthers(facts, []).Any())
@@ -209,7 +209,7 @@ internal static class LogHealth
 
         if (FailedStarts.FindNotes(facts, []).Any())
         {
-            return "No line shows a suspicion, but a log ends with a start that failed.";
+            return "No known line shows a suspicion, but a log ends with a start that failed.";
         }
 
         if (RepeatedWarnings.Describe(facts) is { } repeated)

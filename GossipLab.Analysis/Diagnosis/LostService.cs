@@ -15,8 +15,8 @@ internal static class LostService
             return causes;
         }
 
-        const string Advice = "Even if you planned the shutdown, members found no leader or no server, and no line "
-            + "ends that. Check that a majority of the servers runs: writes need it.";
+        const string Advice = "Even if you planned the shutdown, members found no leader or no server, and no known "
+            + "line ends that. Check that a majority of the servers runs: writes need it.";
         return causes.ConvertAll(cause => cause.Kind == FaultKind.Shutdown ? cause with { Advice = Advice } : cause);
     }
 
@@ -38,7 +38,8 @@ internal static class LostService
         var last = facts.By(primary)
             .LastOf(found => found.Kind is LogEventKind.ReplicaLost or LogEventKind.ReplicaConnected);
         var loss = last?.Kind == LogEventKind.ReplicaLost ? " that had lost a replica" : "";
-        return $"{facts.NameOf(primary)} was a primary{loss}, and no line shows a failover: its slots, if it has any, "
-            + "are not served while it is down. With cluster-require-full-coverage no, the others do not report that.";
+        return $"{facts.NameOf(primary)} was a primary{loss}, and no known line shows a failover: its slots, if it has "
+            + "any, are not served while it is down. With cluster-require-full-coverage no, the others do not "
+            + "report that.";
     }
 }

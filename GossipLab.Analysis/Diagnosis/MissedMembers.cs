@@ -229,10 +229,10 @@ internal static class MissedMembers
     {
         var what = outage.First.Kind == LogEventKind.Unheard ? "Other nodes were without a majority"
             : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
-        var end = outage.IsOpen ? "and no line ends that" : HeldFlags.DescribeDuration(facts, outage);
+        var end = outage.IsOpen ? "and no known line ends that" : HeldFlags.DescribeDuration(facts, outage);
         if (Recoveries.IsUncleared(facts, outage))
         {
-            end = $"and no line clears that. It served again at {LogTime.Write(outage.End)}";
+            end = $"and no known line clears that. It served again at {LogTime.Write(outage.End)}";
         }
 
         return facts.Cite($"{what} at {LogTime.Write(outage.From)}, {end}.",

@@ -116,7 +116,7 @@ internal static class NetworkCauses
         _ when members.Length == 2 || members.Contains(facts.OnlyAuthor) =>
             [new("These logs cannot tell which end blocks. The log of a third member can.", [])],
         [var only] when facts.Log.Members[only].Addresses.Count == 0 =>
-            [new("No line has the address that it announces. A wrong one can cause the same lines.", [])],
+            [new("No known line has the address that it announces. A wrong one can cause the same lines.", [])],
         _ => [],
     };
 

@@ -43,8 +43,8 @@ internal static class NewIdentities
                select start.Author,
         ];
         return members.Length == 0 ? null
-            : $"No line shows that {facts.NamesOf(members)} joined the cluster after starting under a new id. A new "
-                + "node has yet to be added; a former member has lost its saved state.";
+            : $"No known line shows that {facts.NamesOf(members)} joined the cluster after starting under a new id. A "
+                + "new node has yet to be added; a former member has lost its saved state.";
     }
 
     /// <summary>Lets an incident that ends with such a start last until the node has joined.</summary>
@@ -67,7 +67,7 @@ internal static class NewIdentities
         int[] members = [.. outside.Select(start => start.Author)];
         return cause with
         {
-            Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no line shows that it "
+            Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no known line shows that it "
                 + "joined the cluster again.",
             Advice = cause.Kind == FaultKind.Shutdown ? Advice : $"{Advice} {cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },

@@ -24,7 +24,7 @@ internal static class OpenQuestions
         if (!log.Program.HasCluster)
         {
             return (DiagnosisVerdict.NoLog, $"This is a log of {log.OtherProgram ?? log.Program.Name}, or a part in "
-                + "which no line tells the state of the cluster. Use the logs of its nodes from their start.");
+                + "which no known line tells the state of the cluster. Use the logs of its nodes from their start.");
         }
 
         if (log.OtherProgram is { } other && log.KnownLines == 0)
@@ -119,8 +119,9 @@ internal static class OpenQuestions
         if (facts.Problems.TrueForAll(found => IsRemovalAndShutdown(facts, found)))
         {
             int[] removed = [.. facts.Problems.Select(found => found.Author).Distinct().Order()];
-            return $"{facts.NamesOf(removed)} refused commands just before a shutdown, and no line takes a node for "
-                + "failed. A planned removal (del-node) causes these lines. If you planned none, check the network.";
+            return $"{facts.NamesOf(removed)} refused commands just before a shutdown, and no known line takes a node "
+                + "for failed. A planned removal (del-node) causes these lines. If you planned none, check the "
+                + "network.";
         }
 
         var outages = facts.AllOutages.Where(outage => !outage.First.IsSecondPool).ToList();
@@ -319,8 +320,9 @@ internal static class OpenQuestions
             .Union(facts.By(member).Where(found => found.Kind == LogEventKind.Refutation).Select(one => one.Subject));
         if (accusers.Where(accuser => accuser != member).ToList() is [var only])
         {
-            return $"{name} runs and hears the accusations of {facts.NameOf(only)}; no line shows another accuser. "
-                + "Check the way between the two in both directions, their announced addresses, and their CPU. ";
+            return $"{name} runs and hears the accusations of {facts.NameOf(only)}; no known line shows another "
+                + "accuser. Check the way between the two in both directions, their announced addresses, and their "
+                + "CPU. ";
         }
 
         return $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
@@ -420,8 +422,8 @@ internal static class OpenQuestions
             ];
             var oneOf = unnamed.Length > 1 ? "one of " : "";
             return unnamed.Length == 0 ? request
-                : $"No line tells which file is the log of {name}. It can be {oneOf}{facts.NamesOf(unnamed)}: if so, "
-                    + "put the first 8 letters of the id into the name of that file. If not, add its log.";
+                : $"No known line tells which file is the log of {name}. It can be {oneOf}{facts.NamesOf(unnamed)}: if "
+                    + "so, put the first 8 letters of the id into the name of that file. If not, add its log.";
         }
 
         var stems = facts.Log.Members.Where(one => !one.IsAnonymous && !one.IsAddress).Select(StemOf).ToHashSet();
@@ -431,7 +433,8 @@ internal static class OpenQuestions
                 facts.Log.Members[author] is { IsAnonymous: true } log && !stems.Contains(StemOf(log))),
         ];
         return candidates.Length == 0 || facts.OnlyAuthor >= 0 ? request
-            : $"{request} No line tells who wrote {facts.NamesOf(candidates)}: if {name} did, name the file after it.";
+            : $"{request} No known line tells who wrote {facts.NamesOf(candidates)}: if {name} did, name the file "
+                + "after it.";
 
         static string StemOf(LogMember one) => one.Name.AsSpan().TrimEnd("0123456789").ToString();
     }

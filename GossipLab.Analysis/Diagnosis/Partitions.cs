@@ -347,7 +347,7 @@ internal static class Partitions
 
         var one = NamesOf([.. smaller.Except(unknown)]);
         var other = NamesOf([.. larger.Except(unknown).Except(companions)]);
-        var rest = unknown.Length == 0 ? "" : $" No line tells the side of {facts.NamesOf(unknown)}.";
+        var rest = unknown.Length == 0 ? "" : $" No known line tells the side of {facts.NamesOf(unknown)}.";
         var joined = companions.Length == 0 ? "" : $" {facts.NamesOf(companions)} joined the side of {one} meanwhile.";
         return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}";
 

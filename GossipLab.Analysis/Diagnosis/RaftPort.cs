@@ -125,8 +125,8 @@ internal static class RaftPort
             Period = new IncidentPeriod(from, election?.At) { LastSeen = last.At },
             For =
             [
-                new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no line near them shows "
-                    + "trouble of the gossip between their ends.", LinesOf(facts, timeouts)),
+                new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no known line near them "
+                    + "shows trouble of the gossip between their ends.", LinesOf(facts, timeouts)),
             ],
         };
     }

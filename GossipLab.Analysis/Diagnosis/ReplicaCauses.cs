@@ -143,7 +143,7 @@ internal static class ReplicaCauses
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
         .Select(member => FindLastingLoss(facts, member)).OfType<LogEvent>().Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
-            + "and no line shows that it replicates again.");
+            + "and no known line shows that it replicates again.");
 
     /// <summary>Returns the line with which a replica lost its primary, if that is its last word on it.</summary>
     public static LogEvent? FindLastingLoss(LogFacts facts, int member)
@@ -265,13 +265,13 @@ internal static class ReplicaCauses
 
         if (FindWithoutReplica(facts) is [_, ..] primaries)
         {
-            return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no line shows that it returned. "
-                + "Look whether that replica runs, and add its log if it is missing.";
+            return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no known line shows that it "
+                + "returned. Look whether that replica runs, and add its log if it is missing.";
         }
 
         return facts.UnconfirmedAddresses
             .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
-                + "no line shows that it is reached there. Check that the other nodes can connect to it.")
+                + "no known line shows that it is reached there. Check that the other nodes can connect to it.")
             .FirstOrDefault();
     }
 

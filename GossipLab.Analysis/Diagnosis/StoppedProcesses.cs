@@ -96,8 +96,8 @@ internal static class StoppedProcesses
         from end in ends.Where(end => end is { Kind: EndKind.Restarted, Outage: not null }).Take(MaxCitedEnds)
         where !facts.Log.Program.ReportsProbes && !facts.Within(end.From - InTurn, end.From)
             .Any(found => OwnLines.ClosesWith(facts, found, end.Member))
-        select new LogEvidence($"No line shows that {facts.NameOf(end.Member)} had ended when it was first missed. It "
-            + "may have hung, or its machine may have been away.", []);
+        select new LogEvidence($"No known line shows that {facts.NameOf(end.Member)} had ended when it was first "
+            + "missed. It may have hung, or its machine may have been away.", []);
 
     // Without a majority, a member is declared failed and replaced only later.
     private static TimeSpan DeclaredAt(LogFacts facts, ProcessEnd end) => !end.IsUnheard

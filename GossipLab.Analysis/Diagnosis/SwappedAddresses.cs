@@ -27,8 +27,8 @@ internal static class SwappedAddresses
         int[] members = [.. lines.Select(found => found.Author).Distinct().Order()];
         var moves = lines.SelectMany(line => FindMoved(facts, line)).ToHashSet();
         var what = members.Length == 1
-            ? "restarted at an address that it had saved for another node, and no line shows that it has"
-            : "restarted at addresses that they had saved for other nodes, and no line shows that they have";
+            ? "restarted at an address that it had saved for another node, and no known line shows that it has"
+            : "restarted at addresses that they had saved for other nodes, and no known line shows that they have";
         var cause = new LikelyCause(FaultKind.OldAddresses, members)
         {
             Title = $"{facts.NamesOf(members)} {what} learned the new addresses of the others. Until then such a node "

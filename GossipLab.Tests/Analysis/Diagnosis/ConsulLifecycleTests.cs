@@ -8,7 +8,7 @@ public sealed class ConsulLifecycleTests
 {
     [Fact]
     public void A_leader_that_is_lost_soon_after_a_restart_is_missed() => Assert.StartsWith(
-        "server2 found no leader at times between 17:12:52 and 17:13:01. No line tells of a new one",
+        "server2 found no leader at times between 17:12:52 and 17:13:01. No known line tells of a new one",
         Assert.Single(Of("restarted-without-leader").Interruptions).Text);
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class ConsulLifecycleTests
 
     [Theory]
     [InlineData("server1", "")]
-    [InlineData("agent", " No line tells who wrote agent: if client6 did, name the file after it.")]
+    [InlineData("agent", " No known line tells who wrote agent: if client6 did, name the file after it.")]
     public void Only_a_file_that_is_not_named_like_the_members_needs_a_name(string file, string hint)
     {
         var text = TextOf("force-leave").Replace("==> server1 <==", $"==> {file} <==", StringComparison.Ordinal);

@@ -43,7 +43,7 @@ public sealed class NodeReportTests
     {
         var diagnosis = Diagnose(Read("sequences/redis-empty-primary"));
 
-        Assert.StartsWith("No line shows a suspicion, but", diagnosis.Summary);
+        Assert.StartsWith("No known line shows a suspicion, but", diagnosis.Summary);
         Assert.Contains("so the primary has lost them too. That points to n2, which", diagnosis.Notes[0]);
     }
 

@@ -63,6 +63,11 @@ public sealed class OwnWordTests
     }
 
     [Fact]
+    public void A_sentence_about_missing_lines_speaks_only_of_known_ones() => Assert.Contains(
+        Diagnose(Read($"sequences/{Follower}").Replace("entering follower", "a new wording of")).Interruptions,
+        one => one.Text.Contains("No known line tells of a new one"));
+
+    [Fact]
     public void The_removal_of_a_frozen_member_is_told() => Assert.Contains(
         Assert.Single(Of("consul-frozen-and-removed").Causes).For,
         evidence => evidence.Text.StartsWith("It was removed at 11:46:25"));

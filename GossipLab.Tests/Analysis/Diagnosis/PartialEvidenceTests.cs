@@ -117,7 +117,7 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void A_member_that_is_lost_at_the_same_time_has_no_known_side() => Assert.EndsWith(
-        "No line tells the side of client4.", Assert.Single(Of("consul-cut-off-with-a-client").Causes).Title);
+        "No known line tells the side of client4.", Assert.Single(Of("consul-cut-off-with-a-client").Causes).Title);
 
     [Fact]
     public void Nodes_need_not_repeat_what_a_restarted_one_finds_out() =>
@@ -221,7 +221,7 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void The_slots_of_a_lost_shard_are_not_served_although_nobody_refuses_commands() => Assert.Contains(
-        "redis-1 was a primary that had lost a replica, and no line shows a failover: its slots",
+        "redis-1 was a primary that had lost a replica, and no known line shows a failover: its slots",
         Of("redis-shard-lost-without-full-coverage").State?.Text);
 
     [Fact]
@@ -234,7 +234,7 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void An_incident_that_is_over_does_not_hide_a_broken_replication() => Assert.EndsWith(
-        "n4 lost the connection to its primary at 02:28:22, and no line shows that it replicates again.",
+        "n4 lost the connection to its primary at 02:28:22, and no known line shows that it replicates again.",
         Of("redis-replication-blocked-after-freeze").State?.Text);
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class RecoveryTests
 
     [Fact]
     public void A_flag_that_no_line_clears_has_no_duration() => Assert.Contains(
-        "n1 was flagged as failed at 18:21:43, and no line clears that. It served again at 18:21:57.",
+        "n1 was flagged as failed at 18:21:43, and no known line clears that. It served again at 18:21:57.",
         EvidenceOf("valkey-flag-outlasts-cut"));
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class RedisSentenceTests
 
     [Fact]
     public void A_log_that_may_have_been_given_is_not_asked_for() => Assert.StartsWith(
-        "No line tells which file is the log of 15255c85", Of("valkey-logs-without-ids").Incidents[0].Advice);
+        "No known line tells which file is the log of 15255c85", Of("valkey-logs-without-ids").Incidents[0].Advice);
 
     [Fact]
     public void A_primary_that_refused_its_successor_has_stopped() =>

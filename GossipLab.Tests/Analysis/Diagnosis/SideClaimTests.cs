@@ -88,7 +88,7 @@ public sealed class SideClaimTests
 
     [Fact]
     public void A_member_that_no_line_names_gets_no_side() => Assert.EndsWith(
-        "client4 and server1 on the other. No line tells the side of server2 and server3.",
+        "client4 and server1 on the other. No known line tells the side of server2 and server3.",
         Of("two-logs-of-a-young-partition").Summary);
 
     [Fact]
