@@ -67,7 +67,6 @@ internal static class ConsulLog
             OfAuthor("cluster leadership acquired", LogEventKind.LeadershipAcquired),
             OfAuthor("cluster leadership lost", LogEventKind.LeadershipLost),
             OfAuthor("entering follower state", LogEventKind.LeaderKnown) with { Condition = NamesLeader },
-            OfAuthor("since we have a leader", LogEventKind.LeaderKnown),
 
             // The greeting has no time, or is missing. Servers, also those of Nomad, begin with Raft.
             OfAuthor("raft: initial configuration: ", LogEventKind.Started) with { Read = ReadIndex },

@@ -48,7 +48,6 @@ public sealed class OwnWordTests
     [InlineData("entering follower state: follower=\"Node at a [Follower]\" leader=10.234.0.2:8300", false)]
     [InlineData("entering follower state: follower=\"Node at a\" leader-address=10.234.0.2:8300 leader-id=b", false)]
     [InlineData("Node at a [Follower] entering Follower state (Leader: \"10.234.0.2:8300\")", false)]
-    [InlineData("rejecting vote request since we have a leader: from=10.234.0.1:8300 leader=10.234.0.2:8300", false)]
     [InlineData("entering follower state: follower=\"Node at a [Follower]\" leader=", true)]
     [InlineData("entering follower state: follower=\"Node at a [Follower]\" leader-address= leader-id=", true)]
     [InlineData("Node at a [Follower] entering Follower state (Leader: \"\")", true)]
