@@ -89,7 +89,7 @@ internal static class InterruptionSearch
 
     private static IEnumerable<Report> FindGaps(LogFacts facts, IReadOnlyList<LogEvent> lines) =>
         lines.Where(found => found.Kind != LogEventKind.LeadershipLost).GroupBy(found => found.Author)
-            .SelectMany(own => GapsOf(facts, own));
+            .SelectMany(own => GapsOf(facts, own)).Select(gap => WithKnownLeader(facts, gap));
 
     private static bool Covers(LeaderVacancy vacancy, Report gap) =>
         vacancy.Covers(gap.First.At, gap.Until ?? gap.Last);
@@ -144,7 +144,7 @@ internal static class InterruptionSearch
                 IsOngoing = false,
                 Basis = TimeBasis.Exact,
                 Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {LogTime.Write(all.From)}"
-                    + $"{later}, and no line ends that. It lasts while the process runs.",
+                    + $"{later}, and no known line ends that. It lasts while the process runs.",
             };
         }
     }
@@ -179,6 +179,14 @@ internal static class InterruptionSearch
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
             .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) })
             .Select(gap => WithLaterElection(facts, gap));
+    }
+
+    // A server can name its leader without ever reporting the election.
+    private static Report WithKnownLeader(LogFacts facts, Report gap)
+    {
+        var isOpen = gap is { Until: null, First.Kind: LogEventKind.LeaderMissing };
+        return isOpen && LeaderVacancy.FindKnown(facts, gap.First.Author, gap.Last) is { } known
+            ? gap with { Until = known.At, IsOngoing = false } : gap;
     }
 
     // The news of an election is gossip, which a member can miss although it follows the new leader.
@@ -427,11 +435,11 @@ internal static class InterruptionSearch
         var end = all switch
         {
             { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
-            { IsOngoing: true } => ". No line tells of a new one, so that seems to be still going on"
+            { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } news => $". {facts.NameOf(news.Author)} knew a new one at "
-                + $"{LogTime.Write(news.At)}. No line tells when {facts.NamesOf(all.Members)} learned of it.",
-            _ => ". No line tells when that ended.",
+                + $"{LogTime.Write(news.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
+            _ => ". No known line tells when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)
         {
@@ -456,7 +464,7 @@ internal static class InterruptionSearch
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}. Requests that need a server fail there, such as writes and "
                 + "lookups without a cache.",
-            _ => $"{start}, so requests that need one failed there. No line tells when that ended.",
+            _ => $"{start}, so requests that need one failed there. No known line tells when that ended.",
         };
     }
 

@@ -82,7 +82,7 @@ internal static class LastEvidence
         if (listed.Count > 0)
         {
             var names = facts.NamesOf([.. listed.Select(one => one.Member).Order()]);
-            yield return $"The failure of {names} can be a result of another fault, but no line takes it back.";
+            yield return $"The failure of {names} can be a result of another fault, but no known line takes it back.";
         }
 
         var unseen = FindVerdicts(facts, [.. absent.Select(one => one.Member)])
@@ -92,7 +92,7 @@ internal static class LastEvidence
             var names = facts.NamesOf([.. unseen.Select(outage => outage.Member).Distinct().Order()]);
             var listers = facts.NamesOf([.. unseen.SelectMany(outage => outage.Listers).Distinct().Order()]);
             yield return $"{listers} also took {names} for failed. That can be a result of the same fault, but no "
-                + "line takes it back.";
+                + "known line takes it back.";
         }
     }
 
@@ -117,6 +117,10 @@ internal static class LastEvidence
     /// <summary>Returns the members not yet known as down whose address refuses connections up to the end.</summary>
     public static IEnumerable<int> FindEnded(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
         FindLastingRefusals(facts, absent).Select(refusal => refusal.Owner).OfType<int>();
+
+    /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
+    public static bool StillRefuses(LogFacts facts, int member) =>
+        FindRefusals(facts, []).Any(refusal => refusal.Owner == member && facts.End - refusal.Last <= MaxPause);
 
     /// <summary>Returns the authors that may have ended, as an address that is or can be theirs refuses.</summary>
     public static IEnumerable<int> FindRefusing(LogFacts facts) =>

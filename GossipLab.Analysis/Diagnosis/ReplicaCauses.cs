@@ -146,7 +146,7 @@ internal static class ReplicaCauses
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
         .Select(member => FindLastingLoss(facts, member)).OfType<LogEvent>().Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
-            + "and no line shows that it replicates again.");
+            + "and no known line shows that it replicates again.");
 
     /// <summary>Returns the line with which a replica lost its primary, if that is its last word on it.</summary>
     public static LogEvent? FindLastingLoss(LogFacts facts, int member)
@@ -215,8 +215,9 @@ internal static class ReplicaCauses
         {
             (0, 1) => $"{facts.NamesOf(members)} became primary because somebody asked for a failover.",
             (0, var count) => $"Somebody asked for {count} failovers, to {facts.NamesOf(members)}.",
-            _ => $"{LogFacts.Count(restarts.Count, "planned restart")} and "
-                + $"{LogFacts.Count(requests.Count, "requested failover")}.",
+
+            // The restarts of members that were ever missed are left out here, so a count could be too low.
+            _ => $"Planned work: {LogFacts.Count(requests.Count, "requested failover")}, and one or more restarts.",
         };
         int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
         var result = forced.Length == 0 ? "That is no fault."
@@ -267,13 +268,13 @@ internal static class ReplicaCauses
 
         if (FindWithoutReplica(facts) is [_, ..] primaries)
         {
-            return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no line shows that it returned. "
-                + "Look whether that replica runs, and add its log if it is missing.";
+            return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no known line shows that it "
+                + "returned. Look whether that replica runs, and add its log if it is missing.";
         }
 
         return facts.UnconfirmedAddresses
             .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
-                + "no line shows that it is reached there. Check that the other nodes can connect to it.")
+                + "no known line shows that it is reached there. Check that the other nodes can connect to it.")
             .FirstOrDefault();
     }
 

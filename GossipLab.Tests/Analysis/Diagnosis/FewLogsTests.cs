@@ -27,7 +27,7 @@ public sealed class FewLogsTests
 
     [Fact]
     public void A_member_that_was_lost_long_after_a_cut_began_gets_no_side() =>
-        Assert.Contains("No line tells the side of n1", Of("consul-pair-with-a-shutdown-during-a-cut").Summary);
+        Assert.Contains("No known line tells the side of n1", Of("consul-pair-with-a-shutdown-during-a-cut").Summary);
 
     [Fact]
     public void A_member_that_was_only_suspected_long_after_a_cut_began_gets_no_side() =>

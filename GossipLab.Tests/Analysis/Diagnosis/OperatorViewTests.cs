@@ -49,7 +49,7 @@ public sealed class OperatorViewTests
 
         var cut = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
         Assert.Equal("n4", diagnosis.Log.Members[Assert.Single(cut.Members)].Name);
-        Assert.EndsWith("No line tells the side of n5.", cut.Title);
+        Assert.EndsWith("No known line tells the side of n5.", cut.Title);
     }
 
     [Fact]
