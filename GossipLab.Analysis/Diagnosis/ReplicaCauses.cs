@@ -211,13 +211,15 @@ internal static class ReplicaCauses
     {
         int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
         var times = requests.Concat(restarts).Select(found => found.At).ToList();
+
+        // The restarts of members that were ever missed are left out.
+        var bound = facts.Restarts.Count(one => !facts.Starts.IsAfterCrash(one)) > restarts.Count ? "At least " : "";
         var title = (restarts.Count, requests.Count) switch
         {
             (0, 1) => $"{facts.NamesOf(members)} became primary because somebody asked for a failover.",
             (0, var count) => $"Somebody asked for {count} failovers, to {facts.NamesOf(members)}.",
-
-            // The restarts of members that were ever missed are left out here, so a count could be too low.
-            _ => $"Planned work: {LogFacts.Count(requests.Count, "requested failover")}, and one or more restarts.",
+            _ => $"{bound}{LogFacts.Count(restarts.Count, "planned restart")} and "
+                + $"{LogFacts.Count(requests.Count, "requested failover")}.",
         };
         int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
         var result = forced.Length == 0 ? "That is no fault."

@@ -76,7 +76,8 @@ internal sealed class UnheardNodes(ClusterLog log)
             foreach (var member in silent.Where(member => !(isShort && IsReplica(member, loss.At))))
             {
                 yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
-                if (end is { } back && FindReturn(member, loss.At, back) is { } join)
+                if (end is { } back && !StaysRefused(member, silent, loss.At, back.At)
+                    && FindReturn(member, loss.At, back) is { } join)
                 {
                     yield return join with { Kind = LogEventKind.Joined, Subject = member };
                 }
@@ -144,12 +145,32 @@ internal sealed class UnheardNodes(ClusterLog log)
             return _written.Of(member, back.At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Started);
         }
 
+        // Nor is one whose replica is refused until its next line, a start.
+        if (_written.Of(member, lostAt, TimeSpan.MaxValue).FirstOrNull() is { Kind: LogEventKind.Started } late
+            && late.At > back.At && IsRefusedThroughout(back.At, late.At))
+        {
+            return late;
+        }
+
         return next is { Kind: LogEventKind.Started } start && start.At > back.At ? start : back;
 
         // A verdict can take longer. Then the member has no line up to it.
         bool IsInTime(LogOutage outage) => outage.From - back.At < Together
             || (!_written.Of(member, lostAt, outage.From).Any()
                 && (outage.From - back.At < 2 * Together || IsRefusedThroughout(back.At, outage.From)));
+    }
+
+    // A primary refuses its replica to the end, nobody is declared failed, and only this node writes nothing more.
+    private bool StaysRefused(int member, int[] silent, TimeSpan lostAt, TimeSpan backAt)
+    {
+        var end = log.Members.Max(one => one.Last) ?? backAt;
+
+        // An empty log may only have been rotated.
+        return log.Members[member].HasLog && end - backAt > 2 * Moment && !_failures.Of(0, backAt, end).Any()
+            && silent.All(one => _written.Of(one, lostAt, end).Any() == (one != member))
+            && Enumerable.Range(0, log.MemberCount).Any(replica => IsRefusedAt(replica, end)
+                && !_written.Of(replica, backAt, end)
+                    .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost));
     }
 
     private bool IsRefusedThroughout(TimeSpan from, TimeSpan to) => Enumerable.Range(0, log.MemberCount).Any(replica =>

@@ -64,8 +64,7 @@ public sealed class IncidentTests
     [InlineData("redis-wrong-address", "r2 runs, but it announces 10.61.0.99:6379")]
     [InlineData("redis-all-new-addresses", "r6 still dials 10.61.0.12:6379")]
     [InlineData("redis-replication-broken", "r6 has lost its primary, which refuses its password.")]
-    [InlineData("redis-orderly-restart",
-        "Planned work: 3 requested failovers, and one or more restarts. That is no fault.")]
+    [InlineData("redis-orderly-restart", "6 planned restarts and 3 requested failovers. That is no fault.")]
     [InlineData("same-node-id", "lime is rejected: it has the node id of fir.")]
     [InlineData("tcp-blocked", "TCP connections to lime time out.")]
     [InlineData("wan-port-closed", "The WAN pool fails, between oak, pine and yew. The LAN pool reports no such")]

@@ -14,6 +14,23 @@ public sealed class OwnWordTests
         Assert.Contains("until 11:43:03 at the latest", $"{Assert.Single(Of(PartialCut).Causes).Period}");
 
     [Fact]
+    public void The_return_of_the_majority_is_not_that_of_a_primary_that_starts_later()
+    {
+        var incident = Assert.Single(Of("valkey-primaries-back-one-by-one").Incidents);
+
+        Assert.Contains("until 12:18:20", $"{incident.Period}");
+    }
+
+    [Fact]
+    public void A_primary_that_still_refuses_its_replica_has_not_continued() => Assert.Contains(
+        Of("valkey-tails-with-one-primary-back").Incidents,
+        one => one.Title.StartsWith("r2 stopped") && one.Period.Status == IncidentStatus.Ongoing);
+
+    [Fact]
+    public void A_count_that_leaves_out_planned_restarts_is_a_lower_bound() => Assert.Contains(
+        Of("redis-planned-restarts-after-a-crash").Incidents, one => one.Title.StartsWith("At least 2 planned"));
+
+    [Fact]
     public void A_cut_is_not_over_while_its_member_reports_it()
     {
         var lines = Read($"sequences/{PartialCut}").Split('\n').Where(line => !line.Contains(" 11:43:"));
