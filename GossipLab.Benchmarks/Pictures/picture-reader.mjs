@@ -175,9 +175,10 @@ async ([summaryId, count]) => {
   const readDeadShare = (place) => Math.max(0, ...arcsAround(place, "--health-dead").filter(({ alpha }) => alpha === 1)
     .map(({ steps: [{ given: [, , , start, end] }] }) => (end - start) / (2 * Math.PI)));
 
-  // The colors of the links of partial views: faint ones, also beside a selected node, and the strong ones.
+  // The colors of the links of partial views: faint ones, also beside a selected node, and the strong ones. In dark
+  // mode they have more of their color.
   const isViewLink = (path) => figure >= 2 && path.layer === "ground" && path.steps[1]?.call === "quadraticCurveTo"
-    && [["--data-none", [0.275, 0.55, 1]], ["--text", [0.8, 1]]].some(([name, shares]) =>
+    && [["--data-none", [0.275, 0.45, 0.55, 0.9, 1]], ["--text", [0.8, 0.9, 1]]].some(([name, shares]) =>
       shares.some((share) => isSame(colorOf(path), pale(token(name), share))));
 
   // A link ends at the rim of its disc, and discs have different sizes.
