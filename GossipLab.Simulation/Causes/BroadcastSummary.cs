@@ -114,7 +114,7 @@ internal sealed class BroadcastSummary(NodeId node)
         foreach (var (partition, isComplete) in others)
         {
             var effect = isComplete
-                ? "blocked every way of the message" : $"stood in some of the ways to {node}, but not in all";
+                ? "blocked every way of the message" : $"blocked some of the paths to {node}";
             yield return $"the partition at {Time(partition.Stamp.At)} {effect}";
         }
     }

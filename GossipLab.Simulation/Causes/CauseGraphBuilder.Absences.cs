@@ -155,9 +155,7 @@ internal sealed partial class CauseGraphBuilder
         {
             (SetNetwork network, SimulatedNetwork.LossSource.Network) => network.Loss,
             (HealNetwork, not SimulatedNetwork.LossSource.Network) => ChanceAtStart(flight, source),
-            (SetLink link, SimulatedNetwork.LossSource.Link)
-                when (link.From == flight.From && link.To == flight.To)
-                || (link.BothWays && link.From == flight.To && link.To == flight.From) => link.Loss,
+            (SetLink link, SimulatedNetwork.LossSource.Link) when link.Covers(flight.From, flight.To) => link.Loss,
             (SetNodeLoss node, SimulatedNetwork.LossSource.Sender) when node.Node == flight.From => node.Loss,
             (SetNodeLoss node, SimulatedNetwork.LossSource.Receiver) when node.Node == flight.To => node.Loss,
             _ => null,

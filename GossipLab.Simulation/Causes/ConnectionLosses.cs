@@ -29,7 +29,7 @@ internal sealed class ConnectionLosses
                 SetNetwork network => (network.Loss, NodeId.None),
                 SetNodeLoss one when !isHealed && (one.Node == flight.From || one.Node == flight.To) =>
                     (one.Loss, one.Node),
-                SetLink link when !isHealed && Covers(link, flight) => (link.Loss, NodeId.None),
+                SetLink link when !isHealed && link.Covers(flight.From, flight.To) => (link.Loss, NodeId.None),
                 _ => ((Ratio?)null, NodeId.None),
             };
 
@@ -72,9 +72,6 @@ internal sealed class ConnectionLosses
         StallsOf(node, peer).Concat(StallsOf(peer, node))
             .Where(stall => (endedAt - stall.Flight.SentAt - OrderedConnections.Timeout).Duration() <= MaxGap)
             .Cast<(TraceStamp, Flight)?>().FirstOrDefault();
-
-    private static bool Covers(SetLink link, Flight flight) => (link.From == flight.From && link.To == flight.To)
-        || (link.BothWays && link.From == flight.To && link.To == flight.From);
 
     private List<(TraceStamp Stamp, Flight Flight)> StallsOf(NodeId from, NodeId to) =>
         _stalls.GetValueOrDefault((from, to)) ?? [];

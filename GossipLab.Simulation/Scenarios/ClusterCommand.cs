@@ -121,7 +121,12 @@ public sealed record CutLink(NodeId From, NodeId To, bool BothWays) : ClusterCom
 
 /// <summary>Adds loss and latency to those of the network on one link. Null leaves a setting unchanged.</summary>
 public sealed record SetLink(NodeId From, NodeId To, bool BothWays, Ratio? Loss, TimeSpan? ExtraLatency)
-    : ClusterCommand;
+    : ClusterCommand
+{
+    /// <summary>Returns whether the command applies to messages from one node to another.</summary>
+    internal bool Covers(NodeId sender, NodeId receiver) =>
+        (From == sender && To == receiver) || (BothWays && From == receiver && To == sender);
+}
 
 /// <summary>
 /// Sets the chance that a datagram from or to a node is lost, in addition to the loss of the network. Zero is normal.
