@@ -107,7 +107,7 @@ public sealed record ClusterDiagnosis
             state = EndState.Of(facts, causes);
         }
 
-        causes = causes.ConvertAll(cause => HeldFlags.Amend(facts, cause, state));
+        causes = causes.ConvertAll(cause => StaleVerdicts.Amend(facts, HeldFlags.Amend(facts, cause, state), state));
         var unexplained = FindOthers(facts, search, causes, state);
         var gap = Consistency.FindGap(facts, state, causes);
         causes = WithAftermath(facts, causes, state);
@@ -231,7 +231,7 @@ public sealed record ClusterDiagnosis
         LogFacts facts, IncidentSearch search, List<LikelyCause> causes, EndState state) =>
     [
         .. search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state))
-            .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one))),
+            .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one, state))),
         .. JoinDelays.FindIncidents(facts, causes),
         .. UnreachedVoters.FindOthers(facts, causes),
         .. RequestTimeouts.Find(facts, causes),

@@ -47,6 +47,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
+        absent.AddRange(FindCutOff(facts, causes, absent));
         absent.AddRange(FindEarlier(facts, absent));
         absent.AddRange(NewIdentities.FindOutside(facts).FindAll(one => absent.TrueForAll(
             other => other.Member != one.Member)));
@@ -356,6 +357,18 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
         return hasCompany ? null : new AbsentMember(member, Absence.NotRejoined, new(at, TimeBasis.Exact));
     }
+
+    // The larger side reaches no verdict on a member that it has never met, or has yet to probe.
+    private static List<AbsentMember> FindCutOff(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> known) =>
+    [
+        .. from cause in causes
+           where cause is { Kind: FaultKind.Partition, Period.Until: null } && facts.Log.Program.ReportsProbes
+           from member in cause.Affected.Except(known.Select(one => one.Member))
+           let missed = cause.Outages.Where(outage => outage.IsOpen && outage.Accusers.Contains(member))
+           where missed.Any(outage => !cause.Members.Contains(outage.Member))
+           select new AbsentMember(member, Absence.Unreached, Onsets.Amend(facts, cause).Period.Start),
+    ];
 
     // A member that is cut off tries all others, so its attempts alone do not count.
     private static List<AbsentMember> FindEarlier(LogFacts facts, List<AbsentMember> known)

@@ -51,7 +51,7 @@ internal static class InterruptionSearch
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
-        var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).ToList();
+        var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).Select(WithoutEndedAuthor).ToList();
         var vacancies = LeaderVacancy.Find(facts);
         var apart = missing.Where(gap => !vacancies.Exists(vacancy => Covers(vacancy, gap)));
         var gaps = Longest(Group(apart, IsSameGap));
@@ -74,6 +74,11 @@ internal static class InterruptionSearch
 
         // A process that has ended reports no end, so its last state tells nothing.
         bool IsTelling(Report report) => report.Until is not null || !ended.Contains(report.First.Author);
+
+        // A member that is missed, and that has not repeated its report, may have ended.
+        Report WithoutEndedAuthor(Report gap) => doubted.Contains(gap.First.Author)
+            && facts.End - facts.Log.Members[gap.First.Author].Last > FirstElection
+            ? gap with { IsOngoing = false } : gap;
 
         static IEnumerable<List<Report>> Longest(List<List<Report>> groups) => groups
             .OrderByDescending(same => (Summarize(same).IsOngoing, EndOf(same) - same[0].First.At)).Take(MaxListed);

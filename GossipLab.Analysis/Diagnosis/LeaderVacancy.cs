@@ -91,10 +91,17 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
 
         var at = LogTime.Write(election.At);
-        return election.Kind == LogEventKind.LeadershipAcquired
-            ? $"The cluster had no leader for at least {LogFacts.Seconds(election.At - From)}: {end}, and "
-                + $"{facts.NameOf(election.Author)} was elected at {at}.{DescribeEarlierMiss(facts, election)}"
-            : $"{end}. {facts.NameOf(election.Author)} learned of a new one at {at}; it may have been elected earlier.";
+        var name = facts.NameOf(election.Author);
+        if (election.Kind != LogEventKind.LeadershipAcquired)
+        {
+            return $"{end}. {name} learned of a new one at {at}; it may have been elected earlier.";
+        }
+
+        // Only the log of a server itself is certain to have its election.
+        var condition = HasLogsOfAllServers(facts, From) ? ""
+            : ", unless a server whose lines are missing led in between";
+        return $"The cluster had no leader for at least {LogFacts.Seconds(election.At - From)}{condition}: {end}, and "
+            + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
     }
 
     private LeaderVacancy WithSilence(LogFacts facts)

@@ -18,6 +18,9 @@ internal static class LogHealth
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(10);
 
+    // A small cluster needs that long to declare a member failed.
+    private static readonly TimeSpan MinWatch = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns whether the rate of problems is that of a healthy cluster, in every minute.</summary>
     public static bool IsQuiet(LogFacts facts)
     {
@@ -114,7 +117,7 @@ internal static class LogHealth
         return CountGroups(facts) > 1
             ? "No fault was found, but the members form groups that never saw each other. "
                 + "If they should be one cluster, check the lists of contacts."
-            : FindUncovered(facts);
+            : FindUncovered(facts) ?? FindUnwatched(facts);
 
         int[] Subjects(LogEventKind kind) =>
             [.. log.Events.Where(found => found.Kind == kind).Select(found => found.Subject).Distinct().Order()];
@@ -255,6 +258,27 @@ internal static class LogHealth
         }
 
         return null;
+    }
+
+    // The members without a log count as healthy only because a running member has had the time to probe them.
+    private static string? FindUnwatched(LogFacts facts)
+    {
+        const string Advice = "Add the logs of members that have run all the time.";
+        if (facts.Authors.Count == facts.MemberCount)
+        {
+            return null;
+        }
+
+        if (facts.Authors.All(member => OwnLines.FindFinalShutdown(facts, member) is not null))
+        {
+            return $"No fault was found up to the shutdown of {facts.NamesOf(facts.Authors)}, and no log tells what "
+                + $"followed. {Advice}";
+        }
+
+        var met = facts.Log.Events.FirstOf(found => found.Kind == LogEventKind.Joined && FailedJoins.IsCompany(found));
+        var isBrief = facts.OnlyAuthor >= 0 && facts.End - met?.At < MinWatch;
+        return !isBrief ? null : $"No fault was found, but the log of {facts.NameOf(facts.OnlyAuthor)} ends within "
+            + $"seconds of its first meeting with another member. {Advice}";
     }
 
     private static string LimitOf(LogFacts facts)

@@ -103,7 +103,8 @@ public sealed class LogOutage
             {
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
-                    if (current is null || current.IsOver(found.At) || current.IsOfOtherSide(found, authors)
+                    if (current is null || current.IsOver(found.At)
+                        || (current.IsOfOtherSide(found, authors) && !current.IsFoundOnWaking(log, found))
                         || current.TryEndByStart(freshStarts, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
@@ -269,6 +270,13 @@ public sealed class LogOutage
         return found.At - From > NewFault && _accusers.Count <= MaxFew
             && _accusers.Union(_listers).Count() is <= MaxFew and var known && 2 * known < authors;
     }
+
+    // A member that was frozen during the verdict has not heard of it, and finds out for itself when it wakes up.
+    private bool IsFoundOnWaking(ClusterLog log, LogEvent found) => !_hasRunOn
+        && log.Members[found.Author].Silences.Any(silence =>
+            silence.From <= From && silence.To >= _failedAt && found.At - silence.To <= NewFault
+            && EventIndex.Within(EventIndex.AsArray(log.Events), silence.To, silence.To + Spreading)
+                .Any(own => own.Kind == LogEventKind.Refutation && own.Author == found.Author));
 
     private void AddOwnLine(LogEvent found) => _hasRunOn |= found.At > From + Moment;
 

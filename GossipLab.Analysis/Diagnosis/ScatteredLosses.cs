@@ -41,8 +41,16 @@ internal static class ScatteredLosses
             FaultKind.OverloadedMember => !cause.Members.Any(member => facts.By(member).Any(IsLate)),
             _ => false,
         };
-        return isPossible && facts.Log.Program.ReportsProbes
-            ? cause with { Title = $"{cause.Title} A heavy loss of packets can cause the same lines." } : cause;
+        if (!isPossible || !facts.Log.Program.ReportsProbes)
+        {
+            return cause;
+        }
+
+        // Only the log of a member shows whether it ran while it was missed.
+        var mayBeFrozen = cause.Kind == FaultKind.OverloadedMember
+            && cause.Members.Any(member => !facts.Log.Members[member].HasLog);
+        var freezes = mayBeFrozen ? ", and so can repeated freezes" : "";
+        return cause with { Title = $"{cause.Title} A heavy loss of packets can cause the same lines{freezes}." };
 
         static bool IsLate(LogEvent found) => found.Kind is LogEventKind.LateWrite or LogEventKind.QueueFull;
     }

@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class SilentMembers
 {
     private const int MaxCompared = 500;
+    private const int MaxNewcomers = 8;
     private const int ProbesOfSuspicion = 15;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
@@ -122,7 +123,8 @@ internal static class SilentMembers
     {
         if (facts.Log.Program.ReportsProbes)
         {
-            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last);
+            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last)
+                || IsUnknownToNewcomer(facts, member, last) || IsFailedInEchoes(facts, member, last);
         }
 
         // A node that was removed hears of nothing.
@@ -162,6 +164,33 @@ internal static class SilentMembers
 
         return facts.Authors.All(other => restarted.Contains(other) || !(facts.Log.Members[other].Last > first.At));
     }
+
+    // A member that joins gets the list of its contact, and each member that runs reports the newcomer.
+    private static bool IsUnknownToNewcomer(LogFacts facts, int member, TimeSpan last) =>
+        !WasSeenSince(facts, member, last + Moment) && facts.Within(last + Settling, facts.End)
+            .Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
+            .Any(join => HasJoinedWithout(facts, join.Author, member));
+
+    // If the member misses a peer of the newcomer, a cut can lie between them.
+    private static bool HasJoinedWithout(LogFacts facts, int newcomer, int member)
+    {
+        var peers = PeersOf(facts, newcomer);
+        var isApart = peers.SelectMany(facts.OutagesOf)
+            .Any(outage => outage.IsOpen && (outage.Listers.Contains(member) || outage.Accusers.Contains(member)));
+        return facts.Next(newcomer, LogEventKind.Started, TimeSpan.MinValue) is not null && !peers.Contains(member)
+            && !isApart && peers.Overlaps(PeersOf(facts, member));
+    }
+
+    private static HashSet<int> PeersOf(LogFacts facts, int member) =>
+    [
+        .. facts.By(member).Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })
+            .Select(found => found.Subject).Where(peer => peer != member),
+    ];
+
+    // A fault of the accuser can explain its verdict. But a member that runs would have reported that fault.
+    private static bool IsFailedInEchoes(LogFacts facts, int member, TimeSpan last) =>
+        EventIndex.Within(facts.Echoes, last + CatchingUp, facts.End)
+            .Any(found => found.IsFailure && found.Subject == member && !WasSeenSince(facts, member, found.At));
 
     // A member that was away reports an election that the others have reported long before. Gossip can also
     // bring an old report late, so neither a single line nor the first report of a member shows an election.

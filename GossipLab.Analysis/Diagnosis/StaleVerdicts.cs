@@ -41,9 +41,15 @@ internal static class StaleVerdicts
         }
     }
 
-    /// <summary>Returns an incident without a cause as "last seen" if only such verdicts keep it open.</summary>
-    public static LikelyCause Amend(LogFacts facts, LikelyCause incident)
+    /// <summary>Returns an incident as "last seen" if only such verdicts keep it open.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause incident, EndState state)
     {
+        // A cause can rest on more than verdicts. Then the state at the end names its member.
+        if (incident.Kind != FaultKind.Unknown && state.Absent.Any(one => incident.Members.Contains(one.Member)))
+        {
+            return incident;
+        }
+
         var open = incident.Outages.Where(outage => outage.IsOpen).ToList();
         return open.Count > 0 && open.TrueForAll(outage => IsStale(facts, outage))
             ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;

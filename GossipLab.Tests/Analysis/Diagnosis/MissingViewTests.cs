@@ -1,0 +1,68 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What a member has not seen, or a missing log would show, is not taken for granted.</summary>
+public sealed class MissingViewTests
+{
+    [Fact]
+    public void A_kill_that_a_frozen_server_notices_only_when_it_wakes_up_is_one_incident() =>
+        Assert.Single(Of("consul-waking-server-finds-a-dead-one").Incidents, one => one.Title.StartsWith("s3"));
+
+    [Fact]
+    public void A_member_that_only_the_smaller_side_knows_is_not_reached_and_its_verdicts_blame_nobody()
+    {
+        var headline = Of("consul-client-first-joins-the-smaller-side").State?.Headline;
+
+        Assert.Matches("s1 .* and c1 .* are not reached", headline);
+        Assert.DoesNotMatch("s2|s3|c2", headline);
+    }
+
+    [Fact]
+    public void The_last_complaint_of_a_failed_and_silent_member_is_not_still_going_on() =>
+        Assert.DoesNotContain(Of("consul-client-without-leader-ends").Interruptions, one => one.IsOngoing);
+
+    [Fact]
+    public void A_time_without_a_leader_is_certain_only_with_the_logs_of_all_servers() =>
+        Assert.Contains(Of("consul-one-server-misses-a-term").Interruptions,
+            one => one.Text.Contains("35.2 s, unless a server whose lines are missing led in between"));
+
+    [Fact]
+    public void A_silent_member_that_newcomers_do_not_list_may_be_down()
+    {
+        var diagnosis = Of("consul-newcomers-do-not-list-a-server");
+
+        Assert.Contains("s2 has written nothing since 05:28:54, and may be down", diagnosis.State?.Headline);
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+    }
+
+    [Fact]
+    public void A_silent_server_that_only_the_WAN_pool_of_a_failed_member_reports_may_be_down() =>
+        Assert.Contains("s3 has written nothing", Of("consul-tails-with-a-verdict-of-the-wan-pool").State?.Headline);
+
+    [Theory]
+    [InlineData("consul-only-log-ends-with-a-shutdown", "up to the shutdown of s1")]
+    [InlineData("consul-only-log-ends-with-its-join", "ends within seconds of its first meeting")]
+    public void Members_without_a_log_are_not_healthy_unless_a_running_member_has_watched_them(string log, string why)
+    {
+        var diagnosis = Of(log);
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Contains(why, diagnosis.Summary);
+    }
+
+    [Fact]
+    public void Without_its_log_a_member_that_seems_overloaded_can_have_been_frozen_several_times() =>
+        Assert.Contains("and so can repeated freezes", Of("consul-frozen-twice-without-its-log").Summary);
+
+    [Fact]
+    public void The_verdict_of_a_node_that_has_ended_does_not_keep_a_crash_loop_going()
+    {
+        var loop = Of("redis-crash-loop-with-an-ended-witness").Causes.Single(one => one.Kind == FaultKind.CrashLoop);
+
+        Assert.Equal(IncidentStatus.Unknown, loop.Period.Status);
+    }
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
