@@ -96,6 +96,15 @@ internal static class DiagnoseCommand
         ranUntil = absent.RanUntil is { } own ? IncidentPeriod.Write(own) : null,
     };
 
+    private static object JsonOf(EndState state, ClusterLog log) => new
+    {
+        at = IncidentPeriod.Write(state.At),
+        text = state.Text,
+        quorumLost = state.HasLostQuorum ? true : (bool?)null, // No log shows that a quorum lasts.
+        absent = state.Absent.Where(one => one.AsOf is null).Select(one => JsonOf(one, log)),
+        absentEarlier = state.Absent.Where(one => one.AsOf is not null).Select(one => JsonOf(one, log)),
+    };
+
     private static string Json(ClusterDiagnosis diagnosis)
     {
         return JsonSerializer.Serialize(new
@@ -104,15 +113,7 @@ internal static class DiagnoseCommand
             summary = diagnosis.Summary,
             coverage = diagnosis.Coverage,
             notes = diagnosis.Notes,
-            state = diagnosis.State is not { } state ? null : new
-            {
-                at = IncidentPeriod.Write(state.At),
-                text = state.Text,
-                quorumLost = state.HasLostQuorum,
-                absent = state.Absent.Where(one => one.AsOf is null).Select(one => JsonOf(one, diagnosis.Log)),
-                absentEarlier = state.Absent.Where(one => one.AsOf is not null)
-                    .Select(one => JsonOf(one, diagnosis.Log)),
-            },
+            state = diagnosis.State is { } state ? JsonOf(state, diagnosis.Log) : null,
             interruptions = diagnosis.Interruptions.Select(one => new
             {
                 members = one.Members.Select(member => diagnosis.Log.Members[member].Name),

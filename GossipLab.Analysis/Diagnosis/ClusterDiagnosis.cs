@@ -113,12 +113,13 @@ public sealed record ClusterDiagnosis
         causes = WithAftermath(facts, causes, state);
         unexplained.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. unexplained]));
         unexplained.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. unexplained]));
-        question ??= gap ?? UnexplainedLines.Describe(facts);
+        state = WithRemarks(facts, causes, state);
+        var interruptions = InterruptionSearch.Find(facts, state).FindAll(one => !(log.IsFiltered && one.IsOngoing));
+        question ??= gap ?? DescribeLasting(interruptions) ?? UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
         var rest = FindRest(facts, [.. causes, .. unexplained], summary, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
-        state = WithRemarks(facts, causes, state);
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
@@ -144,7 +145,7 @@ public sealed record ClusterDiagnosis
             Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
             Coverage = LogCoverage.Describe(facts),
             State = state,
-            Interruptions = [.. InterruptionSearch.Find(facts, state).Where(one => !(log.IsFiltered && one.IsOngoing))],
+            Interruptions = interruptions,
             Outages = facts.AllOutages,
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),
@@ -192,6 +193,10 @@ public sealed record ClusterDiagnosis
         return question is null && facts.Log.SetAside.Count > 0
             ? "The usable logs show no fault, but a log that was set aside may show one." : question;
     }
+
+    private static string? DescribeLasting(List<Interruption> interruptions) =>
+        interruptions.Exists(one => one.IsOngoing)
+            ? "The gossip shows no fault, but the cluster may not serve its clients at the end of the logs." : null;
 
     private static List<LikelyCause> FindCauses(LogFacts facts, IncidentSearch search, bool isQuiet)
     {

@@ -193,8 +193,7 @@ internal sealed class ClusterLogBuilder
         {
             Elections = [.. side.Where(IsOfLeader)],
             KnownLeaders = [.. side.Where(found => found.Kind == LogEventKind.LeaderKnown)],
-            ServerSearches =
-                [.. side.Where(found => found.Kind is LogEventKind.ServerMissing or LogEventKind.ServerFound)],
+            ServerSearches = KnownServers.FindSearches(log.Events),
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
             RequestTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RequestTimeout)],
@@ -215,7 +214,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected or LogEventKind.Rejoining
             || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
-            || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound;
+            || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
+            || found.Kind == LogEventKind.ServerRemoved;
     }
 
     // An id alone does not tell the reader where to look.

@@ -59,8 +59,9 @@ internal static class Consistency
             + "and the members that are known to be missing do not explain that.";
     }
 
-    /// <summary>Returns whether an outage is a further report of a process that has ended for good.</summary>
-    public static bool IsDuringEnd(LogOutage outage, LikelyCause cause) => IsEnd(cause)
+    /// <summary>Returns whether an outage is a further report of a process that has ended or hangs for good.</summary>
+    public static bool IsDuringEnd(LogOutage outage, LikelyCause cause) =>
+        (IsEnd(cause) || cause.Kind == FaultKind.FrozenProcess)
         && cause is { Members: [var member], Period.Until: null } && member == outage.Member
         && outage.From >= cause.Period.From - Moment;
 

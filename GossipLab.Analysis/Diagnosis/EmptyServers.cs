@@ -5,7 +5,10 @@ internal static class EmptyServers
 {
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
-    /// <summary>Adds the loss to the incident of the restart, which is over only if there is a leader.</summary>
+    // A leader replaces the old ID when the server joins, and lets the new one vote 10 to 20 s later.
+    private static readonly TimeSpan Replacing = TimeSpan.FromSeconds(20);
+
+    /// <summary>Adds the loss to the incident of the restart. That is over only if a leader has acted on it.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
         if (cause.Period.Until is not { } until || !Consistency.IsEnd(cause))
@@ -23,7 +26,8 @@ internal static class EmptyServers
         var names = facts.NamesOf([.. starts.Select(start => start.Author).Distinct().Order()]);
         var title = $"{cause.Title} {names} came back without the state of Raft, as after the loss of the data "
             + "directory. Such a server has a new node ID, unless that is configured.";
-        if (!LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is null))
+        if (!LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is null
+            && (vacancy.SilentSince ?? vacancy.From) <= starts[^1].At + Replacing))
         {
             return cause with { Title = title };
         }

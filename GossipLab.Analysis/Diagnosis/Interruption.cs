@@ -57,7 +57,8 @@ internal static class InterruptionSearch
         var gaps = Longest(Group(apart, IsSameGap));
         var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
             .OrderByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
-        var serverless = Longest(Group(FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling), IsSameGap));
+        var searches = FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling).Select(WithoutEndedAuthor);
+        var serverless = Longest(Group(searches, IsSameGap));
         var described = outages.Select(same => Summarize(same) with
         {
             Text = DescribeRefusal(facts, same, silent),
@@ -323,17 +324,20 @@ internal static class InterruptionSearch
             same.Min(report => report.First.At), isOngoing ? null : same.Max(report => report.Until), isOngoing);
     }
 
-    // Without an election, it takes a member that misses the leader to tell that from the end of the logs.
+    // Without an election, it takes a member that misses the leader to tell that from the end of the logs. A leader
+    // that has just stepped down and runs on is such a member.
     private static Interruption? Summarize(LogFacts facts, LeaderVacancy vacancy, List<Report> gaps)
     {
         var covered = gaps.FindAll(gap => Covers(vacancy, gap));
-        if (vacancy.Election is null && covered.Count == 0)
+        var isFresh = vacancy.End.Kind == LogEventKind.LeadershipLost && facts.End - vacancy.End.At <= FirstElection
+            && OwnLines.FindFinalShutdown(facts, vacancy.Leader) is null;
+        if (vacancy.Election is null && covered.Count == 0 && !isFresh)
         {
             return null;
         }
 
         int[] members = [.. covered.Select(gap => gap.First.Author).Append(vacancy.Leader).Distinct().Order()];
-        var isOngoing = vacancy.Election is null && covered.Exists(gap => gap.IsOngoing);
+        var isOngoing = vacancy.Election is null && (isFresh || covered.Exists(gap => gap.IsOngoing));
         return new Interruption(members, vacancy.From, vacancy.Election?.At, isOngoing)
         {
             Text = vacancy.Describe(facts),
@@ -463,7 +467,7 @@ internal static class InterruptionSearch
         return all switch
         {
             { Until: { } until } when LogTime.Write(until) == LogTime.Write(all.From) =>
-                $"{start}, for less than a second. Requests that need a server failed there meanwhile.",
+                $"{start}, and found one in the same second. Requests that need a server failed there meanwhile.",
             { Until: { } until } => $"{start}, and found one at {LogTime.Write(until)}. Requests that need a server "
                 + "failed there meanwhile.",
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"

@@ -38,9 +38,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                 continue;
             }
 
-            // A leader that is frozen or cut off can be replaced before any line shows its end.
+            // A leader that is frozen or cut off can be replaced before any line shows its end. With the logs of all
+            // servers, the new leader has a line of its own, and other reports until then are late ones.
+            var isComplete = HasLogsOfAllServers(facts, won.At);
             var next = later.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired
-                || (found.IsElection && found.At - won.At > Spreading && !LedOn(facts, end, found.At)));
+                || (found.IsElection && found.At - won.At > Spreading && !LedOn(facts, end, found.At)
+                    && !(isComplete && found.At < end.At)));
             if (end.Kind != LogEventKind.Stopped)
             {
                 next ??= FindKnown(facts, won.Author, end.At);

@@ -82,6 +82,21 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task An_outage_that_lasts_is_shown_before_the_incidents()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/diagnose");
+
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+        await files.SetInputFilesAsync(PathOf("sequences/consul-clients-remove-the-last-server"));
+
+        await Expect(visit.Find("diagnose-effect-now")).ToContainTextAsync("c1 and c2 knew no server");
+        await Expect(visit.Page.Locator("[data-testid=diagnose-effect-now] ~ details").First).ToBeVisibleAsync();
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task A_visitor_opens_archives_of_logs()
     {
         await using var visit = await browser.VisitAsync();

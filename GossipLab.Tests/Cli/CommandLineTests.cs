@@ -194,6 +194,19 @@ public sealed class CommandLineTests : IDisposable
         static bool IsR1(JsonElement absent) => absent.GetProperty("member").GetString() == "r1";
     }
 
+    [Theory]
+    [InlineData("consul-two-servers-killed", JsonValueKind.True)]
+    [InlineData("consul-clients-remove-the-last-server", JsonValueKind.Null)]
+    public async Task A_quorum_is_lost_or_unknown_and_is_never_reported_as_kept(string log, JsonValueKind expected)
+    {
+        var path = Repository.PathOf("GossipLab.Tests", "Assets", "logs", "sequences", $"{log}.log");
+
+        await RunAsync("diagnose", path, "--json");
+
+        using var json = JsonDocument.Parse($"{_out}");
+        Assert.Equal(expected, json.RootElement.GetProperty("state").GetProperty("quorumLost").ValueKind);
+    }
+
     [Fact]
     public async Task Text_that_is_no_log_has_exit_code_2()
     {

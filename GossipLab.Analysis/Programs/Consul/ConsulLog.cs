@@ -11,6 +11,7 @@ internal static class ConsulLog
     private const bool ActOnIt = false;
 
     private const string BeforeName = "Member '";
+    private const string BeforeServer = "(Addr: tcp/";
 
     private static readonly string[] WanMarks = ["memberlist.wan", "serf.wan"];
 
@@ -62,7 +63,8 @@ internal static class ConsulLog
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),
             OfAuthor("Election timeout reached", LogEventKind.LeaderMissing),
             OfAuthor("No known Consul servers", LogEventKind.ServerMissing),
-            OfAuthor("adding server", LogEventKind.ServerFound),
+            OfAuthor("adding server", LogEventKind.ServerFound) with { Read = ReadServer },
+            OfAuthor("removing server", LogEventKind.ServerRemoved) with { Read = ReadServer, Condition = NamesServer },
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
             OfAuthor("cluster leadership acquired", LogEventKind.LeadershipAcquired),
             OfAuthor("cluster leadership lost", LogEventKind.LeadershipLost),
@@ -92,6 +94,12 @@ internal static class ConsulLog
             "Two agents have different values of \"datacenter\", and reject each other. Correct the setting, or the "
             + "list of contacts.") { HasPriority = true },
     ];
+
+    private static bool NamesServer(ReadOnlySpan<char> text) => text.Contains(BeforeServer, StringComparison.Ordinal);
+
+    private static LogMessage ReadServer(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        after.IndexOf(BeforeServer) is >= 0 and var at
+            ? message with { Address = LogAddress.At(after[(at + BeforeServer.Length)..]) } : message;
 
     // Both sides write the line, and each names the other. A rejected join names a member of the cluster.
     private static LogMessage ReadRejected(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

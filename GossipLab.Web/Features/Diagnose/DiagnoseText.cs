@@ -69,7 +69,8 @@ internal static class DiagnoseText
     public const string InLogs = "Logs";
     public const string InSimulation = "Simulation";
     public const string Differs = "differs";
-    public const string Interruptions = "Effect on clients";
+    public const string EffectNow = "Effect now:";
+    public const string Interruptions = "Earlier effects on clients";
     public const string UnknownWarnings = "Other warnings";
     public const string Replay = "Replay in the lab";
     public const string Tune = "Find settings";
@@ -147,6 +148,7 @@ internal static class DiagnoseTestIds
     public const string Error = "diagnose-error";
     public const string Answer = "diagnose-answer";
     public const string State = "diagnose-state";
+    public const string EffectNow = "diagnose-effect-now";
     public const string Incident = "diagnose-incident";
     public const string Matrix = "diagnose-matrix";
     public const string Timeline = "diagnose-timeline";

@@ -1,0 +1,63 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>The answer says when a cluster does not serve, also if no request has failed yet.</summary>
+public sealed class LostServiceTests
+{
+    [Fact]
+    public void Clients_that_have_removed_their_last_server_know_none_from_then_on()
+    {
+        var effect = Of("consul-clients-remove-the-last-server").Interruptions[0];
+
+        Assert.True(effect.IsOngoing);
+        Assert.StartsWith("c1 and c2 knew no server at 13:45:15", effect.Text);
+    }
+
+    [Fact]
+    public void The_time_without_a_server_begins_with_the_removal_and_not_with_the_first_request() =>
+        Assert.Contains(Of("consul-client-finds-a-server-again").Interruptions,
+            one => one.Text.StartsWith("c2 knew no server at 13:45:15, and found one at 13:45:19."));
+
+    [Fact]
+    public void A_leader_that_steps_down_in_the_last_seconds_is_an_effect_that_lasts() =>
+        Assert.Contains(Of("consul-leader-steps-down-last").Interruptions,
+            one => one.IsOngoing && one.Text.StartsWith("s2, the leader, stepped down at 13:49:13"));
+
+    [Fact]
+    public void Quiet_logs_that_end_without_a_leader_are_not_healthy()
+    {
+        var diagnosis = Diagnose("""
+            ==> n1 <==
+            2026-12-29T15:00:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: n2 10.0.0.2
+            2026-12-29T15:00:05.000Z [INFO]  agent.server: cluster leadership acquired
+            2026-12-29T15:00:20.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: n3 10.0.0.3
+            2026-12-29T15:02:00.000Z [INFO]  agent.server: cluster leadership lost
+            """);
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Contains("may not serve its clients", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void With_the_logs_of_all_servers_a_late_report_of_the_old_leader_is_no_election() =>
+        Assert.Contains(Of("consul-clients-remove-the-last-server").Interruptions,
+            one => one.Text.StartsWith("The cluster had no leader for at least 6.8 s: s3, the leader, stepped down"));
+
+    [Fact]
+    public void A_later_loss_of_the_quorum_does_not_reopen_the_replacement_of_a_server()
+    {
+        var restart = Of("consul-server-replaced-then-quorum-lost").Causes
+            .Single(cause => cause.Title.Contains("came back without the state of Raft"));
+
+        Assert.Equal(IncidentStatus.Over, restart.Period.Status);
+        Assert.DoesNotContain("peers.json", restart.Advice);
+    }
+
+    [Fact]
+    public void A_freeze_that_lasts_has_no_second_incident_without_a_cause() =>
+        Assert.Single(Of("consul-tails-of-a-freeze-with-a-removal").Incidents, one => one.Title.Contains("s2"));
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
