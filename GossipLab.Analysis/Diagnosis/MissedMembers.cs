@@ -195,8 +195,8 @@ internal static class MissedMembers
     // Nobody says that a member is back whom nobody has named. So only a line of the same process shows it.
     private static bool WritesOn(LogFacts facts, LogOutage outage) =>
         facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Take(1).Any(found => found.Kind != LogEventKind.Started)
-        || (facts.End - outage.End >= Together && !facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Any()
-            && !SilentMembers.MayStillRefuse(facts, outage));
+        || (!facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Any()
+            && !SilentMembers.MayStillBeMissing(facts, outage));
 
     // A member that is cut off would have noticed that by then.
     private static bool WakesToShutDown(LogFacts facts, LogOutage outage) =>

@@ -116,6 +116,8 @@ internal static class Onsets
     /// <summary>Returns when a member was missed well before a time, if logs show that it has not returned.</summary>
     public static TimeSpan? FindEarlierMiss(LogFacts facts, int member, TimeSpan before) => facts.OutagesOf(member)
         .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
+        .Where(outage => outage.First.Kind != LogEventKind.Unheard
+            || facts.Next(member, LogEventKind.Started, outage.From) is null)
         .Where(outage => !facts.Log.Program.ReportsProbes
             || outage.Listers.Any(lister => facts.Log.Members[lister].Last >= before - Noticing))
         .Select(outage => FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From))

@@ -11,6 +11,9 @@ internal static class SilentMembers
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CatchingUp = TimeSpan.FromSeconds(60);
 
+    // With a timeout of up to 60 s, a majority has declared a missing node failed by then.
+    private static readonly TimeSpan MaxVerdictDelay = TimeSpan.FromSeconds(90);
+
     /// <summary>Returns these members, each with the time of its last line.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="absent">The members that are known to take no part.</param>
@@ -86,8 +89,17 @@ internal static class SilentMembers
             .SelectMany(cause => cause.Members),
     ];
 
-    /// <summary>Returns whether a primary refuses connections from an outage on, also after its inferred end.</summary>
-    public static bool MayStillRefuse(LogFacts facts, LogOutage outage) => facts
+    /// <summary>Returns whether a majority can be back without a member, and has yet to declare it failed.</summary>
+    public static bool MayStillBeMissing(LogFacts facts, LogOutage outage)
+    {
+        var isOneOfSeveral = facts.AllOutages.Any(other => other.Member != outage.Member && other.From == outage.From
+            && !other.IsOpen && other.End <= outage.End);
+        var delay = isOneOfSeveral ? MaxVerdictDelay : MajorityLosses.Together;
+        return facts.End - outage.End < delay || MayStillRefuse(facts, outage);
+    }
+
+    // A primary refuses connections from the outage on, also after its inferred end.
+    private static bool MayStillRefuse(LogFacts facts, LogOutage outage) => facts
         .Within(outage.End + Settling, outage.End + 2 * Settling)
         .Where(found => found.Kind == LogEventKind.PrimaryRefused).Any(refusal => facts
             .By(refusal.Author, outage.From, outage.End).Any(found => found.Kind == LogEventKind.PrimaryRefused));
@@ -189,10 +201,9 @@ internal static class SilentMembers
     private static bool HasStoppedTrying(LogFacts facts, int member, TimeSpan last) => facts.End - last > Settling
         && facts.By(member, last, last).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
-    // A majority can be back without this member, and needs a timeout to say so.
     private static bool IsStillUnheard(LogFacts facts, int member, TimeSpan last) => facts.AllOutages.Any(outage =>
         outage.Member == member && outage.First.Kind == LogEventKind.Unheard && last < outage.From
-        && (facts.End - outage.End < MajorityLosses.Together || MayStillRefuse(facts, outage))
+        && MayStillBeMissing(facts, outage)
         && !facts.About(member, outage.From, facts.End).Any(found => found.Kind == LogEventKind.Failed));
 
     // Every node reports a verdict that is new to it, the end of one that it knows, and the loss of the majority.
