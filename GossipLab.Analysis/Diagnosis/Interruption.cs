@@ -67,6 +67,7 @@ internal static class InterruptionSearch
             .Concat(FindLastRefusals(facts, doubted))
             .Concat(RefusalPeriods.FindEarlier(facts))
             .Concat(RefusalPeriods.FindBeforeRestarts(facts))
+            .Concat(RefusalPeriods.FindAroundSilences(facts))
             .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
@@ -109,7 +110,9 @@ internal static class InterruptionSearch
             }
             else if (found.Kind == LogEventKind.Available && first is { } start)
             {
-                if (start.Kind != LogEventKind.Started || found.At - start.At > SameEnd)
+                var isTold = start.Kind == LogEventKind.Started
+                    ? found.At - start.At > SameEnd : RefusalPeriods.FindSilence(facts, start, found.At) is null;
+                if (isTold)
                 {
                     yield return WithCut(facts, new Report(start, found.At, found.At, IsOngoing: false));
                 }
@@ -342,8 +345,8 @@ internal static class InterruptionSearch
         if (lasting.Count > 0 && lasting.Count < same.Count)
         {
             var ended = same.FindAll(report => !report.IsOngoing);
-            text += $" {facts.NamesOf(Summarize(ended).Members)} also refused commands {DescribeTime(ended)}; only "
-                + "those refusals have ended.";
+            text += $" {facts.NamesOf(Summarize(ended).Members)} also could not serve commands {DescribeTime(ended)}; "
+                + "only those refusals have ended.";
         }
 
         return text;
@@ -386,7 +389,9 @@ internal static class InterruptionSearch
         var mayBeHealthy = facts.AllOutages.Any(outage => (outage.From - all.From).Duration() <= SameEnd
             && Recoveries.FindLossBefore(facts, outage) is not null);
         var before = IsCertain(same) && !mayBeHealthy ? DescribeTimeBefore(facts, same.First(IsForAll).First) : "";
-        return $"{whole}{facts.NamesOf(all.Members)} refused commands {DescribeTime(same)}{before}.";
+
+        // A node can also freeze while it refuses commands, and without a majority no line shows that.
+        return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(same)}{before}.";
     }
 
     // The nodes refuse commands only from the verdict on, but the slots of a primary are down from its end on.

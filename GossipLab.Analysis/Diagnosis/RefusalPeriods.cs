@@ -8,6 +8,7 @@ internal static class RefusalPeriods
 
     // Members notice the same thing within this time.
     private static readonly TimeSpan SameStart = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the refusals that began before the logs. A node reports only changes of its state.</summary>
     public static IEnumerable<Interruption> FindEarlier(LogFacts facts)
@@ -35,7 +36,9 @@ internal static class RefusalPeriods
     /// <summary>Returns the refusals whose process ended before they did. No line need tell when that was.</summary>
     public static IEnumerable<Interruption> FindBeforeRestarts(LogFacts facts)
     {
-        var starts = facts.Authors.SelectMany(member => FindUnended(facts, member)).OrderBy(found => found.At);
+        var starts = facts.Authors.SelectMany(member => FindPeriods(facts, member))
+            .Where(period => period.End.Kind == LogEventKind.Started).Select(period => period.Start)
+            .OrderBy(found => found.At);
         foreach (var same in LogFacts.Split(starts, SameStart).Take(MaxListed))
         {
             int[] members = [.. same.Select(found => found.Author).Distinct().Order()];
@@ -50,6 +53,17 @@ internal static class RefusalPeriods
             };
         }
     }
+
+    /// <summary>Returns the refusals whose node may have stood still, and then reports their end late.</summary>
+    public static IEnumerable<Interruption> FindAroundSilences(LogFacts facts) => facts.Authors
+        .SelectMany(member => FindAroundSilences(facts, member)).Take(MaxListed);
+
+    /// <summary>Returns the last time within a refusal in which its node was flagged and wrote nothing.</summary>
+    public static LogOutage? FindSilence(LogFacts facts, LogEvent start, TimeSpan until) => facts
+        .OutagesOf(start.Author).LastOrDefault(outage => !outage.IsOpen
+            && outage.From > start.At + (start.Kind == LogEventKind.Unavailable ? Moment : SameStart)
+            && outage.From < until - Moment
+            && !facts.By(start.Author, outage.From, Min(outage.End, until) - Moment).Any());
 
     /// <summary>Replaces three or more refusals that have ended, and that overlap, by one.</summary>
     public static IEnumerable<Interruption> Merge(LogFacts facts, IEnumerable<Interruption> refusals)
@@ -82,7 +96,22 @@ internal static class RefusalPeriods
         };
     }
 
-    private static IEnumerable<LogEvent> FindUnended(LogFacts facts, int member)
+    private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
+
+    private static IEnumerable<Interruption> FindAroundSilences(LogFacts facts, int member) =>
+        from period in FindPeriods(facts, member)
+        where period.End.Kind == LogEventKind.Available
+        let silence = FindSilence(facts, period.Start, period.End.At)
+        where silence is not null
+        select new Interruption([member], period.Start.At, period.End.At, IsOngoing: false)
+        {
+            Basis = TimeBasis.Exact,
+            Text = $"{facts.NameOf(member)} began to refuse commands at {LogTime.Write(period.Start.At)}, and served "
+                + $"again at {LogTime.Write(period.End.At)}. It was missed at {LogTime.Write(silence.From)}, so it may "
+                + "have stood still for a part of that time.",
+        };
+
+    private static IEnumerable<(LogEvent Start, LogEvent End)> FindPeriods(LogFacts facts, int member)
     {
         LogEvent? first = null;
         foreach (var found in facts.By(member))
@@ -93,9 +122,9 @@ internal static class RefusalPeriods
             }
             else if (found.Kind is LogEventKind.Available or LogEventKind.Started)
             {
-                if (found.Kind == LogEventKind.Started && first is { } start)
+                if (first is { } start)
                 {
-                    yield return start;
+                    yield return (start, found);
                 }
 
                 first = null;

@@ -11,16 +11,16 @@ public sealed class InterruptionTests
     [Fact]
     public void Each_outage_between_restarts_is_reported_with_its_times() => Assert.Equal(
         [
-            "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 refused commands for 0.7 s, from 06:59:42 "
-                + "to 06:59:43; requests to the failed primary may have failed before that.",
+            "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 could not serve commands for 0.7 s, "
+                + "from 06:59:42 to 06:59:43; requests to the failed primary may have failed before that.",
             "The cluster was unavailable, if these are the logs of all nodes: 7411, 7414, 7415 and "
-                + "7416 refused commands for some or all of the 9.5 s from 06:59:55 to 07:00:05.",
+                + "7416 could not serve commands for some or all of the 9.5 s from 06:59:55 to 07:00:05.",
         ],
         TextsOf("incidents/redis-restarts-in-turn"));
 
     [Fact]
     public void A_node_that_is_cut_off_is_no_outage_of_the_cluster() => Assert.Equal(
-        "n4 refused commands for 21.8 s, from 06:18:59 to 06:19:21.", TextsOf("situations/redis-102")[0]);
+        "n4 could not serve commands for 21.8 s, from 06:18:59 to 06:19:21.", TextsOf("situations/redis-102")[0]);
 
     [Fact]
     public void The_time_of_a_failover_says_from_when_it_counts() => Assert.Contains(

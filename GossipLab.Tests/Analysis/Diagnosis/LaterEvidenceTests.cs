@@ -39,7 +39,8 @@ public sealed class LaterEvidenceTests
         var cut = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
         Assert.StartsWith("r3 was running when it was cut off", cut.Title);
         Assert.Contains(diagnosis.Interruptions,
-            one => one.Text.StartsWith("The cluster was unavailable: r1, r2, r4 and r5 refused commands for 7.4 s"));
+            one => one.Text.StartsWith(
+                "The cluster was unavailable: r1, r2, r4 and r5 could not serve commands for 7.4 s"));
         Assert.Contains(diagnosis.Interruptions,
             one => one.Text.StartsWith("r3 began to refuse commands at 08:41:27"));
     }
