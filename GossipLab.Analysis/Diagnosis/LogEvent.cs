@@ -197,6 +197,9 @@ public enum LogEventKind
     /// <summary>The author names the subject, which is therefore another node.</summary>
     Mentioned,
 
+    /// <summary>The author takes over a verdict on the subject that others have already taken back.</summary>
+    LateVerdict,
+
     /// <summary>The subject announces a new address.</summary>
     AddressChanged,
 

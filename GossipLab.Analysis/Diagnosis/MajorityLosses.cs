@@ -34,8 +34,9 @@ internal static class MajorityLosses
     /// <summary>Returns whether the last of some lines of a node leave it with a verdict on another one.</summary>
     public static bool ListsAsFailed(IEnumerable<LogEvent> written, int subject) => written
         .Where(found => found.Kind == LogEventKind.Started || (found.Subject == subject
-            && found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed or LogEventKind.Joined))
-        .Select(found => found.IsFailure).LastOrDefault();
+            && found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed or LogEventKind.LateVerdict
+                or LogEventKind.Joined))
+        .Select(found => found.IsFailure || found.Kind == LogEventKind.LateVerdict).LastOrDefault();
 
     /// <summary>Returns whether a node has started under a new id, and has not been added to the cluster.</summary>
     public static bool IsOutside(LogMember member, IEnumerable<LogEvent> written) => member.IsRenamed && written

@@ -23,14 +23,22 @@ internal static class Recoveries
         var late = outages.Where(IsLate).Select(outage => outage.First).ToHashSet();
         return late.Count == 0 ? log : log with { Events = log.Events.Select(Weaken).ToArray() };
 
-        LogEvent Weaken(LogEvent found) => late.Contains(found) ? found with { Kind = LogEventKind.Mentioned } : found;
+        LogEvent Weaken(LogEvent found) =>
+            late.Contains(found) ? found with { Kind = LogEventKind.LateVerdict } : found;
 
-        // Only one node reports it, and that one was away when the others reported it.
         bool IsLate(LogOutage outage) => outage.Listers.Count == 1 && outage.To == outage.From
             && outages.Exists(earlier => earlier.Member == outage.Member && earlier.From < outage.From
                 && !earlier.IsOpen && outage.From - earlier.End < 2 * Spreading
-                && outages.Exists(away => away.Member == outage.First.Author && away.From < earlier.End
-                    && (away.IsOpen || outage.From - away.End < 2 * Spreading)));
+                && (WasAway(outage, earlier) || IsUnshared(outage, earlier)));
+
+        // The only node that reports it was away when the others reported it.
+        bool WasAway(LogOutage outage, LogOutage earlier) => outages.Exists(away =>
+            away.Member == outage.First.Author && away.From < earlier.End
+            && (away.IsOpen || outage.From - away.End < 2 * Spreading));
+
+        // A new verdict reaches all nodes at once. An old one can have waited on a link that was cut.
+        static bool IsUnshared(LogOutage outage, LogOutage earlier) => outage.First.Kind == LogEventKind.Failed
+            && outage.From - earlier.End < Spreading && earlier.Listers.Except(outage.Listers).Count() > 1;
     }
 
     /// <summary>Returns the members that run, while nodes that take part have yet to clear their flag.</summary>
