@@ -183,8 +183,11 @@ public sealed record ClusterDiagnosis
     };
 
     // Limits the start and the end of an incident to what its lines show.
-    private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state) =>
-        Witnesses.Date(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)), state);
+    private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        var dated = LastingCuts.Amend(facts, Onsets.Amend(facts, incident));
+        return Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state);
+    }
 
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {

@@ -136,7 +136,7 @@ internal static class FrozenProcesses
         var outage = freezes[0];
         var member = outage.Member;
         var name = facts.NameOf(outage.Member);
-        var end = FindWatchedEnd(facts, outage);
+        var end = LogCoverage.FindWatchedEnd(facts, outage);
         var accusers = outage.Accusers.Count(accuser => !LogCoverage.BeginsAfter(facts.Log.Members[accuser], end));
         var seconds = (int)(end - Onsets.Of(facts, outage, isFreeze: true)).TotalSeconds;
         var duration = LogFacts.Count(Math.Max(1, seconds), "second");
@@ -173,22 +173,6 @@ internal static class FrozenProcesses
             IsStated = IsStated(facts, outage),
             Against = [.. FindDoubts(facts, outage)],
         };
-    }
-
-    // After a time that no log covers, accusations and a return can belong to another fault.
-    private static TimeSpan FindWatchedEnd(LogFacts facts, LogOutage outage)
-    {
-        var until = outage.From;
-        foreach (var log in facts.Authors.Select(member => facts.Log.Members[member]).OrderBy(log => log.First))
-        {
-            if (log.First <= until + Settling && log.Last is { } last && last > until)
-            {
-                until = last;
-            }
-        }
-
-        return until >= outage.End - Settling ? outage.End : facts.About(outage.Member, outage.From, until)
-            .LastOf(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)?.At ?? outage.From;
     }
 
     private static IEnumerable<LogEvidence> FindDoubts(LogFacts facts, LogOutage outage)

@@ -40,8 +40,9 @@ internal static class HeldFlags
                 facts.By(lister, outage.From, facts.End).Where(found => !found.IsFailure || found.At <= outage.To),
                 outage.Member)));
         var from = outage.FirstFailure?.At ?? outage.From;
-        var isBound = isLonger || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
-        var duration = outage.End - from;
+        var end = LogCoverage.FindWatchedEnd(facts, outage);
+        var isBound = isLonger || end < outage.End || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
+        var duration = end - from;
         return isBound ? $"for {LogFacts.AtLeast(duration)}" : $"for {LogFacts.Seconds(duration)}";
     }
 

@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class LogCoverage
 {
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Short = TimeSpan.FromMinutes(2);
 
     /// <summary>Says which time all logs cover, if one lacks its start and begins late; otherwise null.</summary>
@@ -54,6 +55,35 @@ internal static class LogCoverage
     public static bool CoversProbe(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.From, outage.To).Any(found => found.Kind == LogEventKind.Suspicion
             && facts.Log.Members[found.Author].First < found.At);
+
+    /// <summary>
+    /// Returns the end of an outage, or its last sign before a time that no log covers. After such a time, accusations
+    /// and a return can belong to another fault.
+    /// </summary>
+    public static TimeSpan FindWatchedEnd(LogFacts facts, LogOutage outage)
+    {
+        // Without probes, a member that returns need not write a line.
+        var watchers = facts.Authors.Where(member => member != outage.Member || facts.Log.Program.ReportsProbes);
+        var until = outage.From;
+        foreach (var log in watchers.Select(member => facts.Log.Members[member]).OrderBy(log => log.First))
+        {
+            if (log.First <= until + MaxGap && log.Last is { } last && last > until)
+            {
+                until = last;
+            }
+        }
+
+        return until >= outage.End - MaxGap ? outage.End : facts.About(outage.Member, outage.From, until)
+            .LastOf(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)?.At ?? outage.From;
+    }
+
+    /// <summary>Returns an incident with its end as a bound if that end can be the one of a later fault.</summary>
+    public static LikelyCause WithBound(LogFacts facts, LikelyCause incident)
+    {
+        var hasGap = incident.Outages.Any(outage => outage.End == incident.Period.Until
+            && FindWatchedEnd(facts, outage) < outage.End);
+        return hasGap ? incident with { Period = incident.Period with { MayEndEarlier = true } } : incident;
+    }
 
     // A log that begins with a restart lacks the run before it.
     private static bool HasStart(LogFacts facts, int member)
