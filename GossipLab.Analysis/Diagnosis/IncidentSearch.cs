@@ -80,8 +80,8 @@ internal sealed class IncidentSearch(LogFacts facts)
     /// <summary>Returns what the reader has to know about the causes.</summary>
     public IEnumerable<string> Notes(List<LikelyCause> causes)
     {
-        var rest = 1 - causes.Sum(cause => cause.Share);
-        if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare && !AreOnlyRefusalsLeft(causes))
+        var rest = 1 - causes.Sum(cause => cause.Share) - facts.ShareOf(IsOfLostMajority);
+        if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare)
         {
             yield return FormattableString.Invariant($"{100 * rest:0} % of the lines that report a problem, such as ")
                 + "a suspicion or a failure, remain unexplained by the causes that were found.";
@@ -131,14 +131,10 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
     }
 
-    // The others lose the majority because these members are missing.
-    private bool AreOnlyRefusalsLeft(List<LikelyCause> causes)
-    {
-        var unheard = causes.SelectMany(cause => cause.Outages)
-            .Where(outage => outage.First.Kind == LogEventKind.Unheard).ToList();
-        return facts.Problems.Count > 0 && facts.Problems.TrueForAll(found =>
-            found.Kind == LogEventKind.LostMajority && unheard.Exists(outage => outage.Contains(found.At)));
-    }
+    // The others lose the majority because members are missing, and each of those has an incident.
+    private bool IsOfLostMajority(LogEvent problem) => problem.Kind is LogEventKind.LostMajority or LogEventKind.Unheard
+        && facts.AllOutages.Any(outage => outage.First.Kind == LogEventKind.Unheard && outage.Contains(problem.At)
+            && problem.At - outage.From <= MajorityLosses.Together);
 
     private IEnumerable<LikelyCause> Apply(Func<LogFacts, Explanation?> finder)
     {

@@ -118,6 +118,9 @@ internal sealed class LogFacts
     /// <summary>Returns the members that the remaining problems are about.</summary>
     public HashSet<int> Accused() => [.. Problems.Select(found => found.Subject)];
 
+    /// <summary>Returns the share that some of the remaining problems have of all problems.</summary>
+    public double ShareOf(Func<LogEvent, bool> which) => (double)Problems.Count(which) / Math.Max(1, _total);
+
     /// <summary>Returns whether a member left or ended on purpose at some time.</summary>
     public bool HasLeft(int member) => _leaves.Has(member);
 
@@ -151,10 +154,10 @@ internal sealed class LogFacts
     public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);
 
     /// <summary>Returns texts as a list in a sentence.</summary>
-    public static string List(IReadOnlyList<string> all)
+    public static string List(IReadOnlyList<string> all, string conjunction = "and")
     {
         string[] names = all.Count <= 8 ? [.. all] : [.. all.Take(7), Count(all.Count - 7, "other")];
-        return names.Length == 1 ? names[0] : $"{string.Join(", ", names[..^1])} and {names[^1]}";
+        return names.Length == 1 ? names[0] : $"{string.Join(", ", names[..^1])} {conjunction} {names[^1]}";
     }
 
     /// <summary>
