@@ -4,11 +4,36 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class AbsenceSentences
 {
     /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="some">The members to describe.</param>
+    /// <param name="absent">All members that take no part.</param>
+    /// <param name="mayRun">Whether a member that counts as down may run.</param>
     public static IEnumerable<string> Describe(
-        LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) =>
-        DescribePresent(facts, absent.FindAll(one => one.AsOf is null), mayRun)
-            .Concat(absent.Where(one => one.AsOf is not null).GroupBy(one => (one.AsOf, one.RanUntil))
-                .Select(same => DescribeEarlier(facts, [.. same])));
+        LogFacts facts, List<AbsentMember> some, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun)
+    {
+        var present = some.Where(one => one.AsOf is null)
+            .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
+            .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
+            .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + IdsOf(same));
+        var earlier = some.Where(one => one.AsOf is not null).GroupBy(one => (one.AsOf, one.RanUntil))
+            .Select(same => DescribeEarlier(facts, [.. same]) + IdsOf(same));
+        return present.Concat(earlier);
+
+        string IdsOf(IEnumerable<AbsentMember> same) => DescribeSame(facts, absent
+            .Where(id => id.Kind <= Absence.ListedAsFailed && same.Any(log => CanBeSame(facts, log, id.Member))));
+    }
+
+    /// <summary>Returns whether a log can be that of a node that has only an id, which this log never names.</summary>
+    public static bool CanBeSame(LogFacts facts, AbsentMember log, int id) => !facts.Log.Program.ReportsProbes
+        && (facts.Log.Members[log.Member].IsAnonymous || log.Kind == Absence.NotRejoined)
+        && !facts.Log.Members[id].HasFile && facts.By(log.Member).All(found => found.Subject != id);
+
+    /// <summary>Returns the words that tie a name to other names that the same node can have; empty if none.</summary>
+    public static string DescribeSame(LogFacts facts, IEnumerable<AbsentMember> others)
+    {
+        var names = others.Select(one => facts.NameOf(one.Member).Split(' ')[0]).ToList();
+        return names.Count == 0 ? "" : $" (perhaps the same as {LogFacts.List(names, "or")})";
+    }
 
     /// <summary>Says which members ran after the last line against them, unless another sentence does.</summary>
     public static IEnumerable<string> DescribeRunning(LogFacts facts, List<AbsentMember> absent)
@@ -37,26 +62,6 @@ internal static class AbsenceSentences
         var text = $"the logs do not tell the state of {names}: {who} {what} as of "
             + $"{LogTime.Write(same[0].AsOf.GetValueOrDefault())}, the end of the {logs} of {facts.NamesOf(witnesses)}";
         return same[0].RanUntil is { } last ? $"{text}, but ran at {LogTime.Write(last)}" : text;
-    }
-
-    private static IEnumerable<string> DescribePresent(
-        LogFacts facts, List<AbsentMember> absent, Func<AbsentMember, bool> mayRun) => absent
-        .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
-        .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
-        .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + DescribeIds(facts, same, absent));
-
-    // A log without an id can be that of a failed node that it never names.
-    private static string DescribeIds(LogFacts facts, IEnumerable<AbsentMember> same, List<AbsentMember> absent)
-    {
-        var logs = same.Where(one => one.Kind == Absence.Silent && facts.Log.Members[one.Member].IsAnonymous).ToList();
-        int[] ids =
-        [
-            .. absent.Where(one => one.Kind <= Absence.ListedAsFailed).Select(one => one.Member)
-                .Where(id => !facts.Log.Members[id].HasFile && !facts.Log.Program.ReportsProbes)
-                .Where(id => logs.Exists(log => facts.By(log.Member).All(found => found.Subject != id))),
-        ];
-        var names = ids.Select(id => facts.NameOf(id).Split(' ')[0]);
-        return ids.Length == 0 ? "" : $" (perhaps the same as {LogFacts.List([.. names])})";
     }
 
     private static string ByWhom(LogFacts facts, AbsentMember absent)

@@ -80,6 +80,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
         var state = new EndState(facts.End, absent, text) { Headline = text };
+        text = string.Join(' ', LastEvidence.DescribeUnnamedDetails(facts, absent).Prepend(text));
         if (absent.Count > 0 && HaveAllReturned(facts) && !AreAllAccountedFor(facts, absent))
         {
             text = $"{text} {Forgetting}.";
@@ -131,9 +132,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
         var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
-        return AbsenceSentences.Describe(facts, [.. absent.Except(last)], one => MayRun(facts, causes, one))
+        return AbsenceSentences.Describe(facts, [.. absent.Except(last)], absent, one => MayRun(facts, causes, one))
             .Concat(LastEvidence.DescribeUnnamed(facts, absent))
-            .Concat(AbsenceSentences.Describe(facts, last, _ => false));
+            .Concat(AbsenceSentences.Describe(facts, last, absent, _ => false));
     }
 
     private static List<string> FindRemarks(

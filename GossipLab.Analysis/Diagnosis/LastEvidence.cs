@@ -46,26 +46,48 @@ internal static class LastEvidence
     /// <summary>Returns parts of a sentence for the addresses that refuse, and the suspicions that may last.</summary>
     public static IEnumerable<string> DescribeUnnamed(LogFacts facts, List<AbsentMember> absent)
     {
-        var refusals = FindRefusals(facts, absent).ToList();
-        var isAnyUnlocated = absent.Exists(one => one.AsOf is null && AddressOf(facts, one.Member) is null);
-        foreach (var refusal in refusals)
+        var refusals = FindRefusals(facts, absent).OrderBy(one => one.Address, StringComparer.Ordinal).ToList();
+
+        // An address is not told as a further node while the nodes that are named can have all such addresses.
+        var stopped = absent
+            .FindAll(one => one is { AsOf: null, Kind: Absence.Down or Absence.Left or Absence.Silent });
+        var shared = refusals.FindAll(refusal => stopped.Exists(one => CanHave(facts, one, refusal, absent)));
+        if (shared.Count > stopped.Count(one => shared.Exists(refusal => CanHave(facts, one, refusal, absent))))
         {
-            var what = facts.End - refusal.Last <= MaxPause ? "seems to be down: it refuses connections"
-                : $"may be down: it refused connections up to the last attempt at {LogTime.Write(refusal.Last)}";
-            var same = isAnyUnlocated && refusal.Owner is null ? ", which can be a node named before," : "";
-            var name = absent.Find(one => one.Member == refusal.Owner) is { } named
-                ? facts.NameOf(named.Member) : NameOf(facts, refusal);
-            yield return $"{name}{same} {what} ({refusal.Since})";
+            shared.Clear();
         }
 
-        var suspicions = FindSuspicions(facts, absent);
-        suspicions.RemoveAll(found => refusals.Exists(refusal => refusal.Owner == found.Subject));
-        if (suspicions.Count > 0)
+        var groups = refusals.GroupBy(one => (IsShared: shared.Contains(one), Lasts: Lasts(facts, one)));
+        foreach (var same in groups)
         {
-            var names = facts.NamesOf(suspicions.ConvertAll(found => found.Subject));
-            var at = LogTime.Write(suspicions.Min(found => found.At), suspicions.Max(found => found.At));
-            var was = suspicions.Count == 1 ? "was" : "were";
-            yield return $"{names} {was} called \"possibly failing\" {at}, which can last or end without a line";
+            yield return same.Key.IsShared
+                ? DescribeAddresses(facts, [.. same]) : DescribePrimaries(facts, [.. same], absent);
+        }
+
+        if (DescribeSuspicions(facts, absent, isOld: false) is { } suspicions)
+        {
+            yield return suspicions;
+        }
+    }
+
+    /// <summary>Says whose addresses those that refuse can be, and which older suspicions may last.</summary>
+    public static IEnumerable<string> DescribeUnnamedDetails(LogFacts facts, List<AbsentMember> absent)
+    {
+        var refusals = FindRefusals(facts, absent)
+            .Where(refusal => absent.Exists(one => CanHave(facts, one, refusal, absent))).ToList();
+        if (refusals.Count > 0)
+        {
+            var owners = absent.Where(one => refusals.Exists(refusal => CanHave(facts, one, refusal, absent)))
+                .Select(one => facts.NameOf(one.Member)).ToList();
+            var addresses = refusals.Select(refusal => refusal.Address).Order(StringComparer.Ordinal).ToList();
+            var what = LogFacts.List(addresses, addresses.Count > owners.Count ? "or" : "and");
+            var whom = LogFacts.List(owners, owners.Count > addresses.Count ? "or" : "and");
+            yield return $"{what} can belong to {whom}.";
+        }
+
+        if (DescribeSuspicions(facts, absent, isOld: true) is { } suspicions)
+        {
+            yield return $"Before the majority was back, {suspicions}.";
         }
     }
 
@@ -120,7 +142,7 @@ internal static class LastEvidence
 
     /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
     public static bool StillRefuses(LogFacts facts, int member) =>
-        FindRefusals(facts, []).Any(refusal => refusal.Owner == member && facts.End - refusal.Last <= MaxPause);
+        FindRefusals(facts, []).Any(refusal => refusal.Owner == member && Lasts(facts, refusal));
 
     /// <summary>Returns the authors that may have ended, as an address that is or can be theirs refuses.</summary>
     public static IEnumerable<int> FindRefusing(LogFacts facts) =>
@@ -129,6 +151,70 @@ internal static class LastEvidence
         where refusal.Owner == author || (refusal.Owner is null && AddressOf(facts, author) is null
             && facts.Log.Members[author].Last < refusal.First.At)
         select author;
+
+    private static bool Lasts(LogFacts facts, Refusal refusal) => facts.End - refusal.Last <= MaxPause;
+
+    // No line ties the address to another node that has a log or is named, and this member has been silent since.
+    private static bool CanHave(LogFacts facts, AbsentMember one, Refusal refusal, List<AbsentMember> absent)
+    {
+        var member = facts.Log.Members[one.Member];
+        if (one.Member == refusal.First.Author || member.Last > refusal.Last + Moment
+            || AddressOf(facts, one.Member) is not null)
+        {
+            return false;
+        }
+
+        return refusal.Owner is not { } owner ? one.AsOf is null || member.HasFile
+            : AbsenceSentences.CanBeSame(facts, one, owner) && absent.TrueForAll(other => other.Member != owner);
+    }
+
+    private static string DescribeAddresses(LogFacts facts, List<Refusal> same)
+    {
+        var addresses = LogFacts.List(same.ConvertAll(refusal => refusal.Address));
+        return Lasts(facts, same[0]) ? $"connections to {addresses} are refused ({SinceOf(same)})"
+            : $"connections to {addresses} were refused {DescribeLastAttempt(same)}";
+    }
+
+    private static string DescribePrimaries(LogFacts facts, List<Refusal> same, List<AbsentMember> absent)
+    {
+        var names = same.ConvertAll(refusal => absent.Find(one => one.Member == refusal.Owner) is { } named
+            ? facts.NameOf(named.Member) : NameOf(facts, refusal));
+        var what = (Lasts(facts, same[0]), same.Count) switch
+        {
+            (true, 1) => "seems to be down: it refuses connections",
+            (true, _) => "seem to be down: each refuses connections",
+            (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(same)}",
+            _ => $"may be down: each refused connections {DescribeLastAttempt(same)}",
+        };
+        return $"{LogFacts.List(names)} {what} ({SinceOf(same)})";
+    }
+
+    private static StatedTime SinceOf(List<Refusal> same) => new(same.Max(one => one.First.At), TimeBasis.Latest);
+
+    private static string DescribeLastAttempt(List<Refusal> same) =>
+        $"up to the last attempt {LogTime.Write(same.Min(one => one.Last), same.Max(one => one.Last))}";
+
+    // A suspicion is old if its author has lost the majority with it, and has regained that since.
+    private static string? DescribeSuspicions(LogFacts facts, List<AbsentMember> absent, bool isOld)
+    {
+        var refusing = FindRefusals(facts, absent).Select(refusal => refusal.Owner).ToList();
+        var suspicions = FindSuspicions(facts, absent)
+            .FindAll(found => !refusing.Contains(found.Subject) && IsOld(found) == isOld);
+        if (suspicions.Count == 0)
+        {
+            return null;
+        }
+
+        var names = facts.NamesOf(suspicions.ConvertAll(found => found.Subject));
+        var same = AbsenceSentences.DescribeSame(facts, absent.Where(one =>
+            suspicions.Exists(found => AbsenceSentences.CanBeSame(facts, one, found.Subject))));
+        var at = LogTime.Write(suspicions.Min(found => found.At), suspicions.Max(found => found.At));
+        var was = suspicions.Count == 1 ? "was" : "were";
+        return $"{names}{same} {was} called \"possibly failing\" {at}, which can last or end without a line";
+
+        bool IsOld(LogEvent suspicion) => !MajorityLosses.WasUnavailable(facts.By(suspicion.Author), TimeSpan.MaxValue)
+            && facts.Next(suspicion.Author, LogEventKind.LostMajority, suspicion.At) is not null;
+    }
 
     private static IEnumerable<LogOutage> FindVerdicts(LogFacts facts, HashSet<int> named) => facts.AllOutages
         .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && !named.Contains(outage.Member))
@@ -174,7 +260,7 @@ internal static class LastEvidence
     // Every restart refuses a connection or two.
     private static IEnumerable<Refusal> FindLastingRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
         FindRefusals(facts, absent)
-            .Where(refusal => refusal.Last - refusal.First.At >= Moment && facts.End - refusal.Last <= MaxPause);
+            .Where(refusal => refusal.Last - refusal.First.At >= Moment && Lasts(facts, refusal));
 
     private static IEnumerable<Refusal> FindRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) => facts
         .Authors.Select(replica => FindRefusal(facts, replica)).OfType<Refusal>()
@@ -249,7 +335,5 @@ internal static class LastEvidence
     private sealed record Refusal(string Address, LogEvent First, TimeSpan Last)
     {
         public int? Owner { get; init; }
-
-        public StatedTime Since => new(First.At, TimeBasis.Latest);
     }
 }

@@ -64,7 +64,7 @@ public sealed class NodeReportTests
 
         Assert.Equal(
             "At the end of the logs, 17:15:56, 7f4a4ee8 (10.71.0.1:6379) is flagged as failed (noticed at 17:15:54); "
-                + "n1 was started again, but has not rejoined (since 17:15:54).",
+                + "n1 was started again, but has not rejoined (since 17:15:54) (perhaps the same as 7f4a4ee8).",
             state?.Text);
     }
 

@@ -22,7 +22,7 @@ public sealed class WitnessTests
         var diagnosis = Of("redis-tails-with-ended-witnesses");
 
         Assert.Contains("the logs do not tell the state of 81a20411", diagnosis.State?.Headline);
-        Assert.DoesNotContain("named before", diagnosis.State?.Text);
+        Assert.DoesNotContain("can belong to", diagnosis.State?.Text);
         var flag = diagnosis.Incidents.Last(incident => incident.Title.StartsWith("81a20411"));
         Assert.Contains("last seen at 11:09:08", diagnosis.Describe(flag));
     }
