@@ -43,6 +43,9 @@ public sealed record ClusterLog
     /// <summary>The lines in which nodes give up a silent replication. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> ReplicationDrops { get; init; } = [];
 
+    /// <summary>The lines in which nodes report slots without a primary. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> UnservedSlots { get; init; } = [];
+
     /// <summary>The lines about new tags of a member. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Updates { get; init; } = [];
 

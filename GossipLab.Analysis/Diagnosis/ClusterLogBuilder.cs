@@ -202,6 +202,7 @@ internal sealed class ClusterLogBuilder
             PrimaryReplies = [.. side.Where(found => found.Kind == LogEventKind.PrimaryReplied)],
             RejectedConfigurations = [.. side.Where(found => found.Kind == LogEventKind.ConfigurationRejected)],
             ReplicationDrops = side.Where(found => found.Kind == LogEventKind.ReplicationDropped).ToArray(),
+            UnservedSlots = [.. side.Where(found => found.Kind == LogEventKind.SlotsUnserved)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -215,7 +216,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
-            || found.Kind == LogEventKind.ServerRemoved;
+            || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved;
     }
 
     // An id alone does not tell the reader where to look.

@@ -55,8 +55,15 @@ internal static class Consistency
 
         var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal).Kind);
         var needed = refusals.Contains(LogEventKind.Unavailable) ? 1 : MinMissingOfMajority;
-        return state.Absent.Count >= needed ? null : $"Nodes still refused commands{LastLines.AsOf(facts, refusing)}, "
-            + "and the members that are known to be missing do not explain that.";
+        if (state.Absent.Count >= needed)
+        {
+            return null;
+        }
+
+        var reason = LastEvidence.HasRefusingAddress(facts, state.Absent)
+            ? "The nodes that refuse connections can be the reason: add their logs."
+            : "The members that are known to be missing do not explain that.";
+        return $"Nodes still refused commands{LastLines.AsOf(facts, refusing)}. {reason}";
     }
 
     /// <summary>Returns whether an outage is a further report of a process that has ended or hangs for good.</summary>

@@ -90,12 +90,13 @@ internal static class HeldFlags
             until = FindLastClear(facts, outages[^1])?.At ?? until;
         }
 
-        var isHeld = outages.Exists(outage => state.Absent.Any(one => one.Member == outage.Member
+        var held = outages.FindAll(outage => state.Absent.Any(one => one.Member == outage.Member
             && one.Kind == Absence.StillFlagged && one.Since == Onsets.OfAbsence(facts, outage)));
         var mayEndEarlier = cause.Period.MayEndEarlier
             || (cause.Kind == FaultKind.FrozenProcess && outages.Exists(outage => MayKeepSlots(facts, outage)));
-        var period = cause.Period with { Until = until, IsFlagHeld = isHeld, MayEndEarlier = mayEndEarlier };
-        return amended with { Period = period };
+        var period = cause.Period with { Until = until, IsFlagHeld = held.Count > 0, MayEndEarlier = mayEndEarlier };
+        var cleared = cause.Members.Except(held.Select(outage => outage.Member));
+        return amended with { Period = period, Returned = held.Count > 0 ? [.. cleared] : cause.Returned };
     }
 
     private static bool HasFlags(LogFacts facts) => !facts.Log.Program.ReportsProbes

@@ -140,6 +140,10 @@ internal static class LastEvidence
     public static IEnumerable<int> FindEnded(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
         FindLastingRefusals(facts, absent).Select(refusal => refusal.Owner).OfType<int>();
 
+    /// <summary>Returns whether an address refuses connections that is not that of a member known as down.</summary>
+    public static bool HasRefusingAddress(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
+        FindRefusals(facts, absent).Any();
+
     /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
     public static bool StillRefuses(LogFacts facts, int member) =>
         FindRefusals(facts, []).Any(refusal => refusal.Owner == member && Lasts(facts, refusal));

@@ -341,6 +341,9 @@ public enum LogEventKind
     /// <summary>The author gives the lack of a majority as its reason to refuse requests.</summary>
     InMinority,
 
+    /// <summary>The author gives slots without a primary as its reason to refuse requests.</summary>
+    SlotsUnserved,
+
     /// <summary>The author closes a connection to its primary or to a replica, which has been silent.</summary>
     ReplicationDropped,
 

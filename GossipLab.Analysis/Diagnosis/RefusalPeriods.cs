@@ -54,6 +54,30 @@ internal static class RefusalPeriods
         }
     }
 
+    /// <summary>Returns the nodes that have not served since they started. That is no change of their state.</summary>
+    public static IEnumerable<Interruption> FindSinceStarts(LogFacts facts, EndState state)
+    {
+        var gone = state.Absent.Where(one => one.Kind is not (Absence.StillFlagged or Absence.Unreached))
+            .Select(one => one.Member);
+        var starts = facts.Authors.Except(gone).Where(member => !LastLines.MayBeFailed(facts, member))
+            .Select(member => FindUnservedStart(facts, member)).OfType<LogEvent>().ToList();
+        if (starts.Count == 0)
+        {
+            yield break;
+        }
+
+        int[] members = [.. starts.Select(found => found.Author)];
+        var have = members.Length == 1 ? "has" : "have";
+        var from = starts.Min(found => found.At);
+        yield return new Interruption(members, from, Until: null, IsOngoing: true)
+        {
+            Basis = TimeBasis.Latest,
+            Text = $"{facts.NamesOf(members)} refused commands {LogTime.Write(from, starts.Max(found => found.At))}, "
+                + $"and {have} not reported an end of that. So it seems to be still going on"
+                + $"{LastLines.AsOf(facts, members)}.",
+        };
+    }
+
     /// <summary>Returns the refusals whose node may have stood still, and then reports their end late.</summary>
     public static IEnumerable<Interruption> FindAroundSilences(LogFacts facts) => facts.Authors
         .SelectMany(member => FindAroundSilences(facts, member)).Take(MaxListed);
@@ -93,6 +117,24 @@ internal static class RefusalPeriods
             Basis = TimeBasis.Exact,
             Text = $"{facts.NamesOf(members)} refused commands at different times {LogTime.Write(from, until)}, in "
                 + $"{chain.Count} periods that overlap.",
+        };
+    }
+
+    // A node under a new id waits until it is added, which other sentences tell.
+    private static LogEvent? FindUnservedStart(LogFacts facts, int member)
+    {
+        var last = facts.By(member).LastOf(found => MajorityLosses.IsRefusal(found) || found.Kind
+            is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed);
+        if (MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+        {
+            return null;
+        }
+
+        return last switch
+        {
+            null => facts.Log.UnservedSlots.LastOf(found => found.Author == member),
+            { Kind: LogEventKind.Resumed } start when facts.End - start.At > SameStart => start,
+            _ => null,
         };
     }
 

@@ -185,7 +185,7 @@ internal sealed class UnheardNodes(ClusterLog log)
         .Where(found => found.Kind != LogEventKind.Unavailable || found.At < _until);
 
     private bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
-        && !LogCoverage.BeginsAfter(log.Members[member], at)
+        && !LogCoverage.BeginsAfter(log.Members[member], at) && !IsRefusedAt(member, at + 2 * Moment)
         && !_outages[member].Any(outage => outage.Contains(at))
         && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)
         && !IsOutside(log.Members[member], _written.Of(member, TimeSpan.MinValue, at))

@@ -122,6 +122,7 @@ internal static class RedisLog
             OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
             OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
             OfAuthor("I am part of a minority partition", LogEventKind.InMinority),
+            OfAuthor("At least one hash slot is not served", LogEventKind.SlotsUnserved),
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
             OfAuthor("Cluster reset (user request", LogEventKind.Reset),
             OfAuthor("Forced failover user request", LogEventKind.FailoverRequested) with { IsForced = true },

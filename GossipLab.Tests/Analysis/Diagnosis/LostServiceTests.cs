@@ -59,5 +59,27 @@ public sealed class LostServiceTests
     public void A_freeze_that_lasts_has_no_second_incident_without_a_cause() =>
         Assert.Single(Of("consul-tails-of-a-freeze-with-a-removal").Incidents, one => one.Title.Contains("s2"));
 
+    [Fact]
+    public void Nodes_that_have_not_served_since_their_start_are_an_effect_that_lasts() =>
+        Assert.Contains(Of("valkey-tails-of-starts-without-service").Interruptions,
+            one => one.IsOngoing && one.Text.StartsWith("r1 and r3 refused commands"));
+
+    [Fact]
+    public void Primaries_that_refuse_connections_can_explain_refused_commands() =>
+        Assert.Contains(Of("redis-two-replicas-of-killed-primaries").Notes,
+            note => note.Contains("The nodes that refuse connections can be the reason"));
+
+    [Fact]
+    public void A_replica_that_tries_its_primary_every_second_is_not_among_the_missing() =>
+        Assert.DoesNotContain(Of("redis-tails-of-refused-replicas").Incidents, one => one.Title.StartsWith("r6"));
+
+    [Fact]
+    public void A_flag_that_stays_is_told_only_of_the_node_that_has_it()
+    {
+        var diagnosis = Of("redis-tails-with-one-flag-left");
+
+        Assert.Contains("still flagged as failed for r5 ", diagnosis.Describe(diagnosis.OngoingFirst[0]));
+    }
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
