@@ -118,6 +118,8 @@ internal static class AbsenceSentences
                 ("may be back after a leave or removal", "may be back after a leave or removal"),
             Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
+            Absence.NotRejoined when same.Exists(absent => facts.Restarts.All(one => one.Author != absent.Member)) =>
+                ("has started, but has not joined", "have started, but have not joined"),
             Absence.NotRejoined =>
                 ("was started again, but has not rejoined", "were started again, but have not rejoined"),
             Absence.Suspected => ("may still be suspected", "may still be suspected"),

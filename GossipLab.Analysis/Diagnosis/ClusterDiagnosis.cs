@@ -115,7 +115,8 @@ public sealed record ClusterDiagnosis
         unexplained.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. unexplained]));
         state = WithRemarks(facts, causes, state);
         var interruptions = InterruptionSearch.Find(facts, state).FindAll(one => !(log.IsFiltered && one.IsOngoing));
-        question ??= gap ?? DescribeLasting(interruptions) ?? UnexplainedLines.Describe(facts);
+        question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
+        question ??= UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
         var rest = FindRest(facts, [.. causes, .. unexplained], summary, isQuiet && isExplained);
@@ -123,13 +124,7 @@ public sealed record ClusterDiagnosis
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
-            Verdict = (isExplained, question) switch
-            {
-                _ when gap is not null => DiagnosisVerdict.Unclear,
-                (true, _) => DiagnosisVerdict.Explained,
-                (_, null) => DiagnosisVerdict.Healthy,
-                _ => DiagnosisVerdict.Unclear,
-            },
+            Verdict = VerdictOf(isExplained, question, gap),
             Summary = summary,
             Notes =
             [
@@ -190,16 +185,20 @@ public sealed record ClusterDiagnosis
         return Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state);
     }
 
+    private static DiagnosisVerdict VerdictOf(bool isExplained, string? question, string? gap) =>
+        (isExplained, question, gap) switch
+        {
+            (true, _, null) => DiagnosisVerdict.Explained,
+            (false, null, null) => DiagnosisVerdict.Healthy,
+            _ => DiagnosisVerdict.Unclear,
+        };
+
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
         return question is null && facts.Log.SetAside.Count > 0
             ? "The usable logs show no fault, but a log that was set aside may show one." : question;
     }
-
-    private static string? DescribeLasting(List<Interruption> interruptions) =>
-        interruptions.Exists(one => one.IsOngoing)
-            ? "The gossip shows no fault, but the cluster may not serve its clients at the end of the logs." : null;
 
     private static List<LikelyCause> FindCauses(LogFacts facts, IncidentSearch search, bool isQuiet)
     {
@@ -285,7 +284,8 @@ public sealed record ClusterDiagnosis
         // An incident that is over must not hide a replication that is broken now.
         if (state.Absent.Count == 0 && causes.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null))
         {
-            remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts));
+            remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
+                .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
         }
         else if (state.Absent.Count + causes.Count > 0 && !facts.Log.IsFiltered)
         {

@@ -66,6 +66,33 @@ internal static class Consistency
         return $"Nodes still refused commands{LastLines.AsOf(facts, refusing)}. {reason}";
     }
 
+    /// <summary>
+    /// Keeps an invariant for all rules: logs that end with a sign of trouble are not healthy, although a verdict takes
+    /// a timeout. Returns the reason; null if there is no such sign.
+    /// </summary>
+    public static string? FindLastTrouble(LogFacts facts, EndState state, List<Interruption> interruptions)
+    {
+        const string Advice = "A verdict can take half a minute: look at the processes, or copy the logs again.";
+        if (interruptions.Exists(one => one.IsOngoing))
+        {
+            return "The gossip shows no fault, but the cluster may not serve its clients at the end of the logs.";
+        }
+
+        int[] missing = [.. state.Absent.Where(one => IsUnplanned(facts, one)).Select(one => one.Member).Order()];
+        if (missing.Length > 0)
+        {
+            return $"Nobody has been declared failed, but {facts.NamesOf(missing)} may not run. {Advice}";
+        }
+
+        int[] replicas = [.. facts.Authors.Where(member => ReplicaCauses.FindLastingLoss(facts, member) is not null)];
+        if (replicas.Length > 0 || LastEvidence.HasRefusingAddress(facts, state.Absent))
+        {
+            return $"Nobody has been declared failed, but the logs end with a replica without its primary. {Advice}";
+        }
+
+        return null;
+    }
+
     /// <summary>Returns whether an outage is a further report of a process that has ended or hangs for good.</summary>
     public static bool IsDuringEnd(LogOutage outage, LikelyCause cause) =>
         (IsEnd(cause) || cause.Kind == FaultKind.FrozenProcess)
@@ -75,6 +102,15 @@ internal static class Consistency
     /// <summary>Returns whether a cause is the end of processes.</summary>
     public static bool IsEnd(LikelyCause cause) => cause.Kind
         is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown or FaultKind.MassRestart;
+
+    // A member that shuts down without a leave will be declared failed, unless all others end too.
+    private static bool IsUnplanned(LogFacts facts, AbsentMember absent) => absent.Kind switch
+    {
+        Absence.Left => !facts.About(absent.Member).Any(found => found.Kind == LogEventKind.Left)
+            && facts.Authors.Any(other => OwnLines.FindFinalShutdown(facts, other) is null),
+        Absence.Down or Absence.Suspected or Absence.Silent or Absence.NotRejoined => true,
+        _ => false,
+    };
 
     private static bool Contradicts(LikelyCause end, LikelyCause freeze) => IsEnd(end)
         && freeze is { Kind: FaultKind.FrozenProcess, Members: [var member], Period.Until: { } until }

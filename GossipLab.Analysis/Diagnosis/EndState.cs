@@ -133,7 +133,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
         var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
-        return AbsenceSentences.Describe(facts, [.. absent.Except(last)], absent, one => MayRun(facts, causes, one))
+
+        // A silent member whose address refuses connections is told with that stronger sign.
+        var ended = LastEvidence.FindEnded(facts, absent).ToHashSet();
+        var first = absent.Except(last).Where(one => one.Kind != Absence.Silent || !ended.Contains(one.Member));
+        return AbsenceSentences.Describe(facts, [.. first], absent, one => MayRun(facts, causes, one))
             .Concat(LastEvidence.DescribeUnnamed(facts, absent))
             .Concat(AbsenceSentences.Describe(facts, last, absent, _ => false));
     }

@@ -28,7 +28,8 @@ internal static class LastEvidence
         ];
     }
 
-    /// <summary>Returns the other members without a log that one which takes part has just suspected.</summary>
+    /// <summary>Returns the other members that one which takes part has just suspected.</summary>
+    /// <remarks>They have no log, or a side that is cut off lists them as failed, which hides the suspicion.</remarks>
     public static List<AbsentMember> FindSuspected(LogFacts facts, List<AbsentMember> absent)
     {
         var named = absent.Select(one => one.Member).ToHashSet();
@@ -36,7 +37,8 @@ internal static class LastEvidence
         [
             .. facts.AllOutages.Where(outage => outage is { IsFailed: false, ReturnedAt: null })
                 .Where(outage => !outage.First.IsSecondPool && !named.Contains(outage.Member))
-                .Where(outage => !facts.Log.Members[outage.Member].HasFile)
+                .Where(outage => !facts.Log.Members[outage.Member].HasFile
+                    || facts.OutagesOf(outage.Member).Any(other => other.IsOpen))
                 .Where(outage => !outage.Accusers.All(named.Contains) && SilentMembers.MayBeSuspected(facts, outage))
                 .DistinctBy(outage => outage.Member)
                 .Select(outage => new AbsentMember(outage.Member, Absence.Suspected, Onsets.OfAbsence(facts, outage))),

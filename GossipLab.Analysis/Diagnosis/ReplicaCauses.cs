@@ -148,6 +148,14 @@ internal static class ReplicaCauses
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
             + "and no known line shows that it replicates again.");
 
+    /// <summary>Returns a sentence for each primary that has lost a replica too recently for a verdict.</summary>
+    public static IEnumerable<string> DescribeJustLostReplicas(LogFacts facts) => FindWithoutReplica(facts)
+        .Where(member => IsPrimary(facts, member))
+        .Select(primary => facts.By(primary).Last(found => found.Kind == LogEventKind.ReplicaLost))
+        .Where(loss => facts.End - loss.At <= Together).Take(MaxIdle)
+        .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to a replica at {LogTime.Write(loss.At)}, "
+            + "and no known line shows that it returned.");
+
     /// <summary>Returns the line with which a replica lost its primary, if that is its last word on it.</summary>
     public static LogEvent? FindLastingLoss(LogFacts facts, int member)
     {
@@ -354,7 +362,7 @@ internal static class ReplicaCauses
     private static List<int> FindWithoutReplica(LogFacts facts)
     {
         var ends = new EventIndex(facts.Log, _ => 0, found =>
-            found.Kind is LogEventKind.ReplicaLost or LogEventKind.PrimaryLost or LogEventKind.Stopped);
+            found.Kind is LogEventKind.PrimaryLost or LogEventKind.Stopped);
         return
         [
             .. from member in facts.Authors

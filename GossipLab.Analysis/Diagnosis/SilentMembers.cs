@@ -187,8 +187,7 @@ internal static class SilentMembers
     private static bool HasJoinedWithout(LogFacts facts, int newcomer, int member)
     {
         var peers = PeersOf(facts, newcomer);
-        var isApart = peers.SelectMany(facts.OutagesOf)
-            .Any(outage => outage.IsOpen && (outage.Listers.Contains(member) || outage.Accusers.Contains(member)));
+        var isApart = peers.Any(peer => Misses(facts, member, peer));
         return facts.Next(newcomer, LogEventKind.Started, TimeSpan.MinValue) is not null && !peers.Contains(member)
             && !isApart && peers.Overlaps(PeersOf(facts, member));
     }
@@ -202,7 +201,11 @@ internal static class SilentMembers
     // A fault of the accuser can explain its verdict. But a member that runs would have reported that fault.
     private static bool IsFailedInEchoes(LogFacts facts, int member, TimeSpan last) =>
         EventIndex.Within(facts.Echoes, last + CatchingUp, facts.End)
-            .Any(found => found.IsFailure && found.Subject == member && !WasSeenSince(facts, member, found.At));
+            .Where(found => found.IsFailure && found.Subject == member)
+            .Any(verdict => !WasSeenSince(facts, member, verdict.At) && !Misses(facts, member, verdict.Author));
+
+    private static bool Misses(LogFacts facts, int member, int other) => facts.OutagesOf(other)
+        .Any(outage => outage.IsOpen && (outage.Listers.Contains(member) || outage.Accusers.Contains(member)));
 
     // A member that was away reports an election that the others have reported long before. Gossip can also
     // bring an old report late, so neither a single line nor the first report of a member shows an election.

@@ -18,6 +18,11 @@ internal static class Witnesses
     /// <summary>Returns an incident as "last seen" if nothing but dated absences keeps it going.</summary>
     public static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
+        if (incident.Affected.Count > 0 && !incident.Affected.Any(member => IsOut(incident, member, state)))
+        {
+            return incident with { Period = incident.Period with { LastSeen = incident.To, IsFlagHeld = false } };
+        }
+
         var times = incident.Affected.Select(one => state.AsOf(one) ?? DateGone(facts, incident, one, state)).ToList();
         if (times.Count == 0 || times.Contains(null))
         {
@@ -29,6 +34,18 @@ internal static class Witnesses
 
     /// <summary>Returns the members whose last word on another is that it fails.</summary>
     public static int[] Of(LogFacts facts, int member) => [.. FindCharges(facts, member).Select(one => one.Author)];
+
+    // Only a member that can still run behind a cut shows that the cut lasts.
+    private static bool IsOut(LikelyCause incident, int member, EndState state)
+    {
+        var absence = state.Absent.FirstOrDefault(one => one.Member == member)?.Kind;
+        return incident.Kind switch
+        {
+            FaultKind.Partition => absence is not (null or Absence.Down or Absence.Left),
+            FaultKind.Unknown => absence is not null,
+            _ => true,
+        };
+    }
 
     // A new kind needs a witness unless it is listed here: these state an event, or have a reservation of their own.
     private static bool RestsOnOthers(LogFacts facts, AbsentMember absent) => absent.Kind switch

@@ -41,6 +41,10 @@ public sealed class MissingViewTests
     public void A_silent_server_that_only_the_WAN_pool_of_a_failed_member_reports_may_be_down() =>
         Assert.Contains("s3 has written nothing", Of("consul-tails-with-a-verdict-of-the-wan-pool").State?.Headline);
 
+    [Fact]
+    public void A_server_that_has_listed_its_accuser_as_failed_has_no_reason_to_write_more() =>
+        Assert.DoesNotContain("n3", Of("consul-cut-off-server-accuses-late-in-the-wan-pool").State?.Headline);
+
     [Theory]
     [InlineData("consul-only-log-ends-with-a-shutdown", "up to the shutdown of s1")]
     [InlineData("consul-only-log-ends-with-its-join", "ends within seconds of its first meeting")]
