@@ -18,7 +18,8 @@ internal static class GossipTrouble
         FindNear(facts, center, margin).Any(found => ThirdOf(found, center) is null);
 
     /// <summary>Returns whether any line suspects a member or takes it for failed.</summary>
-    public static bool HasAccusation(LogFacts facts) => facts.Log.Events.Concat(facts.Echoes).Any(IsAccusation);
+    public static bool HasAccusation(LogFacts facts) => facts.Log.Events.Concat(facts.Echoes)
+        .Any(found => IsAccusation(found) || found.Kind == LogEventKind.PossiblyFailing);
 
     /// <summary>Returns the members that lines of the second pool accuse, although no leave explains that.</summary>
     public static int[] FindAccusedInEchoes(LogFacts facts)

@@ -90,6 +90,13 @@ internal static class HeldFlags
             until = FindLastClear(facts, outages[^1])?.At ?? until;
         }
 
+        // Whoever clears the flag last can do that long after the member has woken up.
+        if (cause.Kind == FaultKind.FrozenProcess && outages is [.., var last]
+            && facts.By(last.Member, last.From + Moment, until - Moment).FirstOrNull() is { } own)
+        {
+            until = own.At;
+        }
+
         var held = outages.FindAll(outage => state.Absent.Any(one => one.Member == outage.Member
             && one.Kind == Absence.StillFlagged && one.Since == Onsets.OfAbsence(facts, outage)));
         var mayEndEarlier = cause.Period.MayEndEarlier

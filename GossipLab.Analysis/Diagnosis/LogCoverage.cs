@@ -65,9 +65,10 @@ internal static class LogCoverage
         // Without probes, a member that returns need not write a line.
         var watchers = facts.Authors.Where(member => member != outage.Member || facts.Log.Program.ReportsProbes);
         var until = outage.From;
-        foreach (var log in watchers.Select(member => facts.Log.Members[member]).OrderBy(log => log.First))
+        foreach (var watcher in watchers.OrderBy(member => facts.Log.Members[member].First))
         {
-            if (log.First <= until + MaxGap && log.Last is { } last && last > until)
+            var last = FindEndOfWatch(facts, watcher, outage);
+            if (facts.Log.Members[watcher].First <= until + MaxGap && last > until)
             {
                 until = last;
             }
@@ -83,6 +84,16 @@ internal static class LogCoverage
         var hasGap = incident.Outages.Any(outage => outage.End == incident.Period.Until
             && FindWatchedEnd(facts, outage) < outage.End);
         return hasGap ? incident with { Period = incident.Period with { MayEndEarlier = true } } : incident;
+    }
+
+    // Without probes, a witness saves its flags, and clears them after a restart, however long the member has run.
+    private static TimeSpan FindEndOfWatch(LogFacts facts, int watcher, LogOutage outage)
+    {
+        var log = facts.Log.Members[watcher];
+        var restart = facts.Restarts.FirstOf(start => start.Author == watcher && !facts.Log.Program.ReportsProbes
+            && start.At > outage.From && start.At <= outage.End);
+        return restart is { } start
+            ? facts.By(watcher, TimeSpan.MinValue, start.At - Detection).LastOrDefault().At : log.Last ?? outage.From;
     }
 
     // A log that begins with a restart lacks the run before it.

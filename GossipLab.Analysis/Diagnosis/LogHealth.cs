@@ -198,7 +198,7 @@ internal static class LogHealth
 
         if (DataLosses.Find(facts).Any())
         {
-            return "No known line shows a suspicion, but a node has replaced its data by an empty copy.";
+            return $"{DescribeQuiet(facts)}, but a node has replaced its data by an empty copy.";
         }
 
         if (UnreachedVoters.FindOthers(facts, []).Any())
@@ -213,7 +213,7 @@ internal static class LogHealth
 
         if (FailedStarts.FindNotes(facts, []).Any())
         {
-            return "No known line shows a suspicion, but a log ends with a start that failed.";
+            return $"{DescribeQuiet(facts)}, but a log ends with a start that failed.";
         }
 
         if (RepeatedWarnings.Describe(facts) is { } repeated)
@@ -229,6 +229,9 @@ internal static class LogHealth
         return facts.Log.Listed.Any(row => row.Trouble is not null)
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
     }
+
+    private static string DescribeQuiet(LogFacts facts) =>
+        GossipTrouble.HasAccusation(facts) ? "Nobody was declared failed" : "No known line shows a suspicion";
 
     private static bool HadElection(LogFacts facts) =>
         LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is not null);

@@ -31,7 +31,7 @@ internal static class LostService
             .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed)
         && !facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
         && !facts.Within(primary.Since.At - MaxDetection, facts.End).Any(found => found.Author != primary.Member
-            && found.Kind is LogEventKind.Promoted or LogEventKind.Unavailable or LogEventKind.Mentioned);
+            && (found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned || MajorityLosses.IsRefusal(found)));
 
     private static string DescribeSlots(LogFacts facts, int primary)
     {
@@ -39,7 +39,7 @@ internal static class LostService
             .LastOf(found => found.Kind is LogEventKind.ReplicaLost or LogEventKind.ReplicaConnected);
         var loss = last?.Kind == LogEventKind.ReplicaLost ? " that had lost a replica" : "";
         return $"{facts.NameOf(primary)} was a primary{loss}, and no known line shows a failover: its slots, if it has "
-            + "any, are not served while it is down. With cluster-require-full-coverage no, the others do not "
-            + "report that.";
+            + "any, are not served while it is down, unless a replica whose log is missing has taken over. With "
+            + "cluster-require-full-coverage no, the others do not report that.";
     }
 }

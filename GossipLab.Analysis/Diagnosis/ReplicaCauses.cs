@@ -152,7 +152,7 @@ internal static class ReplicaCauses
     public static IEnumerable<string> DescribeJustLostReplicas(LogFacts facts) => FindWithoutReplica(facts)
         .Where(member => IsPrimary(facts, member))
         .Select(primary => facts.By(primary).Last(found => found.Kind == LogEventKind.ReplicaLost))
-        .Where(loss => facts.End - loss.At <= Together).Take(MaxIdle)
+        .Where(loss => facts.End - loss.At <= Together && !ReplicationPeers.IsDropped(facts.Log, loss)).Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to a replica at {LogTime.Write(loss.At)}, "
             + "and no known line shows that it returned.");
 

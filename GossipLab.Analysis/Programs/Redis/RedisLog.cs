@@ -68,7 +68,7 @@ internal static class RedisLog
             [
                 "Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state",
                 "configuration found, I'm", "configuration loaded, I'm", "Failover election won",
-                "Currently unable to failover", "corrupted cluster config file",
+                "Currently unable to failover", "corrupted cluster config file", " possibly failing",
             ])
             {
                 ReportsProbes = false,

@@ -1,0 +1,33 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>The logs of one or two nodes of Redis lack most of what the cluster has done.</summary>
+public sealed class OneShardTests
+{
+    [Fact]
+    public void Slots_are_not_called_unserved_if_a_witness_has_seen_the_cluster_recover() =>
+        Assert.DoesNotContain("not served", Of("redis-takeover-outside-the-logs").State?.Text);
+
+    [Fact]
+    public void A_failover_can_be_in_a_log_that_is_missing() =>
+        Assert.Contains("unless a replica whose log is missing has taken over",
+            Of("valkey-promotion-of-a-node-without-a-log").State?.Text);
+
+    [Fact]
+    public void A_freeze_ends_with_the_next_line_of_its_node_and_not_with_the_restart_of_its_witness()
+    {
+        var diagnosis = Of("redis-flag-cleared-by-a-restarted-witness");
+
+        var freeze = diagnosis.Causes.Single(cause => cause.Kind == FaultKind.FrozenProcess);
+        Assert.Contains("until 14:08:16", diagnosis.Describe(freeze));
+        Assert.DoesNotContain(freeze.For, evidence => evidence.Text.Contains("for 55 s"));
+    }
+
+    [Fact]
+    public void A_node_that_was_called_possibly_failing_has_been_suspected() =>
+        Assert.DoesNotContain("shows a suspicion", Of("valkey-only-log-of-a-cut-link").Summary);
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
