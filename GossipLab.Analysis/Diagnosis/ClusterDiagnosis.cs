@@ -225,6 +225,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(RaftPort.FindFailed(facts, causes));
         causes.AddRange(FailedStarts.Find(facts, causes));
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
+        causes.AddRange(ReservedNames.Find(facts));
     }
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)

@@ -46,6 +46,9 @@ public sealed record ClusterLog
     /// <summary>The lines in which nodes report slots without a primary. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> UnservedSlots { get; init; } = [];
 
+    /// <summary>The results of the attempts of agents to register. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> Registrations { get; init; } = [];
+
     /// <summary>The lines about new tags of a member. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Updates { get; init; } = [];
 

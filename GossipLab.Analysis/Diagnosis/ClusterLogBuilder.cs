@@ -203,6 +203,8 @@ internal sealed class ClusterLogBuilder
             RejectedConfigurations = [.. side.Where(found => found.Kind == LogEventKind.ConfigurationRejected)],
             ReplicationDrops = side.Where(found => found.Kind == LogEventKind.ReplicationDropped).ToArray(),
             UnservedSlots = [.. side.Where(found => found.Kind == LogEventKind.SlotsUnserved)],
+            Registrations =
+                [.. side.Where(found => found.Kind is LogEventKind.NameReserved or LogEventKind.Registered)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -216,7 +218,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
-            || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved;
+            || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved
+            || found.Kind is LogEventKind.NameReserved or LogEventKind.Registered;
     }
 
     // An id alone does not tell the reader where to look.

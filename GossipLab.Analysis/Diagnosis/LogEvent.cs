@@ -347,6 +347,12 @@ public enum LogEventKind
     /// <summary>The author closes a connection to its primary or to a replica, which has been silent.</summary>
     ReplicationDropped,
 
+    /// <summary>The servers do not register the author, because its name belongs to another node ID.</summary>
+    NameReserved,
+
+    /// <summary>The servers have registered the author.</summary>
+    Registered,
+
     /// <summary>The author has got new tags of the subject, which therefore runs.</summary>
     Updated,
 }

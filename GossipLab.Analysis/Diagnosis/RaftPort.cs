@@ -163,8 +163,9 @@ internal static class RaftPort
     /// <summary>Returns a sentence for each block that is seen until the end. Its servers stay in the gossip.</summary>
     public static IEnumerable<string> DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
         from cause in causes
-        where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - cause.To <= MaxPause
-        select $"Connections of Raft with {facts.NamesOf(cause.Members)} still timed out at {LogTime.Write(cause.To)}.";
+        let last = cause.Period.LastSeen.GetValueOrDefault()
+        where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - last <= MaxPause
+        select $"Connections of Raft with {facts.NamesOf(cause.Members)} still timed out at {LogTime.Write(last)}.";
 
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(

@@ -102,8 +102,18 @@ internal static class SecondPool
     private static bool Covers(LogFacts facts, int member, TimeSpan at) =>
         facts.Log.Members[member].First <= at - Before && facts.Log.Members[member].Last >= at;
 
-    private static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
+    /// <summary>Returns whether the log with a problem has a start of its process before that.</summary>
+    public static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
         facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
+
+    /// <summary>Returns the server that nearly all lines concern, or else all servers, and the same in words.</summary>
+    public static (int[] Members, string Between) FindEnds(LogFacts facts, List<LogEvent> lines)
+    {
+        var counts = lines.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one).ToList();
+        int[] central = [.. counts.Where(one => one.Value >= Most * lines.Count).Select(one => one.Key)];
+        int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
+        return (members, central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members));
+    }
 
     /// <summary>Finds servers that fail only in the second pool.</summary>
     public static Explanation? Find(LogFacts facts)
@@ -146,14 +156,22 @@ internal static class SecondPool
             return null;
         }
 
-        var counts = problems.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one).ToList();
-        int[] central = [.. counts.Where(one => one.Value >= Most * problems.Count).Select(one => one.Key)];
-        int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
-        var between = central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members);
+        if (ServerLinks.FindTimeouts(facts, problems) is [_, ..] timeouts)
+        {
+            return ServerLinks.Describe(facts, problems, timeouts);
+        }
+
+        var (members, between) = FindEnds(facts, problems);
         var hasStart = HasStartBefore(facts, problems[0]);
-        var pool = hasStart ? "Only the WAN pool" : "The WAN pool";
+        var hasLostLeader = ServerLinks.HasLostLeader(facts, problems);
+        var pool = hasStart && !hasLostLeader ? "Only the WAN pool" : "The WAN pool";
         var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin: then both pools "
             + "have the fault.";
+        if (hasLostLeader)
+        {
+            doubt += " A server has missed its leader too, so more ports may be closed between the servers.";
+        }
+
         var explained = problems.ToHashSet();
         return new Explanation(new LikelyCause(FaultKind.SecondPool, members)
         {

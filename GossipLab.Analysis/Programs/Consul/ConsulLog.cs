@@ -58,6 +58,9 @@ internal static class ConsulLog
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),
+            OfAuthor("Syncing node info failed", LogEventKind.NameReserved)
+                with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },
+            OfAuthor("Synced node info", LogEventKind.Registered),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),

@@ -71,7 +71,7 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void A_server_that_cannot_register_is_not_healthy() =>
-        Assert.Contains("Syncing node info failed", Of("consul-name-reserved").Summary);
+        Assert.Contains("The servers refused to register server2", Of("consul-name-reserved").Summary);
 
     [Fact]
     public void A_routine_warning_of_Redis_counts_when_it_is_repeated()
