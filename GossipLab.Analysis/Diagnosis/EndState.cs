@@ -117,7 +117,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Returns the state with the loss of the quorum before all else.</summary>
     internal EndState With(LostQuorum quorum) => this with
     {
-        HasLostQuorum = true,
+        HasLostQuorum = quorum.IsCertain,
         Headline = $"{quorum.Headline} {Headline}",
         Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),
     };

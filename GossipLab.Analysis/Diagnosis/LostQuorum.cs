@@ -6,7 +6,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 /// <param name="Headline">The claim, as a short sentence.</param>
 /// <param name="Reason">The two signs, as a sentence.</param>
-internal sealed record LostQuorum(string Headline, string Reason)
+/// <param name="IsCertain">Whether more than the end of their logs shows that most servers are down.</param>
+internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain)
 {
     // A server misses the leader once before each election.
     private const int MinMisses = 2;
@@ -41,18 +42,20 @@ internal sealed record LostQuorum(string Headline, string Reason)
 
         // Servers that count as down only because their logs end can run behind a cut, and have a leader there.
         var inferred = servers.FindAll(SilentMembers.FindInferredEnds(causes).Contains);
-        if (2 * inferred.Count > servers.Count)
+        var isCertain = 2 * inferred.Count <= servers.Count;
+        var who = (isCertain, inferred.Count) switch
         {
-            return null;
-        }
-
-        var verb = inferred.Count > 0 ? "seem to have" : "have";
+            (false, _) => "Unless they are only cut off, the servers have",
+            (_, > 0) => "The servers seem to have",
+            _ => "The servers have",
+        };
         var condition = RaftServers.AreAllKnown(facts) ? "" : $", if there are only these {servers.Count}";
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
         return new LostQuorum(
-            $"The servers {verb} lost their quorum{condition}: writes fail.",
+            $"{who} lost their quorum{condition}: writes fail.",
             $"Of the servers {facts.NamesOf(servers)}, {gone.Count} are missing, and {facts.NameOf(miss.Author)} still "
-            + $"found no {missed} at {LogTime.Write(miss.At)}.");
+            + $"found no {missed} at {LogTime.Write(miss.At)}.",
+            isCertain);
     }
 
     private static bool Leads(LogFacts facts, int server) =>

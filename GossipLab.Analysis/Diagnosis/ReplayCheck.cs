@@ -122,6 +122,9 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         // Rates depend on the size of the cluster, which only a log with its start shows.
         RivalCheck[] rivals = [.. cause.Rivals.Select(kind => TryRival(trial, cause, kind)).OfType<RivalCheck>()];
         var isWhole = diagnosis.Log.Events.Any(found => found.Kind == LogEventKind.Started);
+
+        // A log that begins after the fault lacks the accusations of its member.
+        var isCovered = diagnosis.Coverage is null || !diagnosis.Log.Members.Any(member => member.First > cause.To);
         return check with
         {
             Replay = shown with { Scenario = shown.Scenario with { Seed = 1 } },
@@ -129,7 +132,7 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
             Rivals = trial.IsMixed ? Array.FindAll(rivals, rival => rival.IsMatch) : rivals,
             IsMixed = trial.IsMixed,
             IsStated = cause.IsStated,
-            IsRefuted = !cause.IsStated && !check.IsMatch && !trial.IsMixed
+            IsRefuted = !cause.IsStated && !check.IsMatch && !trial.IsMixed && isCovered
                 && (check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Direction })
                     || (isWhole && Array.Exists(rivals, rival => rival.IsMatch)
                         && check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Rate }))),

@@ -16,6 +16,15 @@ public sealed class LostServiceTests
     }
 
     [Fact]
+    public void Servers_whose_logs_all_end_have_lost_their_quorum_unless_they_are_cut_off()
+    {
+        var state = Of("consul-clients-remove-the-last-server").State;
+
+        Assert.StartsWith("Unless they are only cut off, the servers have lost their quorum", state?.Headline);
+        Assert.False(state?.HasLostQuorum);
+    }
+
+    [Fact]
     public void The_time_without_a_server_begins_with_the_removal_and_not_with_the_first_request() =>
         Assert.Contains(Of("consul-client-finds-a-server-again").Interruptions,
             one => one.Text.StartsWith("c2 knew no server at 13:45:15, and found one at 13:45:19."));

@@ -61,6 +61,11 @@ public sealed class MissingViewTests
         Assert.Contains("and so can repeated freezes", Of("consul-frozen-twice-without-its-log").Summary);
 
     [Fact]
+    public void A_simulation_withdraws_no_cause_for_accusations_that_late_logs_cannot_have() =>
+        Assert.Contains(Of("consul-tails-long-after-blocked-udp").WithSimulation().Causes,
+            cause => cause.Kind == FaultKind.BlockedUdp);
+
+    [Fact]
     public void The_verdict_of_a_node_that_has_ended_does_not_keep_a_crash_loop_going()
     {
         var loop = Of("redis-crash-loop-with-an-ended-witness").Causes.Single(one => one.Kind == FaultKind.CrashLoop);
