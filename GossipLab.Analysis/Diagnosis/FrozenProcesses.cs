@@ -138,7 +138,7 @@ internal static class FrozenProcesses
         var name = facts.NameOf(outage.Member);
         var end = LogCoverage.FindWatchedEnd(facts, outage);
         var accusers = outage.Accusers.Count(accuser => !LogCoverage.BeginsAfter(facts.Log.Members[accuser], end));
-        var seconds = (int)(end - Onsets.Of(facts, outage, isFreeze: true)).TotalSeconds;
+        var seconds = (int)(FindShownEnd(facts, outage, end) - Onsets.Of(facts, outage, isFreeze: true)).TotalSeconds;
         var duration = LogFacts.Count(Math.Max(1, seconds), "second");
         var evidence = new List<LogEvidence>
         {
@@ -173,6 +173,19 @@ internal static class FrozenProcesses
             IsStated = IsStated(facts, outage),
             Against = [.. FindDoubts(facts, outage)],
         };
+    }
+
+    // Nobody probes a failed member. Without its log, it can have woken up or ended at any time before its return.
+    private static TimeSpan FindShownEnd(LogFacts facts, LogOutage outage, TimeSpan end)
+    {
+        if (facts.Log.Members[outage.Member].HasLog || outage.IsOpen || !outage.IsFailed)
+        {
+            return end;
+        }
+
+        return facts.About(outage.Member, outage.From, end).Concat(EventIndex.Within(facts.Echoes, outage.From, end))
+            .Where(found => found.Subject == outage.Member && found.Kind == LogEventKind.ConnectionSilent)
+            .Max(found => (TimeSpan?)found.At) ?? outage.From;
     }
 
     private static IEnumerable<LogEvidence> FindDoubts(LogFacts facts, LogOutage outage)

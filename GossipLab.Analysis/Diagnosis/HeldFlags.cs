@@ -99,8 +99,10 @@ internal static class HeldFlags
 
         var held = outages.FindAll(outage => state.Absent.Any(one => one.Member == outage.Member
             && one.Kind == Absence.StillFlagged && one.Since == Onsets.OfAbsence(facts, outage)));
-        var mayEndEarlier = cause.Period.MayEndEarlier
-            || (cause.Kind == FaultKind.FrozenProcess && outages.Exists(outage => MayKeepSlots(facts, outage)));
+
+        // Nodes also wait for seconds before they report that the majority is back.
+        var mayEndEarlier = cause.Period.MayEndEarlier || (cause.Kind == FaultKind.FrozenProcess
+            && outages.Exists(outage => outage.First.Kind == LogEventKind.Unheard || MayKeepSlots(facts, outage)));
         var period = cause.Period with { Until = until, IsFlagHeld = held.Count > 0, MayEndEarlier = mayEndEarlier };
         var cleared = cause.Members.Except(held.Select(outage => outage.Member));
         return amended with { Period = period, Returned = held.Count > 0 ? [.. cleared] : cause.Returned };

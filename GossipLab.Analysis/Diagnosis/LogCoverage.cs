@@ -83,7 +83,12 @@ internal static class LogCoverage
     {
         var hasGap = incident.Outages.Any(outage => outage.End == incident.Period.Until
             && FindWatchedEnd(facts, outage) < outage.End);
-        return hasGap ? incident with { Period = incident.Period with { MayEndEarlier = true } } : incident;
+
+        // Only the log of a member shows that it stood still until its return.
+        var isUnseen = incident is { Kind: FaultKind.FrozenProcess, Members: [var member], Period.Until: not null }
+            && !facts.Log.Members[member].HasLog && incident.Outages.Any(outage => outage.IsFailed);
+        var bounded = incident.Period with { MayEndEarlier = true };
+        return hasGap || isUnseen ? incident with { Period = bounded } : incident;
     }
 
     // Without probes, a witness saves its flags, and clears them after a restart, however long the member has run.

@@ -37,8 +37,22 @@ internal static class ReplicationPeers
             return true;
         }
 
-        return facts.AddressOfNode(member) is { } own ? own == address : facts.NodeAt(address) is null;
+        if (facts.AddressOfNode(member) is { } own)
+        {
+            return own == address;
+        }
+
+        return facts.NodeAt(address) is null && !HasOtherHost(facts.Log, facts.By(member), address);
     }
+
+    /// <summary>Returns whether the last process of a node has written another host than that of an address.</summary>
+    /// <param name="log">The log.</param>
+    /// <param name="written">The events that the node has written.</param>
+    /// <param name="address">An address with a port.</param>
+    public static bool HasOtherHost(ClusterLog log, IEnumerable<LogEvent> written, string address) =>
+        written.LastOf(found => found.Kind == LogEventKind.Started) is { } start
+        && log.OwnHosts.LastOf(found => found.Author == start.Author && found.At >= start.At) is { Address: >= 0 } own
+        && log.Addresses[own.Address] is var host && host != LogAddress.Host(address) && !LogAddress.IsLocal(host);
 
     /// <summary>Returns the address of a node, by its own log or by the lines about it; null if unknown.</summary>
     public static string? FindAddress(LogFacts facts, int member)

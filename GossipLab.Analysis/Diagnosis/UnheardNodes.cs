@@ -169,9 +169,15 @@ internal sealed class UnheardNodes(ClusterLog log)
         return log.Members[member].HasLog && end - backAt > 2 * Moment && !_failures.Of(0, backAt, end).Any()
             && silent.All(one => _written.Of(one, lostAt, end).Any() == (one != member))
             && Enumerable.Range(0, log.MemberCount).Any(replica => IsRefusedAt(replica, end)
-                && !_written.Of(replica, backAt, end)
+                && CanBePrimaryOf(member, replica) && !_written.Of(replica, backAt, end)
                     .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost));
     }
+
+    private bool CanBePrimaryOf(int member, int replica) =>
+        AllOf(replica).LastOf(found => found.Kind == LogEventKind.Following) is not { Address: >= 0 } attempt
+        || !ReplicationPeers.HasOtherHost(log, AllOf(member), log.Addresses[attempt.Address]);
+
+    private IEnumerable<LogEvent> AllOf(int member) => _written.Of(member, TimeSpan.MinValue, TimeSpan.MaxValue);
 
     private bool IsRefusedThroughout(TimeSpan from, TimeSpan to) => Enumerable.Range(0, log.MemberCount).Any(replica =>
         IsRefusedAt(replica, from) && IsRefusedAt(replica, to)

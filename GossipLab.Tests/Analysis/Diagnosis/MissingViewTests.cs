@@ -60,6 +60,17 @@ public sealed class MissingViewTests
     public void Without_its_log_a_member_that_seems_overloaded_can_have_been_frozen_several_times() =>
         Assert.Contains("and so can repeated freezes", Of("consul-frozen-twice-without-its-log").Summary);
 
+    // The freeze lasted 15 s. Then the process was killed, and it was started 90 s later.
+    [Fact]
+    public void Without_its_log_a_member_was_frozen_only_while_its_machine_accepted_connections()
+    {
+        var diagnosis = Of("consul-frozen-then-killed-without-its-log");
+
+        var freeze = diagnosis.Causes.Single(cause => cause.Title.StartsWith("The process of s2"));
+        Assert.Matches(@"for at least (\d|1[0-5]) seconds", freeze.Title);
+        Assert.Contains("until 14:14:50 at the latest", diagnosis.Describe(freeze));
+    }
+
     [Fact]
     public void A_simulation_withdraws_no_cause_for_accusations_that_late_logs_cannot_have() =>
         Assert.Contains(Of("consul-tails-long-after-blocked-udp").WithSimulation().Causes,

@@ -25,6 +25,17 @@ public sealed class OneShardTests
         Assert.DoesNotContain(freeze.For, evidence => evidence.Text.Contains("for 55 s"));
     }
 
+    [Theory]
+    [InlineData("redis-frozen-beside-a-refusing-primary", "n2 probably stopped")]
+    [InlineData("redis-woken-up-beside-a-refusing-primary", "r2 stopped or hung")]
+    public void A_refusal_at_another_host_tells_nothing_about_a_silent_node(string log, string claim) =>
+        Assert.DoesNotContain(claim, Of(log).Summary);
+
+    [Fact]
+    public void A_freeze_that_only_the_lost_majority_shows_can_have_ended_before_that_was_back() =>
+        Assert.Contains(Of("redis-majority-back-after-a-freeze").Causes,
+            cause => cause.Title.StartsWith("r2 stood still") && cause.Period.MayEndEarlier);
+
     [Fact]
     public void A_node_that_was_called_possibly_failing_has_been_suspected() =>
         Assert.DoesNotContain("shows a suspicion", Of("valkey-only-log-of-a-cut-link").Summary);

@@ -79,7 +79,7 @@ public sealed class ReservationTests
         var diagnosis = Of("redis-first-witness-killed");
 
         var freeze = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.FrozenProcess);
-        Assert.Equal("noticed at 12:54:27, until 12:55:21, now over", $"{freeze.Period}");
+        Assert.Equal("noticed at 12:54:27, until 12:55:21 at the latest, now over", $"{freeze.Period}");
         Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
     }
 
