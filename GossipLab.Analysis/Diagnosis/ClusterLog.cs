@@ -179,4 +179,25 @@ public sealed record LogMember(string Name)
 
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];
+
+    /// <summary>Returns the last silence that begins at a time or before it; null if there is none.</summary>
+    internal LogSilence? FindSilenceBefore(TimeSpan time)
+    {
+        var low = 0;
+        var high = Silences.Count;
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            if (Silences[middle].From <= time)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
+        }
+
+        return low > 0 ? Silences[low - 1] : null;
+    }
 }

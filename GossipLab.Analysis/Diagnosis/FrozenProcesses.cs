@@ -111,23 +111,7 @@ internal static class FrozenProcesses
             return new LogSilence(outage.From, first);
         }
 
-        // The silences are in the order of time: this is the last one that begins before the outage.
-        var low = 0;
-        var high = member.Silences.Count;
-        while (low < high)
-        {
-            var middle = (low + high) / 2;
-            if (member.Silences[middle].From <= outage.From)
-            {
-                low = middle + 1;
-            }
-            else
-            {
-                high = middle;
-            }
-        }
-
-        return low > 0 && member.Silences[low - 1] is var silence && silence.To >= outage.End - Moment
+        return member.FindSilenceBefore(outage.From) is { } silence && silence.To >= outage.End - Moment
             && silence.Duration >= MinFreeze ? silence : null;
     }
 

@@ -93,6 +93,7 @@ public sealed class LogOutage
         var authors = log.Members.Count(member => member.HasFile);
         var latest = new LogOutage?[2 * log.Members.Count]; // For each pool.
         var connections = new LogEvent?[latest.Length];
+        var wakings = new LogSilence?[log.Members.Count];
         var outages = new List<LogOutage>();
         var freshStarts = new FreshStarts(log);
         foreach (var found in log.Events)
@@ -104,7 +105,7 @@ public sealed class LogOutage
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
                     if (current is null || current.IsOver(found.At)
-                        || (current.IsOfOtherSide(found, authors) && !current.IsFoundOnWaking(log, found))
+                        || current.IsOfOtherSide(found, authors, wakings[found.Author])
                         || current.TryEndByStart(freshStarts, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
@@ -129,6 +130,7 @@ public sealed class LogOutage
                     latest[place]?.Return(found.At);
                     break;
                 case LogEventKind.Refutation:
+                    wakings[found.Author] = FindSilenceBefore(log, found) ?? wakings[found.Author];
                     latest[pool + found.Author]?.Return(found.At);
                     break;
             }
@@ -217,6 +219,11 @@ public sealed class LogOutage
             && !starts.Of(other.Member, other.From, TimeSpan.MaxValue).Any();
     }
 
+    // A member that wakes up refutes at once.
+    private static LogSilence? FindSilenceBefore(ClusterLog log, LogEvent refutation) =>
+        log.Members[refutation.Author].FindSilenceBefore(refutation.At - Spreading) is { } silence
+            && (refutation.At - silence.To).Duration() <= Spreading ? silence : null;
+
     // Returns whether the end was only that of its own side, and is replaced.
     private bool WaitForOtherSide(OwnSideReturns ownSide)
     {
@@ -254,10 +261,16 @@ public sealed class LogOutage
 
     // A verdict reaches all members of one side at once. One that probes the member later is on another side, and
     // reports another fault. That needs a sign of a partition: the member ran on, or only a few missed it.
-    private bool IsOfOtherSide(LogEvent found, int authors)
+    private bool IsOfOtherSide(LogEvent found, int authors, LogSilence? freeze)
     {
         if (found.Kind != LogEventKind.Suspicion || !IsFailed || _listers.Count > MaxComplete
             || _accusers.Contains(found.Author) || _listers.Contains(found.Author))
+        {
+            return false;
+        }
+
+        // A member that was frozen during the verdict has not heard of it, and finds out for itself when it wakes up.
+        if (!_hasRunOn && freeze is { } own && own.From <= From && own.To >= _failedAt && found.At - own.To <= NewFault)
         {
             return false;
         }
@@ -270,13 +283,6 @@ public sealed class LogOutage
         return found.At - From > NewFault && _accusers.Count <= MaxFew
             && _accusers.Union(_listers).Count() is <= MaxFew and var known && 2 * known < authors;
     }
-
-    // A member that was frozen during the verdict has not heard of it, and finds out for itself when it wakes up.
-    private bool IsFoundOnWaking(ClusterLog log, LogEvent found) => !_hasRunOn
-        && log.Members[found.Author].Silences.Any(silence =>
-            silence.From <= From && silence.To >= _failedAt && found.At - silence.To <= NewFault
-            && EventIndex.Within(EventIndex.AsArray(log.Events), silence.To, silence.To + Spreading)
-                .Any(own => own.Kind == LogEventKind.Refutation && own.Author == found.Author));
 
     private void AddOwnLine(LogEvent found) => _hasRunOn |= found.At > From + Moment;
 

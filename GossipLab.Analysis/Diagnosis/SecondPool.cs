@@ -102,8 +102,7 @@ internal static class SecondPool
     private static bool Covers(LogFacts facts, int member, TimeSpan at) =>
         facts.Log.Members[member].First <= at - Before && facts.Log.Members[member].Last >= at;
 
-    /// <summary>Returns whether the log with a problem has a start of its process before that.</summary>
-    public static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
+    private static bool HasStartBefore(LogFacts facts, LogEvent problem) =>
         facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
 
     /// <summary>Returns the server that nearly all lines concern, or else all servers, and the same in words.</summary>
@@ -156,20 +155,24 @@ internal static class SecondPool
             return null;
         }
 
-        if (ServerLinks.FindTimeouts(facts, problems) is [_, ..] timeouts)
-        {
-            return ServerLinks.Describe(facts, problems, timeouts);
-        }
+        // A cut of all connections has the same lines once the first pool has reached its verdicts.
+        var timeouts = ServerLinks.FindTimeouts(facts, problems);
+        var hasOnset = HasStartBefore(facts, problems[0])
+            || facts.Log.Members[problems[0].Author].First < problems[0].At - 2 * After;
+        return timeouts.Count > 0 && hasOnset ? ServerLinks.Describe(facts, problems, timeouts)
+            : Describe(facts, problems, timeouts.Count > 0 || ServerLinks.HasLostLeader(facts, problems));
+    }
 
+    private static Explanation Describe(LogFacts facts, List<LogEvent> problems, bool hasRaftTrouble)
+    {
         var (members, between) = FindEnds(facts, problems);
         var hasStart = HasStartBefore(facts, problems[0]);
-        var hasLostLeader = ServerLinks.HasLostLeader(facts, problems);
-        var pool = hasStart && !hasLostLeader ? "Only the WAN pool" : "The WAN pool";
+        var pool = hasStart && !hasRaftTrouble ? "Only the WAN pool" : "The WAN pool";
         var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin: then both pools "
             + "have the fault.";
-        if (hasLostLeader)
+        if (hasRaftTrouble)
         {
-            doubt += " A server has missed its leader too, so more ports may be closed between the servers.";
+            doubt += " Raft has had trouble too, so more ports may be closed between the servers.";
         }
 
         var explained = problems.ToHashSet();

@@ -37,12 +37,10 @@ internal static class ServerLinks
         var last = timeouts[^1].At;
         var meeting = facts.Within(last, facts.End).FirstOf(found =>
             found is { Kind: LogEventKind.Joined, IsSecondPool: true } && members.Any(found.Concerns));
-        var doubt = SecondPool.HasStartBefore(facts, problems[0])
-            ? "" : " A server can also have been cut off from all, or have gone down, before these logs begin.";
         var cause = new LikelyCause(FaultKind.BlockedRaft, members)
         {
             Title = $"Connections between {between} timed out, both of Raft and of the WAN pool. The LAN pool need not "
-                + $"show such a cut, because other members pass on its pings.{doubt}",
+                + "show such a cut, because other members pass on its pings.",
             Advice = "Check the routes and firewall rules between the servers: more than one port is closed. A leader "
                 + "needs a majority of the servers.",
             IsStated = true,

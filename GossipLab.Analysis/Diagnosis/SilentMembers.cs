@@ -28,6 +28,7 @@ internal static class SilentMembers
         var quiet = facts.Authors
             .Where(member => !absent.Contains(member) && facts.End - LastOf(facts, member) > Moment).ToList();
         var silent = quiet.FindAll(member => IsSilent(facts, member, LastOf(facts, member)));
+        silent.AddRange(FindUnlisted(facts, [.. quiet.Except(silent)]));
         var uninformed = quiet.Except(silent).Where(member => LacksVerdict(facts, member)).ToList();
         silent.AddRange(WithoutNeeded(facts, uninformed, absent));
         return [.. silent.Order().Select(member => Of(facts, member)), .. FindWithEmptyLog(facts, absent)];
@@ -135,8 +136,7 @@ internal static class SilentMembers
     {
         if (facts.Log.Program.ReportsProbes)
         {
-            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last)
-                || IsUnknownToNewcomer(facts, member, last) || IsFailedInEchoes(facts, member, last);
+            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last);
         }
 
         // A node that was removed hears of nothing.
@@ -177,11 +177,24 @@ internal static class SilentMembers
         return facts.Authors.All(other => restarted.Contains(other) || !(facts.Log.Members[other].Last > first.At));
     }
 
+    private static List<int> FindUnlisted(LogFacts facts, List<int> quiet)
+    {
+        if (quiet.Count == 0 || !facts.Log.Program.ReportsProbes)
+        {
+            return [];
+        }
+
+        var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
+            .ToList();
+        var verdicts = facts.Echoes.Where(found => found.IsFailure).ToLookup(found => found.Subject);
+        return quiet.FindAll(member =>
+            IsUnknownToNewcomer(facts, member, joins) || IsFailedInEchoes(facts, member, verdicts[member]));
+    }
+
     // A member that joins gets the list of its contact, and each member that runs reports the newcomer.
-    private static bool IsUnknownToNewcomer(LogFacts facts, int member, TimeSpan last) =>
-        !WasSeenSince(facts, member, last + Moment) && facts.Within(last + Settling, facts.End)
-            .Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
-            .Any(join => HasJoinedWithout(facts, join.Author, member));
+    private static bool IsUnknownToNewcomer(LogFacts facts, int member, List<LogEvent> joins) =>
+        !WasSeenSince(facts, member, LastOf(facts, member) + Moment) && joins.Exists(join =>
+            join.At >= LastOf(facts, member) + Settling && HasJoinedWithout(facts, join.Author, member));
 
     // If the member misses a peer of the newcomer, a cut can lie between them.
     private static bool HasJoinedWithout(LogFacts facts, int newcomer, int member)
@@ -199,10 +212,9 @@ internal static class SilentMembers
     ];
 
     // A fault of the accuser can explain its verdict. But a member that runs would have reported that fault.
-    private static bool IsFailedInEchoes(LogFacts facts, int member, TimeSpan last) =>
-        EventIndex.Within(facts.Echoes, last + CatchingUp, facts.End)
-            .Where(found => found.IsFailure && found.Subject == member)
-            .Any(verdict => !WasSeenSince(facts, member, verdict.At) && !Misses(facts, member, verdict.Author));
+    private static bool IsFailedInEchoes(LogFacts facts, int member, IEnumerable<LogEvent> verdicts) => verdicts
+        .Where(verdict => verdict.At >= LastOf(facts, member) + CatchingUp)
+        .Any(verdict => !WasSeenSince(facts, member, verdict.At) && !Misses(facts, member, verdict.Author));
 
     private static bool Misses(LogFacts facts, int member, int other) => facts.OutagesOf(other)
         .Any(outage => outage.IsOpen && (outage.Listers.Contains(member) || outage.Accusers.Contains(member)));
