@@ -38,9 +38,12 @@ public sealed record ClusterDiagnosis
     /// <summary>All incidents, with a cause or without, in the order of their start.</summary>
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
-    /// <summary>All incidents as a report lists them: those that are still going on, and then the others.</summary>
+    /// <summary>All incidents as a report lists them: the ongoing ones first, and those that are over last.</summary>
     public IReadOnlyList<LikelyCause> OngoingFirst =>
-        [.. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing)];
+    [
+        .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing)
+            .ThenBy(one => one.Period.Status == IncidentStatus.Over),
+    ];
 
     /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
     public string? Coverage { get; init; }
@@ -314,8 +317,8 @@ public sealed record ClusterDiagnosis
     private static ClusterDiagnosis WithoutCluster(LogFacts facts)
     {
         var diagnosis = WithoutEvents(facts.Log);
-        return ReplicaCauses.DescribeRefused(facts) is { } refused
-            ? diagnosis with { Summary = $"{refused} {diagnosis.Summary}" } : diagnosis;
+        string?[] sentences = [OwnLines.DescribeShutdowns(facts), ReplicaCauses.DescribeRefused(facts)];
+        return diagnosis with { Summary = string.Join(' ', sentences.OfType<string>().Append(diagnosis.Summary)) };
     }
 
     private static string SummaryOf(IEnumerable<LikelyCause> causes) =>

@@ -22,6 +22,9 @@ public sealed record ClusterLog
     /// <summary>The lines of clients that miss or find a server. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> ServerSearches { get; init; } = [];
 
+    /// <summary>The lines in which clients remove a server. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> ServerRemovals { get; init; } = [];
+
     /// <summary>The lines in which nodes write their own host. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> OwnHosts { get; init; } = [];
 

@@ -194,6 +194,7 @@ internal sealed class ClusterLogBuilder
             Elections = [.. side.Where(IsOfLeader)],
             KnownLeaders = [.. side.Where(found => found.Kind == LogEventKind.LeaderKnown)],
             ServerSearches = KnownServers.FindSearches(log.Events),
+            ServerRemovals = [.. side.Where(found => found.Kind == LogEventKind.ServerRemoved)],
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
             RequestTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RequestTimeout)],

@@ -63,7 +63,7 @@ internal static class Consistency
         var reason = LastEvidence.HasRefusingAddress(facts, state.Absent)
             ? "The nodes that refuse connections can be the reason: add their logs."
             : "The members that are known to be missing do not explain that.";
-        return $"Nodes still refused commands{LastLines.AsOf(facts, refusing)}. {reason}";
+        return $"{facts.NamesOf(refusing)} still refused commands{LastLines.AsOf(facts, refusing)}. {reason}";
     }
 
     /// <summary>

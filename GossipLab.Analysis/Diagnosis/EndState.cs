@@ -134,9 +134,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     {
         var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
 
-        // A silent member whose address refuses connections is told with that stronger sign.
-        var ended = LastEvidence.FindEnded(facts, absent).ToHashSet();
-        var first = absent.Except(last).Where(one => one.Kind != Absence.Silent || !ended.Contains(one.Member));
+        // A silent or failed member whose address refuses connections is told with that stronger sign.
+        var ended = LastEvidence.FindStillRefusing(facts, absent).ToHashSet();
+        var first = absent.Except(last)
+            .Where(one => one.Kind is not (Absence.Silent or Absence.ListedAsFailed) || !ended.Contains(one.Member));
         return AbsenceSentences.Describe(facts, [.. first], absent, one => MayRun(facts, causes, one))
             .Concat(LastEvidence.DescribeUnnamed(facts, absent))
             .Concat(AbsenceSentences.Describe(facts, last, absent, _ => false));

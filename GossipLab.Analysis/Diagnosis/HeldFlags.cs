@@ -80,8 +80,7 @@ internal static class HeldFlags
         if (cause.Kind == FaultKind.Unknown)
         {
             // The majority can be back without this member.
-            if (outages[^1].First.Kind == LogEventKind.Unheard
-                && state.Absent.Any(one => one.Kind == Absence.Silent && cause.Members.Contains(one.Member)))
+            if (outages[^1] is { First.Kind: LogEventKind.Unheard } unheard && !ShowsReturn(facts, unheard, state))
             {
                 return amended with { Period = cause.Period with { Until = null, LastSeen = until } };
             }
@@ -110,6 +109,15 @@ internal static class HeldFlags
 
     private static bool HasFlags(LogFacts facts) => !facts.Log.Program.ReportsProbes
         && facts.Log.Events.Any(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found));
+
+    // A log that stays silent can be that of a node which the others flag by its id, or of one that starts later.
+    private static bool ShowsReturn(LogFacts facts, LogOutage outage, EndState state)
+    {
+        var next = facts.By(outage.Member, outage.From, facts.End).FirstOrNull();
+        return !state.Absent.Any(one => one.Kind == Absence.Silent && one.Member == outage.Member)
+            && !(next is null && LastLines.MayBeFailed(facts, outage.Member))
+            && !(next is { Kind: LogEventKind.Started } start && start.At > outage.End + Moment);
+    }
 
     private static bool WasPromoted(LogFacts facts, int member) => facts.By(member)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.Kind == LogEventKind.Promoted;

@@ -12,6 +12,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     private const int Passes = 2;
     private const double MinShare = 0.1;
     private const double MinTotalShare = 0.3;
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MinTimeToRemove = TimeSpan.FromMinutes(2);
 
     // In the order of their evidence: each sees only the problems that those before it do not explain.
@@ -166,11 +167,16 @@ internal sealed class IncidentSearch(LogFacts facts)
         var isOpen = Array.Exists(outages, outage => outage.IsOpen);
         var what = outages[0].First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
         var pool = Array.TrueForAll(outages, outage => outage.First.IsSecondPool) ? " in the WAN pool" : "";
+
+        // If all who listed it have ended, other members show its return, and no line how long they listed it.
+        var hasLostListers = !isOpen && facts.Log.Program.ReportsProbes && outages[^1].Listers
+            .All(lister => facts.Log.Members[lister].Last < outages[^1].End - MaxSilence);
         var extent = outages switch
         {
             _ when Episodes.AreCountable(facts, outages) => $" {outages.Length} times",
             [_, _, ..] => " more than once",
             [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard => " while there was no majority",
+            [_] when hasLostListers => "",
             [{ IsOpen: false, IsEndUnreported: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
             _ => "",
         };
@@ -202,7 +208,10 @@ internal sealed class IncidentSearch(LogFacts facts)
             title += $" {Removals.Describe(removal)}";
         }
 
-        var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End);
+        var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End)
+        {
+            MayEndEarlier = hasLostListers,
+        };
         if (!isOpen && outages[^1].IsEndUnreported)
         {
             title += $" It ran at {LogTime.Write(outages[^1].End)}, but no known line of {facts.NamesOf(listers)} "

@@ -147,8 +147,11 @@ internal static class LastEvidence
         FindRefusals(facts, absent).Any();
 
     /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
-    public static bool StillRefuses(LogFacts facts, int member) =>
-        FindRefusals(facts, []).Any(refusal => refusal.Owner == member && Lasts(facts, refusal));
+    public static bool StillRefuses(LogFacts facts, int member) => FindStillRefusing(facts, []).Contains(member);
+
+    /// <summary>Returns the members not yet known as down at whose address a replica is refused at the end.</summary>
+    public static IEnumerable<int> FindStillRefusing(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
+        FindRefusals(facts, absent).Where(refusal => Lasts(facts, refusal)).Select(one => one.Owner).OfType<int>();
 
     /// <summary>Returns the authors that may have ended, as an address that is or can be theirs refuses.</summary>
     public static IEnumerable<int> FindRefusing(LogFacts facts) =>

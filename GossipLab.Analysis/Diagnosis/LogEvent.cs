@@ -275,7 +275,7 @@ public enum LogEventKind
     /// <summary>The author, a client, has learned of a server.</summary>
     ServerFound,
 
-    /// <summary>The author, a client, no longer passes requests to the server at the address.</summary>
+    /// <summary>The author, a client, no longer passes requests to the subject, the server at the address.</summary>
     ServerRemoved,
 
     /// <summary>The author has loaded a snapshot with keys, from its disk or from its primary.</summary>

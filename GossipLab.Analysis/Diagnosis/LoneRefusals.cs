@@ -36,6 +36,12 @@ internal sealed class LoneRefusals(ClusterLog log)
             return $"{name} was taken out of the cluster at {at} (CLUSTER RESET).";
         }
 
+        if (LastEvidence.HasRefusingAddress(facts, []))
+        {
+            return $"The nodes that refuse connections can have taken the majority from {name} at {at}. It may also "
+                + "have been removed or cut off.";
+        }
+
         var haveWritten = facts.Authors.Any(
             other => other != loss.Author && facts.Log.Members[other].Last > loss.At + Moment);
         return $"No other log confirms what {name} lost at {at}: it may have been removed or reset (del-node, CLUSTER "

@@ -223,6 +223,20 @@ internal static class OwnLines
             && incident.Period.From <= start.At && !(incident.Period.Until < start.At - Ending));
     }
 
+    /// <summary>Names the members whose logs end with their shutdown; null if there are none.</summary>
+    public static string? DescribeShutdowns(LogFacts facts)
+    {
+        var stops = facts.Authors.Select(member => FindFinalShutdown(facts, member)).OfType<LogEvent>().ToList();
+        if (stops.Count == 0)
+        {
+            return null;
+        }
+
+        var was = stops.Count == 1 ? "was" : "were";
+        return $"{facts.NamesOf(stops.ConvertAll(stop => stop.Author))} {was} shut down "
+            + $"{LogTime.Write(stops.Min(stop => stop.At), stops.Max(stop => stop.At))}, and no start follows.";
+    }
+
     /// <summary>Returns whether a line reports that its author starts, or ends on purpose.</summary>
     public static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;
 

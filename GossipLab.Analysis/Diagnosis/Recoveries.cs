@@ -20,7 +20,8 @@ internal static class Recoveries
     public static ClusterLog WithoutLateVerdicts(ClusterLog log)
     {
         var outages = LogOutage.Find(log).TakeLast(MaxOutages).ToList();
-        var late = outages.Where(IsLate).Select(outage => outage.First).ToHashSet();
+        var late = outages.Where(outage => IsLate(outage) || IsOfIsolatedNode(log, outage, outages))
+            .Select(outage => outage.First).ToHashSet();
         return late.Count == 0 ? log : log with { Events = log.Events.Select(Weaken).ToArray() };
 
         LogEvent Weaken(LogEvent found) =>
@@ -144,6 +145,29 @@ internal static class Recoveries
     /// <summary>Returns whether the end of an outage is only inferred, so that no line has cleared the flag.</summary>
     public static bool IsUncleared(LogFacts facts, LogOutage outage) => !outage.IsOpen
         && facts.About(outage.Member, outage.End, outage.End).Any(found => found.IsInferred);
+
+    // A node that is cut off misses all others, and still counts the reports from an earlier failure of one of them.
+    private static bool IsOfIsolatedNode(ClusterLog log, LogOutage outage, List<LogOutage> outages)
+    {
+        if (outage is not { Listers.Count: 1, First: { Kind: LogEventKind.DeclaredFailed } verdict })
+        {
+            return false;
+        }
+
+        var before = EventIndex.Within(EventIndex.AsArray(log.Events), verdict.At - MaxHold, verdict.At).ToList();
+        var own = before.FindAll(found => found.Author == verdict.Author);
+        if (own.LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found))
+                is not { Kind: LogEventKind.LostMajority } loss
+            || !own.Exists(found => found.Kind == LogEventKind.Joined && found.Subject == outage.Member))
+        {
+            return false;
+        }
+
+        return outages.Exists(other => other.Member == verdict.Author && other.Contains(verdict.At))
+            || before.Exists(found => found.Kind == LogEventKind.Available && found.Author != verdict.Author
+                && found.At > loss.At - Spreading && !before.Exists(later => later.Author == found.Author
+                    && later.At > found.At && MajorityLosses.IsRefusal(later)));
+    }
 
     // Its log has no id, and ends before the lasting failure of a node whose log is not known.
     private static bool MayHaveEnded(LogFacts facts, int member) => facts.Log.Members[member].IsAnonymous

@@ -98,7 +98,7 @@ internal sealed class RepeatedWarnings
         var silence = facts.End - warning.Last;
         var isRecent = silence <= MinPause || silence <= UsualPauses * (span / (warning.Count - 1));
         return isRecent && span >= MinSpan && !HasRecovered(facts, author, warning.Last)
-            && !IsOfElections(facts, author, warning)
+            && !IsOfElections(facts, author, warning) && !UnexplainedLines.IsOfShutdowns(facts, author, warning)
             && !facts.By(author, warning.Last - StartDuration, facts.End).Any(OwnLines.IsStartOrStop);
     }
 

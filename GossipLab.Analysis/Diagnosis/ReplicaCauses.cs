@@ -169,7 +169,8 @@ internal static class ReplicaCauses
     /// <summary>Says which replicas are still refused by their primaries at the end; null if none is.</summary>
     public static string? DescribeRefused(LogFacts facts)
     {
-        int[] replicas = [.. facts.Authors.Where(IsRefused)];
+        int[] replicas =
+            [.. facts.Authors.Where(member => IsRefused(member) && OwnLines.FindFinalShutdown(facts, member) is null)];
         return replicas.Length == 0 ? null : $"{facts.NamesOf(replicas)} cannot replicate: the address of the primary "
             + "refuses connections, so its process has ended, unless a firewall rejects them.";
 
@@ -260,9 +261,10 @@ internal static class ReplicaCauses
     {
         if (facts.Authors.Where(member => IsLeftWithoutPrimary(facts, member)).ToArray() is [_, ..] replicas)
         {
+            var next = OwnLines.DescribeShutdowns(facts)
+                ?? "Add its log and those of the other nodes, if they are missing.";
             return $"{facts.NamesOf(replicas)} cannot replicate: the address of the primary refuses connections. The "
-                + "primary has stopped, or a firewall rejects them. Add its log and those of the other nodes, if they "
-                + "are missing.";
+                + $"primary has stopped, or a firewall rejects them. {next}";
         }
 
         var events = facts.Log.Events;

@@ -187,8 +187,9 @@ internal static class SilentMembers
         var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
             .ToList();
         var verdicts = facts.Echoes.Where(found => found.IsFailure).ToLookup(found => found.Subject);
-        return quiet.FindAll(member =>
-            IsUnknownToNewcomer(facts, member, joins) || IsFailedInEchoes(facts, member, verdicts[member]));
+        var removals = facts.Log.ServerRemovals.ToLookup(found => found.Subject);
+        return quiet.FindAll(member => IsUnknownToNewcomer(facts, member, joins)
+            || IsFailedInEchoes(facts, member, verdicts[member]) || IsRemovedByClient(facts, member, removals[member]));
     }
 
     // A member that joins gets the list of its contact, and each member that runs reports the newcomer.
@@ -215,6 +216,11 @@ internal static class SilentMembers
     private static bool IsFailedInEchoes(LogFacts facts, int member, IEnumerable<LogEvent> verdicts) => verdicts
         .Where(verdict => verdict.At >= LastOf(facts, member) + CatchingUp)
         .Any(verdict => !WasSeenSince(facts, member, verdict.At) && !Misses(facts, member, verdict.Author));
+
+    // The log of the client can begin right after its verdict.
+    private static bool IsRemovedByClient(LogFacts facts, int server, IEnumerable<LogEvent> removals) => removals
+        .Where(removal => removal.At > LastOf(facts, server) + Settling && !Misses(facts, server, removal.Author))
+        .Any(removal => !facts.About(server, removal.At - Moment, facts.End).Any());
 
     private static bool Misses(LogFacts facts, int member, int other) => facts.OutagesOf(other)
         .Any(outage => outage.IsOpen && (outage.Listers.Contains(member) || outage.Accusers.Contains(member)));
@@ -260,7 +266,9 @@ internal static class SilentMembers
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
             facts.End - found.At > Recoveries.Spreading && !IsMissed(facts, found.Author, found.At)
             && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject),
-        LogEventKind.LostMajority => !found.IsUnconfirmed
+
+        // A loss takes a timeout. A node that ran just before has not caused it, and can be on the other side of a cut.
+        LogEventKind.LostMajority => !found.IsUnconfirmed && found.At - LastOf(facts, member) > Settling
             && !MajorityLosses.ListsAsFailed(facts.By(member), found.Author)
             && !MajorityLosses.WasUnavailable(facts.By(member), found.At)
             && facts.Next(found.Author, LogEventKind.Available, found.At) is null

@@ -24,6 +24,7 @@ internal sealed class UnexplainedLines
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(15);
     private static readonly PhraseSearch Levels = new(MessageCounter.LevelMarks);
     private static readonly PhraseSearch Errors = new(MessageCounter.ErrorMarks);
+    private static readonly PhraseSearch Closed = new(ProgramCatalog.Logs.SelectMany(log => log.ClosedConnections));
     private static readonly PhraseSearch Routine =
         new(ProgramCatalog.Logs.SelectMany(log => log.RoutineWarnings.Concat(log.UnrelatedWarnings)));
 
@@ -40,7 +41,7 @@ internal sealed class UnexplainedLines
         var quotes = facts.Log.Members
             .SelectMany((member, author) => member.Unexplained.Select(line => (author, line)))
             .Where(one => one.line.IsError || IsRecent(facts, one.author, one.line))
-            .Where(one => !shutdowns.Exists(shutdown => shutdown.Explains(one.author, one.line)))
+            .Where(one => !shutdowns.Exists(shutdown => shutdown.Explains(one.author, one.line.At)))
             .OrderByDescending(one => one.line.IsError).ThenByDescending(one => one.line.At)
             .DistinctBy(one => one.author).Take(MaxQuoted)
             .Select(one => $"{facts.NameOf(one.author)} wrote \"{one.line.Text}\".").ToList();
@@ -51,6 +52,20 @@ internal sealed class UnexplainedLines
 
         return "The gossip shows no fault, but the logs have errors or warnings that the diagnosis cannot explain. "
             + $"{string.Join(' ', quotes)} Look whether such lines still appear.";
+    }
+
+    /// <summary>Returns whether a warning is about closed connections, at most one for each planned shutdown.</summary>
+    public static bool IsOfShutdowns(LogFacts facts, int author, RepeatedWarning warning)
+    {
+        if (!Closed.IsIn(warning.Text))
+        {
+            return false;
+        }
+
+        var shutdowns = FindShutdowns(facts);
+        return warning.Count <= shutdowns.Count && IsExplained(warning.First) && IsExplained(warning.Last);
+
+        bool IsExplained(TimeSpan at) => shutdowns.Exists(shutdown => shutdown.Explains(author, at));
     }
 
     /// <summary>Keeps a line if it is a warning or an error, and no routine.</summary>
@@ -113,7 +128,6 @@ internal sealed class UnexplainedLines
     /// <summary>The time of a planned shutdown. That of a server also breaks the connections of the others.</summary>
     private sealed record Shutdown(int Member, bool IsServer, TimeSpan From, TimeSpan Until)
     {
-        public bool Explains(int author, UnexplainedLine line) =>
-            (IsServer || author == Member) && line.At >= From && line.At <= Until;
+        public bool Explains(int author, TimeSpan? at) => (IsServer || author == Member) && at >= From && at <= Until;
     }
 }

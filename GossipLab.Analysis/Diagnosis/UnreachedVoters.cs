@@ -32,7 +32,7 @@ internal static class UnreachedVoters
     private static IEnumerable<(int Voter, List<LogEvent> Lines)> FindAttempts(
         LogFacts facts, List<LikelyCause> causes, IEnumerable<LogEvent> lines)
     {
-        var lasting = causes.FindAll(cause => cause.Period.Until is null);
+        var lasting = causes.FindAll(cause => cause.Period.Until is null && CanHinderRaft(cause));
         var known = lasting.SelectMany(cause => cause.Members).ToHashSet();
         var impaired = lasting.Where(cause => !Consistency.IsEnd(cause)).SelectMany(cause => cause.Members).ToHashSet();
         var blocks = causes.FindAll(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: not null });
@@ -51,6 +51,10 @@ internal static class UnreachedVoters
             }
         }
     }
+
+    // A process that runs after its last crash, or that only the catalog refuses, is a witness like any other.
+    private static bool CanHinderRaft(LikelyCause cause) => cause
+        is not ({ Kind: FaultKind.CrashLoop, Period.LastSeen: not null } or { Kind: FaultKind.Rejected, Problems: [] });
 
     // The port of Raft tells the member only if no other has that host.
     private static int MemberOf(LogFacts facts, LogEvent attempt)

@@ -30,6 +30,7 @@ internal static class ConsulLog
             "No servers available", "failed to get previous log", "rejected, sending older logs",
             "Join cluster failed, will retry", "couldn't join: ",
         ],
+        ClosedConnections = ["stream closed"],
         UnrelatedWarnings = ["Failed to check for updates"],
         Programs =
         [
@@ -67,7 +68,7 @@ internal static class ConsulLog
             OfAuthor("Election timeout reached", LogEventKind.LeaderMissing),
             OfAuthor("No known Consul servers", LogEventKind.ServerMissing),
             OfAuthor("adding server", LogEventKind.ServerFound) with { Read = ReadServer },
-            OfAuthor("removing server", LogEventKind.ServerRemoved) with { Read = ReadServer, Condition = NamesServer },
+            new("removing server", LogEventKind.ServerRemoved) { Read = ReadRemoved, Condition = NamesServer },
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
             OfAuthor("cluster leadership acquired", LogEventKind.LeadershipAcquired),
             OfAuthor("cluster leadership lost", LogEventKind.LeadershipLost),
@@ -103,6 +104,13 @@ internal static class ConsulLog
     private static LogMessage ReadServer(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         after.IndexOf(BeforeServer) is >= 0 and var at
             ? message with { Address = LogAddress.At(after[(at + BeforeServer.Length)..]) } : message;
+
+    // The name stands before the address: server="n1 (Addr: tcp/10.0.0.1:8300) (DC: dc1)".
+    private static LogMessage ReadRemoved(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        var text = after[..after.IndexOf(BeforeServer)].TrimEnd();
+        return ReadServer(message, before, after) with { Subject = text[(text.LastIndexOfAny('"', ' ') + 1)..] };
+    }
 
     // Both sides write the line, and each names the other. A rejected join names a member of the cluster.
     private static LogMessage ReadRejected(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

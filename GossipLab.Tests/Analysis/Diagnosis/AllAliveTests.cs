@@ -39,5 +39,14 @@ public sealed class AllAliveTests
         static bool IsRejection(LikelyCause cause) => cause.Kind == FaultKind.Rejected;
     }
 
+    [Fact]
+    public void One_closed_stream_for_each_planned_restart_is_no_repeated_warning() =>
+        Assert.Equal(DiagnosisVerdict.Healthy, Of("consul-rolling-restart-with-closed-streams").Verdict);
+
+    [Fact]
+    public void An_incident_that_may_last_is_listed_before_those_that_are_over() =>
+        Assert.Equal(FaultKind.Rejected, Of("consul-wiped-client-is-not-registered").OngoingFirst
+            .First(one => one.Period.Status != IncidentStatus.Ongoing && one.Title.Contains("c1")).Kind);
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

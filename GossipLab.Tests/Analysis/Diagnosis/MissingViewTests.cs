@@ -72,6 +72,23 @@ public sealed class MissingViewTests
     }
 
     [Fact]
+    public void A_server_that_has_crashed_twice_is_still_a_witness_of_refusing_voters() =>
+        Assert.Contains("s2 and s3 are down", Of("consul-only-server-back-after-its-second-crash").State?.Headline);
+
+    [Fact]
+    public void A_silent_server_that_clients_remove_may_be_down_also_if_their_verdict_is_cut_off() =>
+        Assert.Contains("s3 has written nothing", Of("consul-tails-that-begin-after-a-verdict").State?.Headline);
+
+    [Fact]
+    public void The_verdict_of_a_member_that_has_ended_has_no_duration()
+    {
+        var incident = Of("consul-tails-with-the-verdicts-of-a-dead-client").Incidents
+            .Single(one => one.Title.StartsWith("c3 was listed as failed by c1."));
+
+        Assert.True(incident.Period.MayEndEarlier);
+    }
+
+    [Fact]
     public void A_simulation_withdraws_no_cause_for_accusations_that_late_logs_cannot_have() =>
         Assert.Contains(Of("consul-tails-long-after-blocked-udp").WithSimulation().Causes,
             cause => cause.Kind == FaultKind.BlockedUdp);

@@ -1,0 +1,47 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What a node of Redis or Valkey writes without a majority, and what short tails leave of it.</summary>
+public sealed class MinorityViewTests
+{
+    // Valkey 9.1.0 wrote "quorum reached" while its network card was down, 26 s after a real failure of that node.
+    [Fact]
+    public void The_verdict_of_an_isolated_node_is_no_second_freeze()
+    {
+        var diagnosis = Of("valkey-isolated-node-flags-a-healthy-one");
+
+        var freeze = diagnosis.Causes.Single(cause => cause.Title.StartsWith("r5 stood still"));
+        Assert.DoesNotContain("2 times", freeze.Title);
+        Assert.Contains("until 14:32:43", diagnosis.Describe(freeze));
+    }
+
+    [Fact]
+    public void Nodes_that_served_just_before_another_lost_the_majority_are_not_taken_for_down() =>
+        Assert.DoesNotMatch("1ab51227|may be down", Of("valkey-tails-of-an-isolated-accuser").State?.Headline);
+
+    [Fact]
+    public void A_silent_log_that_can_be_of_a_flagged_id_has_no_incident_that_is_over() =>
+        Assert.Equal(IncidentStatus.Unknown,
+            Of("valkey-tails-of-a-takeover").Incidents.Single(one => one.Title.StartsWith("r2")).Period.Status);
+
+    [Fact]
+    public void Tails_without_a_line_about_the_cluster_still_name_the_nodes_that_were_shut_down()
+    {
+        var summary = Of("redis-tails-of-a-shutdown-of-all").Summary;
+
+        Assert.StartsWith("r1, r2, r3, r4, r5 and r6 were shut down", summary);
+        Assert.DoesNotContain("cannot replicate", summary);
+    }
+
+    [Fact]
+    public void A_flagged_node_that_refuses_connections_is_named_once() =>
+        Assert.DoesNotMatch("56072eab.*56072eab", Of("valkey-tails-of-a-flagged-and-refusing-node").State?.Headline);
+
+    [Fact]
+    public void Primaries_that_refuse_connections_are_the_first_reason_for_a_lone_loss_of_the_majority() =>
+        Assert.Contains("can have taken the majority from r4", Of("redis-tails-of-the-last-primary").State?.Details);
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
