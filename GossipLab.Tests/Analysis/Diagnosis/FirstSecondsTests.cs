@@ -46,5 +46,14 @@ public sealed class FirstSecondsTests
     public void A_silent_node_whose_address_refuses_connections_is_named_once() =>
         Assert.DoesNotMatch("r2.*r2", Of("redis-two-primaries-silent-and-refusing").State?.Headline);
 
+    [Fact]
+    public void A_crash_loop_does_not_begin_with_the_partition_before_it()
+    {
+        var diagnosis = Of("consul-crash-loop-after-a-partition");
+
+        var loop = diagnosis.Causes.Single(cause => cause.Kind == FaultKind.CrashLoop);
+        Assert.Contains("at 14:48:14", diagnosis.Describe(loop));
+    }
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
