@@ -52,7 +52,7 @@ public sealed class FirstSecondsTests
         var diagnosis = Of("consul-crash-loop-after-a-partition");
 
         var loop = diagnosis.Causes.Single(cause => cause.Kind == FaultKind.CrashLoop);
-        Assert.Contains("at 14:48:14", diagnosis.Describe(loop));
+        Assert.StartsWith("noticed at 14:48:12", diagnosis.Describe(loop));
     }
 
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));

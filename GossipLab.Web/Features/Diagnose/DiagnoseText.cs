@@ -70,7 +70,7 @@ internal static class DiagnoseText
     public const string InSimulation = "Simulation";
     public const string Differs = "differs";
     public const string EffectNow = "Effect now:";
-    public const string Interruptions = "Earlier effects on clients";
+    public const string Interruptions = "Effect on clients";
     public const string UnknownWarnings = "Other warnings";
     public const string Replay = "Replay in the lab";
     public const string Tune = "Find settings";
