@@ -205,7 +205,7 @@ internal sealed class ClusterLogBuilder
             ReplicationDrops = side.Where(found => found.Kind == LogEventKind.ReplicationDropped).ToArray(),
             UnservedSlots = [.. side.Where(found => found.Kind == LogEventKind.SlotsUnserved)],
             Registrations =
-                [.. side.Where(found => found.Kind is LogEventKind.NameReserved or LogEventKind.Registered)],
+                [.. side.Where(found => found.Kind is LogEventKind.NameTaken or LogEventKind.Registered)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -220,7 +220,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
             || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved
-            || found.Kind is LogEventKind.NameReserved or LogEventKind.Registered;
+            || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered;
     }
 
     // An id alone does not tell the reader where to look.

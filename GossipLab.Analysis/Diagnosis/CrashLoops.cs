@@ -8,6 +8,7 @@ internal static class CrashLoops
     private const int ProbesToNotice = 10;
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxPauseOfTwo = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(6); // Kubernetes waits for up to 5 minutes.
 
     /// <summary>Returns the first member with such starts.</summary>
@@ -34,7 +35,10 @@ internal static class CrashLoops
             && found.At >= first.At - notice && found.At <= last.At
             && ReplicationPeers.CanBeAbout(facts, found, member));
         var emptied = Consequences.FindEmptied(facts, [member], first.At, last.At);
-        var isOver = !outages.Exists(outage => outage.IsOpen) && facts.End - last.At > (last.At - first.At) / 2;
+
+        // Two crashes with a long run between them have no rhythm that lets one expect a third.
+        var isOver = !outages.Exists(outage => outage.IsOpen) && (facts.End - last.At > (last.At - first.At) / 2
+            || (loop.Count == MinCrashes && last.At - first.At > MaxPauseOfTwo));
         var what = crashes.Count > MinCrashes ? "it crashes or is killed again and again"
             : "it crashed or was killed twice";
         return new Explanation(new LikelyCause(FaultKind.CrashLoop, [member])

@@ -12,6 +12,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     private const int Passes = 2;
     private const double MinShare = 0.1;
     private const double MinTotalShare = 0.3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MinTimeToRemove = TimeSpan.FromMinutes(2);
 
@@ -161,16 +162,18 @@ internal sealed class IncidentSearch(LogFacts facts)
         },
     };
 
+    // A process that ends takes its verdicts with it. Other processes show the return, but not how long those lasted.
+    private bool HasOutlivedListers(LogOutage outage) => facts.Log.Program.ReportsProbes
+        && outage.Listers.All(lister => facts.Log.Members[lister].Last < outage.End - MaxSilence
+            || facts.Next(lister, LogEventKind.Started, outage.To)?.At <= outage.End + Moment);
+
     private LikelyCause Describe(LogOutage[] outages)
     {
         var member = outages[0].Member;
         var isOpen = Array.Exists(outages, outage => outage.IsOpen);
         var what = outages[0].First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
         var pool = Array.TrueForAll(outages, outage => outage.First.IsSecondPool) ? " in the WAN pool" : "";
-
-        // If all who listed it have ended, other members show its return, and no line how long they listed it.
-        var hasLostListers = !isOpen && facts.Log.Program.ReportsProbes && outages[^1].Listers
-            .All(lister => facts.Log.Members[lister].Last < outages[^1].End - MaxSilence);
+        var hasLostListers = !isOpen && HasOutlivedListers(outages[^1]);
         var extent = outages switch
         {
             _ when Episodes.AreCountable(facts, outages) => $" {outages.Length} times",

@@ -348,7 +348,7 @@ public enum LogEventKind
     ReplicationDropped,
 
     /// <summary>The servers do not register the author, because its name belongs to another node ID.</summary>
-    NameReserved,
+    NameTaken,
 
     /// <summary>The servers have registered the author.</summary>
     Registered,

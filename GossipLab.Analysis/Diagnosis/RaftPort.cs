@@ -143,6 +143,13 @@ internal static class RaftPort
                 + "its return does not restore the majority: bring back the other servers.";
         }
 
+        foreach (var removal in FindRemovedVoters(facts).Take(MaxCited))
+        {
+            yield return $"{facts.NameOf(removal.Subject)} was removed at {LogTime.Write(removal.At)}, after its "
+                + "failure, and has returned while there was no leader. Only a leader can make it a voter again. So "
+                + "its return may not restore the majority: bring back the other servers.";
+        }
+
         if (causes.Exists(cause => cause.Kind is FaultKind.BlockedRaft or FaultKind.Partition))
         {
             yield break;
@@ -171,6 +178,24 @@ internal static class RaftPort
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
         LinesOf(facts, refusals));
+
+    // A server that was down during its removal does not know of it, and so does not report it.
+    private static IEnumerable<LogEvent> FindRemovedVoters(LogFacts facts)
+    {
+        if (LeaderVacancy.Find(facts) is not [.., { Election: null } vacancy])
+        {
+            return [];
+        }
+
+        return from server in RaftServers.Find(facts).Except(facts.Log.RaftExclusions.Select(found => found.Author))
+               let before = facts.About(server, TimeSpan.MinValue, vacancy.From).LastOrDefault(IsChange)
+               let last = facts.About(server).LastOrDefault(IsChange)
+               where before is { Kind: LogEventKind.Left, IsForced: true } && last.Kind == LogEventKind.Joined
+               select before;
+
+        static bool IsChange(LogEvent found) => found is { IsAnnouncement: true, IsSecondPool: false }
+            && !found.IsReconnect && found.Author != found.Subject;
+    }
 
     // A server that was removed hears of no leader, so another member has to miss one too.
     private static bool LacksLeaderSince(LogFacts facts, LogEvent found)

@@ -37,11 +37,13 @@ internal sealed class RepeatedWarnings
     public IEnumerable<RepeatedWarning> All => _byMessage.Values.Where(one => one.Count > 1);
 
     /// <summary>Describes the latest warning that still goes on at the end; null if there is none.</summary>
-    public static string? Describe(LogFacts facts)
+    /// <param name="facts">The log.</param>
+    /// <param name="explainedUntil">End of the last incident. A warning that ends before is its result.</param>
+    public static string? Describe(LogFacts facts, TimeSpan? explainedUntil = null)
     {
         var lasting = facts.Authors
             .SelectMany(author => facts.Log.Members[author].Warnings.Select(warning => (author, warning)))
-            .Where(one => IsLasting(facts, one.author, one.warning))
+            .Where(one => !(one.warning.Last <= explainedUntil) && IsLasting(facts, one.author, one.warning))
             .OrderByDescending(one => one.warning.Last).ThenBy(one => one.warning.Text, StringComparer.Ordinal);
         if (lasting.ToList() is not [var (member, latest), ..])
         {

@@ -10,12 +10,12 @@ internal static class ReservedNames
 
     /// <summary>Returns an incident for each such agent.</summary>
     public static IEnumerable<LikelyCause> Find(LogFacts facts) => facts.Log.Registrations
-        .GroupBy(found => found.Author).Where(own => own.Any(found => found.Kind == LogEventKind.NameReserved))
+        .GroupBy(found => found.Author).Where(own => own.Any(found => found.Kind == LogEventKind.NameTaken))
         .Take(MaxAgents).Select(own => Describe(facts, [.. own]));
 
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> own)
     {
-        var refusals = own.FindAll(found => found.Kind == LogEventKind.NameReserved);
+        var refusals = own.FindAll(found => found.Kind == LogEventKind.NameTaken);
         var name = facts.NameOf(own[0].Author);
         var last = refusals[^1].At;
         var accepted = own.FirstOf(found => found.Kind == LogEventKind.Registered && found.At > last);

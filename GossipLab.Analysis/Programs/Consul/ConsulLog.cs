@@ -51,6 +51,7 @@ internal static class ConsulLog
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
             OfAuthor("Attempting re-join to previously known node: ", LogEventKind.Rejoining)
                 with { Read = ReadFormer },
+            OfAuthor("agent: Endpoints down", LogEventKind.Exited),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAuthor("==> Error parsing ", LogEventKind.ConfigurationRejected),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
@@ -59,7 +60,7 @@ internal static class ConsulLog
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),
-            OfAuthor("Syncing node info failed", LogEventKind.NameReserved)
+            OfAuthor("Syncing node info failed", LogEventKind.NameTaken)
                 with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },
             OfAuthor("Synced node info", LogEventKind.Registered),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),

@@ -65,6 +65,20 @@ public sealed class LostServiceTests
     }
 
     [Fact]
+    public void A_server_that_was_removed_while_it_was_down_does_not_restore_the_majority() =>
+        Assert.Contains(Of("consul-removed-server-returns-without-a-leader").Notes,
+            note => note.StartsWith("s2 was removed at 14:58:50") && note.EndsWith("bring back the other servers."));
+
+    [Fact]
+    public void Two_crashes_minutes_apart_are_over_with_the_warnings_that_they_caused()
+    {
+        var diagnosis = Of("consul-back-after-two-outages");
+
+        Assert.All(diagnosis.Incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("no incident explains it"));
+    }
+
+    [Fact]
     public void A_freeze_that_lasts_has_no_second_incident_without_a_cause() =>
         Assert.Single(Of("consul-tails-of-a-freeze-with-a-removal").Incidents, one => one.Title.Contains("s2"));
 

@@ -89,6 +89,14 @@ public sealed class MissingViewTests
     }
 
     [Fact]
+    public void A_verdict_does_not_last_through_the_restart_of_its_only_witness() =>
+        Assert.DoesNotContain(Of("consul-only-witness-restarts").Incidents, one => one.Title.Contains("91.4 s"));
+
+    [Fact]
+    public void The_last_lines_of_a_shutdown_show_it_without_its_first() =>
+        Assert.Contains("s2 was shut down", Of("consul-tails-of-a-shutdown").Summary);
+
+    [Fact]
     public void A_simulation_withdraws_no_cause_for_accusations_that_late_logs_cannot_have() =>
         Assert.Contains(Of("consul-tails-long-after-blocked-udp").WithSimulation().Causes,
             cause => cause.Kind == FaultKind.BlockedUdp);
