@@ -62,7 +62,7 @@ internal static class Consistency
 
         var reason = LastEvidence.HasRefusingAddress(facts, state.Absent)
             ? "The nodes that refuse connections can be the reason: add their logs."
-            : "The members that are known to be missing do not explain that.";
+            : $"The members that are known to be missing do not explain that.{DescribeSuspect(facts, state, refusing)}";
         return $"{facts.NamesOf(refusing)} still refused commands{LastLines.AsOf(facts, refusing)}. {reason}";
     }
 
@@ -102,6 +102,22 @@ internal static class Consistency
     /// <summary>Returns whether a cause is the end of processes.</summary>
     public static bool IsEnd(LikelyCause cause) => cause.Kind
         is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown or FaultKind.MassRestart;
+
+    // Without a majority there is no verdict on a node that is cut off, only the suspicions of the others.
+    private static string DescribeSuspect(LogFacts facts, EndState state, List<int> refusing)
+    {
+        var suspicions = refusing.SelectMany(member => facts.By(member).Reverse()
+                .TakeWhile(found => found.Kind is not (LogEventKind.Available or LogEventKind.Started)))
+            .Where(found => found.Kind == LogEventKind.PossiblyFailing)
+            .Where(found => state.Absent.All(one => one.Member != found.Subject));
+        if (suspicions.GroupBy(found => found.Subject).MaxBy(same => same.Count()) is not { } suspect)
+        {
+            return "";
+        }
+
+        var accusers = facts.NamesOf([.. suspect.Select(found => found.Author).Distinct().Order()]);
+        return $" {accusers} also missed {facts.NameOf(suspect.Key)}: check the network between them.";
+    }
 
     // A member that shuts down without a leave will be declared failed, unless all others end too.
     private static bool IsUnplanned(LogFacts facts, AbsentMember absent) => absent.Kind switch

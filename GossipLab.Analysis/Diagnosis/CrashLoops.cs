@@ -35,10 +35,7 @@ internal static class CrashLoops
             && found.At >= first.At - notice && found.At <= last.At
             && ReplicationPeers.CanBeAbout(facts, found, member));
         var emptied = Consequences.FindEmptied(facts, [member], first.At, last.At);
-
-        // Two crashes with a long run between them have no rhythm that lets one expect a third.
-        var isOver = !outages.Exists(outage => outage.IsOpen) && (facts.End - last.At > (last.At - first.At) / 2
-            || (loop.Count == MinCrashes && last.At - first.At > MaxPauseOfTwo));
+        var isOver = !outages.Exists(outage => outage.IsOpen) && facts.End - last.At > (last.At - first.At) / 2;
         var what = crashes.Count > MinCrashes ? "it crashes or is killed again and again"
             : "it crashed or was killed twice";
         return new Explanation(new LikelyCause(FaultKind.CrashLoop, [member])
@@ -69,8 +66,9 @@ internal static class CrashLoops
     private static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
         facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any();
 
-    // A start together with several other members belongs to an incident of all of them.
+    // Two crashes with a long run between them are two incidents. A start together with several other members belongs
+    // to an incident of all of them.
     private static bool IsLoop(LogFacts facts, List<LogEvent> starts) => starts.Count > MinCrashes
-        || (starts.Count == MinCrashes && !starts.Exists(start =>
+        || (starts is [var first, var second] && second.At - first.At <= MaxPauseOfTwo && !starts.Exists(start =>
             facts.Restarts.Count(other => (other.At - start.At).Duration() <= Together) >= ManyMembers));
 }

@@ -15,7 +15,8 @@ internal static class EndGroups
     {
         // In a large cluster, it takes long until all are missed.
         var ends = Distinct(group);
-        if (ends.Count < 2 || (facts.Log.Program.ReportsProbes && ends.Count > MaxCompared))
+        var members = ends.DistinctBy(end => end.Member).Count();
+        if (ends.Count < 2 || (facts.Log.Program.ReportsProbes && members > MaxCompared))
         {
             return group;
         }
@@ -29,7 +30,7 @@ internal static class EndGroups
         }
 
         var turns = ends.TakeWhile((end, place) => end.Restart is not null
-            && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(ends[..(place + 1)])
+            && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(facts, ends[..(place + 1)])
             && !((end.Until - end.Start - (ends[0].Until - ends[0].Start))?.Duration() > MaxDifference)).ToList();
         return turns.Count >= ManyMembers ? turns : together;
     }
@@ -38,7 +39,7 @@ internal static class EndGroups
     public static bool AreInTurn(LogFacts facts, List<ProcessEnd> group)
     {
         var ends = Distinct(group);
-        return IsSequence(ends) && !AreTogether(facts, ends[0], ends[^1]);
+        return IsSequence(facts, ends) && !AreTogether(facts, ends[0], ends[^1]);
     }
 
     private static List<ProcessEnd> Distinct(List<ProcessEnd> ends) =>
@@ -69,6 +70,9 @@ internal static class EndGroups
 
     private static bool IsQuick(ProcessEnd end) => end.Restart?.At - end.From <= Moment;
 
-    private static bool IsSequence(List<ProcessEnd> ends) => ends.DistinctBy(end => end.Member).Count() == ends.Count
-        && ends.Zip(ends.Skip(1)).All(pair => pair.Second.Start > pair.First.Until);
+    // Without a majority, a process that has ended is missed only after the return of another.
+    private static bool IsSequence(LogFacts facts, List<ProcessEnd> ends) =>
+        ends.DistinctBy(end => end.Member).Count() == ends.Count
+        && ends.Zip(ends.Skip(1)).All(pair => pair.Second.Start > pair.First.Until
+            && !facts.Within(pair.First.Start, pair.Second.Start).Any(one => one.Kind == LogEventKind.LostMajority));
 }

@@ -20,8 +20,8 @@ internal static class Recoveries
     public static ClusterLog WithoutLateVerdicts(ClusterLog log)
     {
         var outages = LogOutage.Find(log).TakeLast(MaxOutages).ToList();
-        var late = outages.Where(outage => IsLate(outage) || IsOfIsolatedNode(log, outage, outages))
-            .Select(outage => outage.First).ToHashSet();
+        var late = outages.Where(IsLate).Select(outage => outage.First)
+            .Concat(outages.SelectMany(outage => FindVerdictsOfMinority(log, outage, outages))).ToHashSet();
         return late.Count == 0 ? log : log with { Events = log.Events.Select(Weaken).ToArray() };
 
         LogEvent Weaken(LogEvent found) =>
@@ -147,26 +147,31 @@ internal static class Recoveries
         && facts.About(outage.Member, outage.End, outage.End).Any(found => found.IsInferred);
 
     // A node that is cut off misses all others, and still counts the reports from an earlier failure of one of them.
-    private static bool IsOfIsolatedNode(ClusterLog log, LogOutage outage, List<LogOutage> outages)
+    // It passes that verdict on to its own side.
+    private static List<LogEvent> FindVerdictsOfMinority(ClusterLog log, LogOutage outage, List<LogOutage> outages)
     {
-        if (outage is not { Listers.Count: 1, First: { Kind: LogEventKind.DeclaredFailed } verdict })
+        if (outage.To - outage.From > Moment)
         {
-            return false;
+            return [];
         }
 
-        var before = EventIndex.Within(EventIndex.AsArray(log.Events), verdict.At - MaxHold, verdict.At).ToList();
-        var own = before.FindAll(found => found.Author == verdict.Author);
-        if (own.LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found))
-                is not { Kind: LogEventKind.LostMajority } loss
-            || !own.Exists(found => found.Kind == LogEventKind.Joined && found.Subject == outage.Member))
+        var lines = EventIndex.Within(EventIndex.AsArray(log.Events), outage.From - MaxHold, outage.To).ToList();
+        var verdicts = lines.FindAll(one => one.IsFailure && one.Subject == outage.Member && one.At >= outage.From);
+        if (verdicts.FindAll(found => found.Kind == LogEventKind.DeclaredFailed) is not [var verdict]
+            || StateOf(verdict.Author) is not { Kind: LogEventKind.LostMajority } loss
+            || !lines.Exists(found => found.Kind == LogEventKind.Joined && found.Subject == outage.Member))
         {
-            return false;
+            return [];
         }
 
-        return outages.Exists(other => other.Member == verdict.Author && other.Contains(verdict.At))
-            || before.Exists(found => found.Kind == LogEventKind.Available && found.Author != verdict.Author
-                && found.At > loss.At - Spreading && !before.Exists(later => later.Author == found.Author
-                    && later.At > found.At && MajorityLosses.IsRefusal(later)));
+        var areMissed = outage.Listers.All(lister => outages.Exists(other => other.Member == lister
+            && other.From <= verdict.At + RejoinDelay && (other.IsOpen || other.End >= verdict.At)));
+        var isServedElsewhere = outage.Listers.Count == 1 && lines.Select(found => found.Author).Distinct()
+            .Any(author => StateOf(author) is { Kind: LogEventKind.Available } ok && ok.At > loss.At - Spreading);
+        return areMissed || isServedElsewhere ? verdicts : [];
+
+        LogEvent? StateOf(int node) => lines.LastOf(found =>
+            found.Author == node && (found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found)));
     }
 
     // Its log has no id, and ends before the lasting failure of a node whose log is not known.

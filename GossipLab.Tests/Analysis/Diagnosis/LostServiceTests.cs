@@ -72,11 +72,15 @@ public sealed class LostServiceTests
     [Fact]
     public void Two_crashes_minutes_apart_are_over_with_the_warnings_that_they_caused()
     {
-        var diagnosis = Of("consul-back-after-two-outages");
+        var diagnosis = Of("consul-three-outages");
 
         Assert.All(diagnosis.Incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
         Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("no incident explains it"));
     }
+
+    [Fact]
+    public void Many_restarts_of_a_few_members_are_not_one_incident() =>
+        Assert.DoesNotContain(Of("consul-three-outages").Causes, one => one.Title.StartsWith("5 members restarted"));
 
     [Fact]
     public void A_freeze_that_lasts_has_no_second_incident_without_a_cause() =>

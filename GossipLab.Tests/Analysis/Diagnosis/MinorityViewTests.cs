@@ -17,6 +17,23 @@ public sealed class MinorityViewTests
         Assert.Contains("until 14:32:43", diagnosis.Describe(freeze));
     }
 
+    // Redis 8.8.0 did the same on a side of two nodes, 25 s after the return of that node.
+    [Fact]
+    public void A_verdict_that_only_the_smaller_side_shares_is_no_incident() =>
+        Assert.DoesNotContain(Of("redis-two-crashes-beside-a-cut").Incidents, one => one.Kind == FaultKind.Unknown);
+
+    [Fact]
+    public void Two_crashes_with_a_long_run_between_them_are_two_incidents() =>
+        Assert.Equal(2, Of("redis-two-crashes-beside-a-cut").Causes.Count(one => one.Title.StartsWith("r1 restarted")));
+
+    [Fact]
+    public void Crashes_that_were_noticed_late_are_not_told_as_one_after_the_other() =>
+        Assert.DoesNotContain(Of("redis-crashes-that-overlap").Causes, one => one.Title.Contains("after the other"));
+
+    [Fact]
+    public void A_node_that_is_suspected_while_nobody_has_a_majority_is_named_in_a_note() =>
+        Assert.Contains(Of("valkey-cut-off-beside-a-kill").Notes, note => note.Contains("also missed r2"));
+
     [Fact]
     public void Nodes_that_served_just_before_another_lost_the_majority_are_not_taken_for_down() =>
         Assert.DoesNotMatch("1ab51227|may be down", Of("valkey-tails-of-an-isolated-accuser").State?.Headline);

@@ -102,12 +102,9 @@ public sealed class MissingViewTests
             cause => cause.Kind == FaultKind.BlockedUdp);
 
     [Fact]
-    public void The_verdict_of_a_node_that_has_ended_does_not_keep_a_crash_loop_going()
-    {
-        var loop = Of("redis-crash-loop-with-an-ended-witness").Causes.Single(one => one.Kind == FaultKind.CrashLoop);
-
-        Assert.Equal(IncidentStatus.Unknown, loop.Period.Status);
-    }
+    public void The_verdict_of_a_node_that_has_ended_does_not_keep_a_restart_going() =>
+        Assert.DoesNotContain(Of("redis-crash-loop-with-an-ended-witness").Causes,
+            cause => cause.Title.StartsWith("r1") && cause.Period.Status == IncidentStatus.Ongoing);
 
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
