@@ -162,7 +162,8 @@ internal static class FrozenProcesses
     // Nobody probes a failed member. Without its log, it can have woken up or ended at any time before its return.
     private static TimeSpan FindShownEnd(LogFacts facts, LogOutage outage, TimeSpan end)
     {
-        if (facts.Log.Members[outage.Member].HasLog || outage.IsOpen || !outage.IsFailed)
+        var isCovered = facts.Log.Members[outage.Member].HasLog && !LogCoverage.BeginsLate(facts, outage);
+        if (isCovered || outage.IsOpen || !outage.IsFailed)
         {
             return end;
         }

@@ -86,7 +86,8 @@ internal static class LogCoverage
 
         // Only the log of a member shows that it stood still until its return.
         var isUnseen = incident is { Kind: FaultKind.FrozenProcess, Members: [var member], Period.Until: not null }
-            && !facts.Log.Members[member].HasLog && incident.Outages.Any(outage => outage.IsFailed);
+            && incident.Outages.Any(outage => outage.Member == member && outage.IsFailed
+                && (!facts.Log.Members[member].HasLog || BeginsLate(facts, outage)));
         var bounded = incident.Period with { MayEndEarlier = true };
         return hasGap || isUnseen ? incident with { Period = bounded } : incident;
     }

@@ -43,6 +43,10 @@ internal sealed class ProcessStarts
             {
                 stops[found.Subject] ??= found;
             }
+            else if (IsOfUnseenStart(found) && found.At - stops[found.Subject]?.At > StartDuration)
+            {
+                stops[found.Subject] = null;
+            }
             else if (found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
                 && !ReplicationPeers.IsDropped(log, found))
             {
@@ -108,6 +112,10 @@ internal sealed class ProcessStarts
             _crashes.Add(restart);
         }
     }
+
+    // A member can return from a leave, and end again, before its log begins.
+    private bool IsOfUnseenStart(LogEvent found) => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+        && _facts.Log.Members[found.Subject].First - found.At > MaxSkew;
 
     private bool IsResumed(LogEvent start) =>
         _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);

@@ -96,6 +96,15 @@ public sealed class MissingViewTests
     public void The_last_lines_of_a_shutdown_show_it_without_its_first() =>
         Assert.Contains("s2 was shut down", Of("consul-tails-of-a-shutdown").Summary);
 
+    // The freeze lasted 25 s. The log begins with the start of the next process.
+    [Fact]
+    public void A_log_that_begins_with_the_return_does_not_show_how_long_a_freeze_lasted() =>
+        Assert.Matches(@"s3 was frozen for at least (1?\d|2[0-5]) seconds", Of("consul-tails-after-a-hang").Summary);
+
+    [Fact]
+    public void A_leave_from_which_a_member_has_returned_does_not_explain_its_next_end() =>
+        Assert.DoesNotContain("c3 was shut down", Of("consul-tails-of-a-kill-after-a-leave").Summary);
+
     [Fact]
     public void A_simulation_withdraws_no_cause_for_accusations_that_late_logs_cannot_have() =>
         Assert.Contains(Of("consul-tails-long-after-blocked-udp").WithSimulation().Causes,
