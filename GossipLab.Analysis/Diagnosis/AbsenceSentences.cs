@@ -60,8 +60,8 @@ internal static class AbsenceSentences
         var what = same.TrueForAll(one => one.Kind == Absence.Down) ? "down" : facts.Log.Program.FailedWord;
         var logs = witnesses.Length == 1 ? "log" : "logs";
         var text = $"the logs do not tell the state of {names}: {who} {what} as of "
-            + $"{LogTime.Write(same[0].AsOf.GetValueOrDefault())}, the end of the {logs} of {facts.NamesOf(witnesses)}";
-        return same[0].RanUntil is { } last ? $"{text}, but ran at {LogTime.Write(last)}" : text;
+            + $"{facts.TimeOf(same[0].AsOf.GetValueOrDefault())}, the end of the {logs} of {facts.NamesOf(witnesses)}";
+        return same[0].RanUntil is { } last ? $"{text}, but ran at {facts.TimeOf(last)}" : text;
     }
 
     private static string ByWhom(LogFacts facts, AbsentMember absent)
@@ -93,7 +93,7 @@ internal static class AbsenceSentences
 
         if (same[0].Kind == Absence.Silent)
         {
-            var last = same.Select(absent => absent.Since).MaxBy(since => since.At);
+            var last = same.Select(absent => absent.Since).MaxBy(since => since.At).Write(facts.Log.Times);
             return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down";
         }
 
@@ -148,15 +148,15 @@ internal static class AbsenceSentences
     {
         if (absent.Kind == Absence.Removed)
         {
-            return $"by {LogTime.Write(absent.Since.At)}";
+            return $"by {facts.TimeOf(absent.Since.At)}";
         }
 
         if (absent.Kind is Absence.Replaced or Absence.NotRejoined or Absence.LeftEarlier
             || Onsets.FindEarlierMiss(facts, absent.Member, absent.Since.At) is not { } missed)
         {
-            return $"{absent.Since}";
+            return absent.Since.Write(facts.Log.Times);
         }
 
-        return $"{absent.Since}; missed already at {LogTime.Write(missed)}, and not back since";
+        return $"{absent.Since.Write(facts.Log.Times)}; missed already at {facts.TimeOf(missed)}, and not back since";
     }
 }

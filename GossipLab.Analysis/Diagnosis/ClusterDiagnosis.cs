@@ -155,15 +155,16 @@ public sealed record ClusterDiagnosis
     public string Describe(LikelyCause incident)
     {
         ArgumentNullException.ThrowIfNull(incident);
+        var period = incident.Period.Describe(Log.Times);
         if (incident.Period.Status != IncidentStatus.Ongoing || State is not { } state)
         {
-            return $"{incident.Period}";
+            return period;
         }
 
         var lasting = incident.Affected.Where(member => state.AsOf(member) is null).ToList();
         var whom = lasting.Count == incident.Members.Count
             ? "" : $" for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
-        return $"{incident.Period}{whom} as of the last line at {LogTime.Write(state.At)}";
+        return $"{period}{whom} as of the last line at {Log.Times.Write(state.At)}";
     }
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>

@@ -76,6 +76,9 @@ public sealed record ClusterLog
     /// <summary>Whether all lines are about trouble, so that the others seem to have been left out.</summary>
     internal bool IsFiltered { get; init; }
 
+    /// <summary>How an answer writes its times: with their dates if the logs cover more than one day.</summary>
+    public TimeFormat Times { get; init; }
+
     /// <summary>Texts of lines. Events refer to them by index.</summary>
     public IReadOnlyList<string> Texts { get; init; } = [];
 

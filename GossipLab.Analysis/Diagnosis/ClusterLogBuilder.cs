@@ -180,7 +180,7 @@ internal sealed class ClusterLogBuilder
         };
         log = OwnLines.WithExitsAsStops(log);
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
-        log = LoadFailures.WithoutTheirStarts(log);
+        log = LoadFailures.WithoutTheirStarts(log with { Times = TimeFormat.For(log.Members) });
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }

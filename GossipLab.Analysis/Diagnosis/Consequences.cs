@@ -37,7 +37,7 @@ internal static class Consequences
                 var what = ok is { } end ? $"refused commands for {LogFacts.Seconds(end.At - down.At)}"
                     : "began to refuse commands. No known line shows that it served again";
                 yield return facts.Cite(
-                    $"At {LogTime.Write(down.At)}, {facts.NameOf(down.Author)} {what}.", found => found == down);
+                    $"At {facts.TimeOf(down.At)}, {facts.NameOf(down.Author)} {what}.", found => found == down);
             }
         }
 
@@ -72,9 +72,9 @@ internal static class Consequences
     // The verdict comes a timeout after the failure, and much later if there was no majority.
     private static string DescribeFailover(LogFacts facts, LogEvent won, TimeSpan flagged)
     {
-        var text = $"Failover: the replica {facts.NameOf(won.Author)} took over at {LogTime.Write(won.At)}, "
+        var text = $"Failover: the replica {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)}, "
             + $"{LogFacts.Seconds(won.At - flagged)} after its primary was flagged";
-        var first = facts.By(won.Author, TimeSpan.MinValue, flagged).Reverse()
+        var first = facts.By(won.Author, TimeSpan.MinValue, flagged).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
             .LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
         if (first is not { } loss)
@@ -94,7 +94,7 @@ internal static class Consequences
         if (FindLossByReplica(facts, restart) is { } loss && restart.At - loss.At > Soon / 2)
         {
             yield return facts.Cite($"Its replica {facts.NameOf(loss.Author)} had lost {name} at "
-                + $"{LogTime.Write(loss.At)}, {LogFacts.Seconds(restart.At - loss.At)} before the start, and did not "
+                + $"{facts.TimeOf(loss.At)}, {LogFacts.Seconds(restart.At - loss.At)} before the start, and did not "
                 + "take over meanwhile.", found => found == loss);
         }
 

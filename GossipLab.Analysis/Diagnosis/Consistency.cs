@@ -84,8 +84,8 @@ internal static class Consistency
             return $"Nobody has been declared failed, but {facts.NamesOf(missing)} may not run. {Advice}";
         }
 
-        int[] replicas = [.. facts.Authors.Where(member => ReplicaCauses.FindLastingLoss(facts, member) is not null)];
-        if (replicas.Length > 0 || LastEvidence.HasRefusingAddress(facts, state.Absent))
+        var hasLostPrimary = facts.Authors.Any(member => ReplicaCauses.FindLastingLoss(facts, member) is not null);
+        if (hasLostPrimary || LastEvidence.HasRefusingAddress(facts, state.Absent))
         {
             return $"Nobody has been declared failed, but the logs end with a replica without its primary. {Advice}";
         }
@@ -106,7 +106,7 @@ internal static class Consistency
     // Without a majority there is no verdict on a node that is cut off, only the suspicions of the others.
     private static string DescribeSuspect(LogFacts facts, EndState state, List<int> refusing)
     {
-        var suspicions = refusing.SelectMany(member => facts.By(member).Reverse()
+        var suspicions = refusing.SelectMany(member => facts.By(member).LatestFirst()
                 .TakeWhile(found => found.Kind is not (LogEventKind.Available or LogEventKind.Started)))
             .Where(found => found.Kind == LogEventKind.PossiblyFailing)
             .Where(found => state.Absent.All(one => one.Member != found.Subject));

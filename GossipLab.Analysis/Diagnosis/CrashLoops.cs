@@ -7,7 +7,6 @@ internal static class CrashLoops
     private const int ManyMembers = 3;
     private const int ProbesToNotice = 10;
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxPauseOfTwo = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(6); // Kubernetes waits for up to 5 minutes.
 
@@ -25,11 +24,12 @@ internal static class CrashLoops
 
         var member = first.Author;
         var crashes = loop.Where(IsShown).ToHashSet();
-        var earlier = IsShown(first) ? "" : $" It also started at {LogTime.Write(first.At)}, early in its log.";
+        var earlier = IsShown(first) ? "" : $" It also started at {facts.TimeOf(first.At)}, early in its log.";
         var notice = ProbesToNotice * facts.ProbeInterval;
         var outages = facts.Outages.Where(outage => outage.Member == member
             && outage.End >= first.At - notice && outage.From <= last.At + notice
-            && !StoppedProcesses.IsUnrelated(facts, outage, first) && !RanDuring(facts, outage, first)).ToList();
+            && !StoppedProcesses.IsUnrelated(facts, outage, first)
+            && !StoppedProcesses.RanDuring(facts, outage, first)).ToList();
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
         var isTooFast = outages.Count == 0 && facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
             && found.At >= first.At - notice && found.At <= last.At
@@ -61,10 +61,6 @@ internal static class CrashLoops
 
         bool IsShown(LogEvent start) => !facts.Starts.MayHideShutdown(start);
     }
-
-    // A member that writes on while it is missed was cut off before its first crash.
-    private static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
-        facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any();
 
     // Two crashes with a long run between them are two incidents. A start together with several other members belongs
     // to an incident of all of them.

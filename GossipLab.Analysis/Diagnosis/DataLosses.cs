@@ -15,7 +15,7 @@ internal static class DataLosses
     public static IEnumerable<string> Describe(LogFacts facts)
     {
         var loads = Find(facts).ToList();
-        string[] losses = [.. loads.Select(load => $"{facts.NameOf(load.Author)} at {LogTime.Write(load.At)}")];
+        string[] losses = [.. loads.Select(load => $"{facts.NameOf(load.Author)} at {facts.TimeOf(load.At)}")];
         if (losses.Length > 0)
         {
             yield return $"Data is lost, unless the shard was empty before: {LogFacts.List(losses)} dropped all keys "
@@ -29,7 +29,7 @@ internal static class DataLosses
         if (unsure.Count > 0)
         {
             var names = facts.NamesOf(unsure.ConvertAll(load => load.Author));
-            var when = LogTime.Write(unsure.Min(load => load.At), unsure.Max(load => load.At));
+            var when = facts.Between(unsure.Min(load => load.At), unsure.Max(load => load.At));
             yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard. "
                 + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
         }
@@ -82,7 +82,7 @@ internal static class DataLosses
     // A forced failover also promotes a replica that has just started without data.
     private static bool HasBeenElected(LogFacts facts, LogEvent served)
     {
-        var run = facts.By(served.Author, TimeSpan.MinValue, served.At).Reverse()
+        var run = facts.By(served.Author, TimeSpan.MinValue, served.At).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Reset)).ToList();
         var hasStart = facts.By(served.Author, TimeSpan.MinValue, served.At).Count() > run.Count;
         return run.Exists(found => found.Kind == LogEventKind.Promoted)

@@ -35,8 +35,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
                     .Where(outage => !StaleVerdicts.IsOfCutOffSide(causes, outage)
                         || explained.GetValueOrDefault(outage)?.Period is { Until: null })
-                    .OrderBy(outage => !Onsets.HasCredibleWitness(facts, outage))
-                    .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted))
+                    .Select(outage => (Outage: outage,
+                        Absence: AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted)))
+                    .Where(one => one.Absence is not null)
+                    .OrderBy(one => !Onsets.HasCredibleWitness(facts, one.Outage)).Select(one => one.Absence)
                     .Append(FindLeave(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
                 .OfType<AbsentMember>().Select(one => LastLines.Check(facts, one)),
         ];
@@ -79,7 +81,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. facts.Authors.Except(away.Select(one => one.Member)).Except(LastEvidence.FindEnded(facts, absent))
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
-        var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
+        var text = $"At the end of the logs, {facts.TimeOf(facts.End)}, {string.Join("; ", sentences)}.";
         var state = new EndState(facts.End, absent, text) { Headline = text };
         text = string.Join(' ', LastEvidence.DescribeUnnamedDetails(facts, absent).Prepend(text));
         if (absent.Count > 0 && HaveAllReturned(facts) && !AreAllAccountedFor(facts, absent))
@@ -307,7 +309,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             var last = silent.Max(member => facts.Log.Members[member].Last.GetValueOrDefault());
             var names = facts.NamesOf(silent);
-            yield return $"{names} wrote nothing after {LogTime.Write(last)}, and may have ended since.";
+            yield return $"{names} wrote nothing after {facts.TimeOf(last)}, and may have ended since.";
         }
     }
 
@@ -323,7 +325,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
     private static AbsentMember? FindLeave(LogFacts facts, int member)
     {
-        var leaves = !facts.HasLeft(member) ? [] : facts.About(member).Reverse()
+        var leaves = !facts.HasLeft(member) ? [] : facts.About(member).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined) || found.IsSecondPool)
             .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
@@ -335,7 +337,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         };
         if (leaves is [.., var first])
         {
-            return new AbsentMember(member, kind, Onsets.OfShutdown(facts, first));
+            // A member can outlive its removal, and be shut down later.
+            var ownLine = kind == Absence.Left && first.IsForced ? leaves.LastOf(one => one.Author == member) : null;
+            return new AbsentMember(member, kind, Onsets.OfShutdown(facts, ownLine ?? first));
         }
 
         // Others can list it as alive again while it shuts down.

@@ -114,8 +114,8 @@ internal sealed class FailedJoins
             Advice = string.Join(' ', kinds.Select(Advice)),
             For =
             [
-                facts.Cite($"The attempts fail from {LogTime.Write(named.Min(one => one.First.At))} to "
-                    + $"{LogTime.Write(named.Max(one => one.Last.At))}, and no known line reports a later success.",
+                facts.Cite($"The attempts fail from {facts.TimeOf(named.Min(one => one.First.At))} to "
+                    + $"{facts.TimeOf(named.Max(one => one.Last.At))}, and no known line reports a later success.",
                     IsNamed),
             ],
             Against = FindCounterEvidence(),
@@ -166,7 +166,7 @@ internal sealed class FailedJoins
             For =
             [
                 facts.Cite(
-                    $"It was reached before. From {LogTime.Write(refused.First.At)} on, connections are refused.",
+                    $"It was reached before. From {facts.TimeOf(refused.First.At)} on, connections are refused.",
                     found => found.Subject == contact && found.Kind == LogEventKind.ConnectionRefused),
             ],
             Against = [new LogEvidence("A firewall that rejects connections causes the same lines.", [])],

@@ -127,12 +127,12 @@ internal static class FrozenProcesses
         var evidence = new List<LogEvidence>
         {
             facts.Cite($"{LogFacts.Count(accusers, "member")} got no answer from {name} "
-                + $"{LogTime.Write(outage.From, end)}.",
+                + $"{facts.Between(outage.From, end)}.",
                 found => found.Subject == member && outage.Contains(found.At) && found.Kind == LogEventKind.Suspicion),
         };
         if (!LogCoverage.BeginsLate(facts, outage) && SilenceAround(facts.Log.Members[member], outage) is { } silence)
         {
-            evidence.Insert(0, facts.Cite($"{name} wrote nothing to its log until {LogTime.Write(silence.To)}, and "
+            evidence.Insert(0, facts.Cite($"{name} wrote nothing to its log until {facts.TimeOf(silence.To)}, and "
                 + "then continued without a restart.", found => found.Author == member && found.At >= silence.To));
         }
 
@@ -183,7 +183,7 @@ internal static class FrozenProcesses
         }
         else if (LogCoverage.BeginsLate(facts, outage))
         {
-            var first = LogTime.Write(member.First.GetValueOrDefault());
+            var first = facts.TimeOf(member.First.GetValueOrDefault());
             yield return new LogEvidence($"The log of {member.Name} begins only at {first}, so it cannot show whether "
                 + $"a restart ended that. Read the earlier part. {slow}", []);
         }

@@ -169,7 +169,7 @@ internal static class HeldFlags
             if (FindLastClear(facts, outage) is { } last && last.At - outage.End > Moment)
             {
                 yield return facts.Cite($"Each node clears a flag by itself. {facts.NameOf(last.Author)} kept that of "
-                    + $"{facts.NameOf(outage.Member)} until {LogTime.Write(last.At)}.", found => found == last);
+                    + $"{facts.NameOf(outage.Member)} until {facts.TimeOf(last.At)}.", found => found == last);
             }
         }
     }

@@ -187,8 +187,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         var byWhom = DividedViews.ByWhom(facts, outages);
         var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. The logs do not tell why.";
         var advice = OpenQuestions.NextStep(facts, [member]);
-        var first = LogTime.Write(facts.Log.Members[member].First.GetValueOrDefault());
-        if (LogCoverage.BeginsLate(facts, outages[0]) && first != LogTime.Write(outages[0].From))
+        var first = facts.TimeOf(facts.Log.Members[member].First.GetValueOrDefault());
+        if (LogCoverage.BeginsLate(facts, outages[0]) && first != facts.TimeOf(outages[0].From))
         {
             title += $" Its own log begins only at {first}.";
             if (LoneVerdicts.FindLoneAccuser(facts, member) is null)
@@ -200,15 +200,15 @@ internal sealed class IncidentSearch(LogFacts facts)
         if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)
         {
             title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {facts.NameOf(loss.Author)}, which "
-                + $"reported that first, had lost the majority at {LogTime.Write(loss.At)}. When a cut of the network "
+                + $"reported that first, had lost the majority at {facts.TimeOf(loss.At)}. When a cut of the network "
                 + "ends, nodes can flag healthy ones because of old suspicions. The logs do not tell which nodes were "
                 + "cut off.";
-            advice = $"Check the network between the primaries at {LogTime.Write(loss.At)}, and just before.";
+            advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
         }
 
         if (Removals.FindForced(facts, outages[^1]) is { } removal)
         {
-            title += $" {Removals.Describe(removal)}";
+            title += $" {Removals.Describe(facts, removal)}";
         }
 
         var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End)
@@ -217,7 +217,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         };
         if (!isOpen && outages[^1].IsEndUnreported)
         {
-            title += $" It ran at {LogTime.Write(outages[^1].End)}, but no known line of {facts.NamesOf(listers)} "
+            title += $" It ran at {facts.TimeOf(outages[^1].End)}, but no known line of {facts.NamesOf(listers)} "
                 + "takes the verdict back.";
             period = period with { Until = null, LastSeen = outages[^1].To };
         }

@@ -52,7 +52,7 @@ internal static class InterruptionSearch
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
         var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).Select(WithoutEndedAuthor).ToList();
-        var vacancies = LeaderVacancy.Find(facts);
+        var vacancies = facts.Vacancies;
         var apart = missing.Where(gap => !vacancies.Exists(vacancy => Covers(vacancy, gap)));
         var gaps = Longest(Group(apart, IsSameGap));
         var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
@@ -153,7 +153,7 @@ internal static class InterruptionSearch
             {
                 IsOngoing = false,
                 Basis = TimeBasis.Exact,
-                Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {LogTime.Write(all.From)}"
+                Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {facts.TimeOf(all.From)}"
                     + $"{later}, and no known line ends that. It lasts while the process runs.",
             };
         }
@@ -355,7 +355,8 @@ internal static class InterruptionSearch
         if (lasting.Count > 0 && lasting.Count < same.Count)
         {
             var ended = same.FindAll(report => !report.IsOngoing);
-            text += $" {facts.NamesOf(Summarize(ended).Members)} also could not serve commands {DescribeTime(ended)}; "
+            var names = facts.NamesOf(Summarize(ended).Members);
+            text += $" {names} also could not serve commands {DescribeTime(facts, ended)}; "
                 + "only those refusals have ended.";
         }
 
@@ -375,11 +376,11 @@ internal static class InterruptionSearch
         var process = all.Members.Count == 1 ? "its process has" : "their processes have";
         var limit = all.Members.All(member => silent.Exists(one => one.Member == member))
             ? $" unless {process} ended" : LastLines.AsOf(facts, all.Members);
-        var since = LogTime.Write(all.From);
+        var since = facts.TimeOf(all.From);
         if (latest - all.From > Moment)
         {
             return $"{whole}{facts.NamesOf(all.Members)} have refused commands, still going on{limit}. The first "
-                + $"began at {since}, the last at {LogTime.Write(latest)}.";
+                + $"began at {since}, the last at {facts.TimeOf(latest)}.";
         }
 
         var text = $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on{limit}.";
@@ -401,7 +402,7 @@ internal static class InterruptionSearch
         var before = IsCertain(same) && !mayBeHealthy ? DescribeTimeBefore(facts, same.First(IsForAll).First) : "";
 
         // A node can also freeze while it refuses commands, and without a majority no line shows that.
-        return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(same)}{before}.";
+        return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(facts, same)}{before}.";
     }
 
     // The nodes refuse commands only from the verdict on, but the slots of a primary are down from its end on.
@@ -419,13 +420,13 @@ internal static class InterruptionSearch
     }
 
     // One duration stands for several nodes only if they began together and ended together.
-    private static string DescribeTime(List<Report> ended)
+    private static string DescribeTime(LogFacts facts, List<Report> ended)
     {
         var from = ended.Min(report => report.First.At);
         var until = EndOf(ended);
         var length = LogFacts.Seconds(until - from);
-        var when = LogTime.Write(until) == LogTime.Write(from)
-            ? $"at {LogTime.Write(from)}" : $"from {LogTime.Write(from)} to {LogTime.Write(until)}";
+        var when = facts.TimeOf(until) == facts.TimeOf(from)
+            ? $"at {facts.TimeOf(from)}" : $"from {facts.TimeOf(from)} to {facts.TimeOf(until)}";
         var isShared = ended.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);
         return isShared ? $"for {length}, {when}" : $"for some or all of the {length} {when}";
     }
@@ -443,17 +444,17 @@ internal static class InterruptionSearch
     private static string DescribeGap(LogFacts facts, List<Report> same, EndState state)
     {
         var all = Summarize(same);
-        var first = LogTime.Write(all.From);
-        var last = LogTime.Write(same.Max(report => report.Last));
+        var first = facts.TimeOf(all.From);
+        var last = facts.TimeOf(same.Max(report => report.Last));
         var when = last == first ? $"at {first}" : $"at times between {first} and {last}";
         var start = $"{facts.NamesOf(all.Members)} found no leader {when}";
         var end = all switch
         {
-            { Until: { } until } => $", then learned of a new one by {LogTime.Write(until)}.",
+            { Until: { } until } => $", then learned of a new one by {facts.TimeOf(until)}.",
             { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } news => $". {facts.NameOf(news.Author)} knew a new one at "
-                + $"{LogTime.Write(news.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
+                + $"{facts.TimeOf(news.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
             _ => ". No known line tells when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)
@@ -469,12 +470,12 @@ internal static class InterruptionSearch
     {
         var all = Summarize(same);
         var first = same[^1].First.At - all.From > SameStart ? ", the first" : "";
-        var start = $"{facts.NamesOf(all.Members)} knew no server{first} at {LogTime.Write(all.From)}";
+        var start = $"{facts.NamesOf(all.Members)} knew no server{first} at {facts.TimeOf(all.From)}";
         return all switch
         {
-            { Until: { } until } when LogTime.Write(until) == LogTime.Write(all.From) =>
+            { Until: { } until } when facts.TimeOf(until) == facts.TimeOf(all.From) =>
                 $"{start}, and found one in the same second. Requests that need a server failed there meanwhile.",
-            { Until: { } until } => $"{start}, and found one at {LogTime.Write(until)}. Requests that need a server "
+            { Until: { } until } => $"{start}, and found one at {facts.TimeOf(until)}. Requests that need a server "
                 + "failed there meanwhile.",
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}. Requests that need a server fail there, such as writes and "

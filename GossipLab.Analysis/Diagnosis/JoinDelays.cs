@@ -42,9 +42,9 @@ internal static class JoinDelays
     {
         var contacts = delay.Attempts.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal);
         var end = delay.MetAt is { } at
-            ? $"It met another member at {LogTime.Write(at)}." : "No known line reports a later success.";
+            ? $"It met another member at {facts.TimeOf(at)}." : "No known line reports a later success.";
         return $"{facts.AuthorOf(delay.Last)} could not join {LogFacts.List([.. contacts])}. The last error, at "
-            + $"{LogTime.Write(delay.Last.At)}: {FailedJoins.Reason(delay.Last.Kind)}. {end}";
+            + $"{facts.TimeOf(delay.Last.At)}: {FailedJoins.Reason(delay.Last.Kind)}. {end}";
     }
 
     private static List<Delay> Find(LogFacts facts) =>

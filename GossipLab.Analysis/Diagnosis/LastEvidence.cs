@@ -96,7 +96,7 @@ internal static class LastEvidence
     /// <summary>Says why a suspicion that may last rules out health; null if there is none.</summary>
     public static string? DescribeSuspicion(LogFacts facts) => FindSuspicions(facts, [])
         .Select(found => $"{facts.NameOf(found.Author)} missed {facts.NameOf(found.Subject)} at "
-            + $"{LogTime.Write(found.At)}, and no majority has agreed. If both run, check the network between the two.")
+            + $"{facts.TimeOf(found.At)}, and no majority has agreed. If both run, check the network between the two.")
         .FirstOrDefault();
 
     /// <summary>Returns the reservations for verdicts that a fault of their authors can explain.</summary>
@@ -180,8 +180,8 @@ internal static class LastEvidence
     private static string DescribeAddresses(LogFacts facts, List<Refusal> same)
     {
         var addresses = LogFacts.List(same.ConvertAll(refusal => refusal.Address));
-        return Lasts(facts, same[0]) ? $"connections to {addresses} are refused ({SinceOf(same)})"
-            : $"connections to {addresses} were refused {DescribeLastAttempt(same)}";
+        return Lasts(facts, same[0]) ? $"connections to {addresses} are refused ({SinceOf(facts, same)})"
+            : $"connections to {addresses} were refused {DescribeLastAttempt(facts, same)}";
     }
 
     private static string DescribePrimaries(LogFacts facts, List<Refusal> same, List<AbsentMember> absent)
@@ -192,16 +192,17 @@ internal static class LastEvidence
         {
             (true, 1) => "seems to be down: it refuses connections",
             (true, _) => "seem to be down: each refuses connections",
-            (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(same)}",
-            _ => $"may be down: each refused connections {DescribeLastAttempt(same)}",
+            (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(facts, same)}",
+            _ => $"may be down: each refused connections {DescribeLastAttempt(facts, same)}",
         };
-        return $"{LogFacts.List(names)} {what} ({SinceOf(same)})";
+        return $"{LogFacts.List(names)} {what} ({SinceOf(facts, same)})";
     }
 
-    private static StatedTime SinceOf(List<Refusal> same) => new(same.Max(one => one.First.At), TimeBasis.Latest);
+    private static string SinceOf(LogFacts facts, List<Refusal> same) =>
+        new StatedTime(same.Max(one => one.First.At), TimeBasis.Latest).Write(facts.Log.Times);
 
-    private static string DescribeLastAttempt(List<Refusal> same) =>
-        $"up to the last attempt {LogTime.Write(same.Min(one => one.Last), same.Max(one => one.Last))}";
+    private static string DescribeLastAttempt(LogFacts facts, List<Refusal> same) =>
+        $"up to the last attempt {facts.Between(same.Min(one => one.Last), same.Max(one => one.Last))}";
 
     // A suspicion is old if its author has lost the majority with it, and has regained that since.
     private static string? DescribeSuspicions(LogFacts facts, List<AbsentMember> absent, bool isOld)
@@ -217,7 +218,7 @@ internal static class LastEvidence
         var names = facts.NamesOf(suspicions.ConvertAll(found => found.Subject));
         var same = AbsenceSentences.DescribeSame(facts, absent.Where(one =>
             suspicions.Exists(found => AbsenceSentences.CanBeSame(facts, one, found.Subject))));
-        var at = LogTime.Write(suspicions.Min(found => found.At), suspicions.Max(found => found.At));
+        var at = facts.Between(suspicions.Min(found => found.At), suspicions.Max(found => found.At));
         var was = suspicions.Count == 1 ? "was" : "were";
         return $"{names}{same} {was} called \"possibly failing\" {at}, which can last or end without a line";
 

@@ -22,7 +22,7 @@ internal static class LastLines
 
         var times = members.Select(member => LastOf(facts, member)).ToList();
         var lines = members.Count == 1 ? "its last line" : "their last lines";
-        return $" as of {lines} {LogTime.Write(times.Min(), times.Max())}";
+        return $" as of {lines} {facts.Between(times.Min(), times.Max())}";
     }
 
     /// <summary>Says that members refuse commands, in the past tense if a log ends before the others.</summary>
@@ -102,12 +102,12 @@ internal static class LastLines
         var name = facts.NameOf(member);
         if (FindLateJoin(facts, member) is { } join)
         {
-            return $"{facts.NameOf(join.Author)} listed {name} as alive at {LogTime.Write(join.At)}, after the end of "
+            return $"{facts.NameOf(join.Author)} listed {name} as alive at {facts.TimeOf(join.At)}, after the end of "
                 + "its log, which may have been copied before the others.";
         }
 
         return facts.Log.Members[member].Last is { } last
-            ? $"{name} ran after that, and wrote its last line at {LogTime.Write(last)}."
+            ? $"{name} ran after that, and wrote its last line at {facts.TimeOf(last)}."
             : $"No log covers all the time since the leave of {name}.";
     }
 

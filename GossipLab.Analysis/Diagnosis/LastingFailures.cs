@@ -63,10 +63,10 @@ internal static class LastingFailures
         var member = outage.Member;
         var name = facts.NameOf(member);
         var what = outage.First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
-        var silence = facts.Log.Members[member].Last is { } last ? $" Its log ends at {LogTime.Write(last)}." : "";
+        var silence = facts.Log.Members[member].Last is { } last ? $" Its log ends at {facts.TimeOf(last)}." : "";
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var rest = FindFutileStart(facts, outage) is { } start
-            ? $", and no known line ends that, although it was started again at {LogTime.Write(start.At)}."
+            ? $", and no known line ends that, although it was started again at {facts.TimeOf(start.At)}."
             : $", and has not come back.{silence} The logs do not tell whether it still runs.";
         return new LikelyCause(FaultKind.Unknown, [member])
         {

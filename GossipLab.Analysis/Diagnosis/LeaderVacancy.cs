@@ -80,20 +80,20 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             LogEventKind.Stopped => "was shut down at",
             _ => "had ended by",
         };
-        var freeze = IsSilenceVacant ? $"stood still from {LogTime.Write(From)} at the latest, then " : "";
-        var end = $"{facts.NameOf(Leader)}, the leader, {freeze}{what} {LogTime.Write(End.At)}";
+        var freeze = IsSilenceVacant ? $"stood still from {facts.TimeOf(From)} at the latest, then " : "";
+        var end = $"{facts.NameOf(Leader)}, the leader, {freeze}{what} {facts.TimeOf(End.At)}";
         if (Election is not { } election)
         {
             var limit = HasLogsOfAllServers(facts, End.At)
                 ? "They include all servers, so unless one was elected after its log was copied"
                 : "Unless a server whose log is missing was elected";
             var restart = facts.Next(Leader, LogEventKind.Started, End.At + Moment);
-            var back = restart is { } start ? $", was started again at {LogTime.Write(start.At)}" : "";
+            var back = restart is { } start ? $", was started again at {facts.TimeOf(start.At)}" : "";
             return $"{end}{back}, and no election follows in these logs. {limit}, the cluster has no leader, and "
                 + "writes fail. An election needs a majority of the servers.";
         }
 
-        var at = LogTime.Write(election.At);
+        var at = facts.TimeOf(election.At);
         var name = facts.NameOf(election.Author);
         if (election.Kind != LogEventKind.LeadershipAcquired)
         {
@@ -126,8 +126,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return this with { SilentSince = outage.From, IsSilenceVacant = isVacant };
     }
 
-    private static bool HasLogsOfAllServers(LogFacts facts, TimeSpan from) => RaftServers.AreAllKnown(facts)
-        && RaftServers.Find(facts).TrueForAll(server => facts.Log.Members[server].First <= from);
+    private static bool HasLogsOfAllServers(LogFacts facts, TimeSpan from) => facts.AreAllServersKnown
+        && facts.Servers.TrueForAll(server => facts.Log.Members[server].First <= from);
 
     // A member that is cut off misses a healthy leader too.
     private static bool HasWitness(LogFacts facts, LogOutage outage) => outage.Accusers.Union(outage.Listers)
@@ -147,7 +147,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         if (SilentSince is { } since)
         {
-            return $" {name} had been missed and silent since {LogTime.Write(since)}, and a frozen leader steps down "
+            return $" {name} had been missed and silent since {facts.TimeOf(since)}, and a frozen leader steps down "
                 + $"only when it wakes up. So it may have been {LogFacts.Seconds(election.At - since)} or more.";
         }
 
@@ -171,7 +171,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return "";
         }
 
-        return $" {name} had been missed since {LogTime.Write(outage.From)}, so it may have been "
+        return $" {name} had been missed since {facts.TimeOf(outage.From)}, so it may have been "
             + $"{LogFacts.Seconds(election.At - outage.From)} or more.";
     }
 

@@ -206,21 +206,26 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
     private string Bound => MayEndEarlier ? " at the latest" : "";
 
     /// <summary>Returns a time as in ISO 8601, without a date if its line had no year.</summary>
-    public static string Write(TimeSpan time) => LogTime.HasYear(time)
-        ? FormattableString.Invariant($"{DateOnly.FromDayNumber(time.Days):yyyy-MM-dd}T{LogTime.Write(time)}")
-        : LogTime.Write(time);
+    public static string Write(TimeSpan time) => new TimeFormat(LogTime.HasYear(time)).Write(time).Replace(' ', 'T');
 
-    /// <summary>Returns the times of day, such as "16:23:45 to 16:24:24, now over".</summary>
-    public override string ToString() => Until switch
+    /// <summary>Returns the period, with dates only if it spans several days. An answer uses its own format.</summary>
+    public override string ToString() => Describe(new TimeFormat((Until ?? LastSeen ?? From).Days != From.Days));
+
+    /// <summary>Returns the period as text, such as "16:23:45 to 16:24:24, now over".</summary>
+    internal string Describe(TimeFormat times)
     {
-        null when LastSeen is { } last => $"{Start}, last seen at {LogTime.Write(last)}, not known to be over",
-        null => $"{Start}, still going on",
-        { } end when IsFlagHeld => $"{Start}, back by {LogTime.Write(end)}, but still flagged as failed",
-        { } end when Write(end) != Write(From) || Basis == TimeBasis.Open =>
-            $"{Start.Until(end)}{Bound}, now over",
-        _ when Basis == TimeBasis.Exact => $"at {LogTime.Write(From)}",
-        _ => $"{Start}, now over",
-    };
+        var start = Start.Write(times);
+        return Until switch
+        {
+            null when LastSeen is { } last => $"{start}, last seen at {times.Write(last)}, not known to be over",
+            null => $"{start}, still going on",
+            { } end when IsFlagHeld => $"{start}, back by {times.Write(end)}, but still flagged as failed",
+            { } end when times.Write(end) != times.Write(From) || Basis == TimeBasis.Open =>
+                $"{Start.Until(end, times)}{Bound}, now over",
+            _ when Basis == TimeBasis.Exact => $"at {times.Write(From)}",
+            _ => $"{start}, now over",
+        };
+    }
 
     // The first sign of an incident is a sign of it too.
     private TimeSpan? NotBeforeStart(TimeSpan? time) => time < From ? From : time;

@@ -66,7 +66,7 @@ internal static class LoadFailures
             ? ("RDB file", "redis-check-rdb") : ("append-only file", "redis-check-aof");
         var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} failed to start at {LogTime.Write(first.At)}, because it could not load "
+            Title = $"{facts.NameOf(member)} failed to start at {facts.TimeOf(first.At)}, because it could not load "
                 + $"its {file}." + (from < first.At ? " It had been missed before that." : ""),
             Advice = $"The quoted line has the reason. Keep a copy of the file, and check it with {tool}. If a replica "
                 + "has taken over, the node can start without the file and copy the data. Otherwise restore a backup: "

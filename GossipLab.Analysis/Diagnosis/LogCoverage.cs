@@ -26,7 +26,7 @@ internal static class LogCoverage
             return null;
         }
 
-        var period = $"the time from {LogTime.Write(from)} on";
+        var period = $"the time from {facts.TimeOf(from)} on";
         return facts.OnlyAuthor >= 0
             ? $"This log seems to be an excerpt: it has only {period}. Give whole logs, from well before the problem."
             : $"These logs seem to be excerpts: only {period}, when that of {facts.NameOf(latest)} begins, is "

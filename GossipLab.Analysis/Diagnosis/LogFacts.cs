@@ -28,6 +28,7 @@ internal sealed class LogFacts
     private readonly EventIndex _about;
     private readonly EventIndex _leaves;
     private readonly ILookup<int, LogOutage> _outagesByMember;
+    private bool? _areAllServersKnown;
 
     public LogFacts(ClusterLog log)
     {
@@ -79,6 +80,15 @@ internal sealed class LogFacts
 
     /// <summary>The changes of address after which no line shows that the node is reached there.</summary>
     public List<LogEvent> UnconfirmedAddresses => field ??= ReplicaCauses.FindUnconfirmedAddresses(this);
+
+    /// <summary>The members that the lines show as servers of Raft.</summary>
+    public List<int> Servers => field ??= RaftServers.Find(this);
+
+    /// <summary>Whether a log shows that there are no further servers.</summary>
+    public bool AreAllServersKnown => _areAllServersKnown ??= RaftServers.AreAllKnown(this);
+
+    /// <summary>The times in which the servers had no leader.</summary>
+    public List<LeaderVacancy> Vacancies => field ??= LeaderVacancy.Find(this);
 
     /// <summary>Number of members. Addresses without a member have the indexes from here on.</summary>
     public int MemberCount { get; }
@@ -143,6 +153,12 @@ internal sealed class LogFacts
         .FirstOf(found => found.Kind == kind);
 
     public string NameOf(int member) => Log.Members[member].Name;
+
+    /// <summary>Returns a time as the answer writes it.</summary>
+    public string TimeOf(TimeSpan time) => Log.Times.Write(time);
+
+    /// <summary>Returns "between" two times, or "at" one if they read the same.</summary>
+    public string Between(TimeSpan from, TimeSpan to) => Log.Times.Between(from, to);
 
     /// <summary>Returns the address at which a node serves its clients and replicas; null if unknown.</summary>
     public string? AddressOfNode(int member) => NodeAddresses[member];

@@ -234,7 +234,7 @@ internal static class LogHealth
         GossipTrouble.HasAccusation(facts) ? "Nobody was declared failed" : "No known line shows a suspicion";
 
     private static bool HadElection(LogFacts facts) =>
-        LeaderVacancy.Find(facts).Exists(vacancy => vacancy.Election is not null);
+        facts.Vacancies.Exists(vacancy => vacancy.Election is not null);
 
     // A process that has to refute at its start was a member before.
     private static bool HasJustReturned(LogFacts facts) => facts.Within(facts.End - Minute, facts.End)
@@ -250,7 +250,7 @@ internal static class LogHealth
         {
             if (until is { } from && log.First is { } to && to - from > MinSpan)
             {
-                return $"No fault was found, but no log covers the time {LogTime.Write(from, to)}. Use logs of the "
+                return $"No fault was found, but no log covers the time {facts.Between(from, to)}. Use logs of the "
                     + "same time.";
             }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 
 namespace GossipLab.Analysis.Diagnosis;
@@ -11,6 +10,7 @@ internal static class LogTime
 {
     private const string Months = "JanFebMarAprMayJunJulAugSepOctNovDec";
     private const int YearOfSyslog = 2000; // Syslog has no year. This one has a February 29.
+    private const int FirstDayWithDate = 693_960; // January 1, 1901.
     private const int FirstDayWithYear = 730_485; // January 1, 2001.
 
     /// <summary>Finds the first time with a full date; otherwise the first time without year or date.</summary>
@@ -54,12 +54,8 @@ internal static class LogTime
     /// <summary>Returns whether a time comes from a line with a year.</summary>
     public static bool HasYear(TimeSpan time) => time.Days >= FirstDayWithYear;
 
-    /// <summary>Returns "between" two times of day, or "at" one if they read the same.</summary>
-    internal static string Write(TimeSpan from, TimeSpan to) =>
-        Write(from) == Write(to) ? $"at {Write(from)}" : $"between {Write(from)} and {Write(to)}";
-
-    /// <summary>Formats the time of day, as in the logs.</summary>
-    public static string Write(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
+    /// <summary>Returns whether a time comes from a line with a month and a day.</summary>
+    public static bool HasDate(TimeSpan time) => time.Days >= FirstDayWithDate;
 
     // The colon after the hours of hh:mm:ss.fff.
     private static TimeSpan? TimeOfDay(ReadOnlySpan<char> line, int colon)

@@ -30,7 +30,7 @@ internal sealed class LoneRefusals(ClusterLog log)
     public static string Describe(LogFacts facts, LogEvent loss)
     {
         var name = facts.NameOf(loss.Author);
-        var at = LogTime.Write(loss.At);
+        var at = facts.TimeOf(loss.At);
         if (facts.By(loss.Author, loss.At - Moment, loss.At + Moment).Any(found => found.Kind == LogEventKind.Reset))
         {
             return $"{name} was taken out of the cluster at {at} (CLUSTER RESET).";

@@ -24,7 +24,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return null;
         }
 
-        var servers = RaftServers.Find(facts);
+        var servers = facts.Servers;
         var gone = state.Absent
             .Where(one => one.Kind is Absence.Down or Absence.Left && servers.Contains(one.Member)).ToList();
         if (servers.Count < RaftServers.UsualMinimum || 2 * gone.Count < servers.Count)
@@ -49,12 +49,12 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             (_, > 0) => "The servers seem to have",
             _ => "The servers have",
         };
-        var condition = RaftServers.AreAllKnown(facts) ? "" : $", if there are only these {servers.Count}";
+        var condition = facts.AreAllServersKnown ? "" : $", if there are only these {servers.Count}";
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
         return new LostQuorum(
             $"{who} lost their quorum{condition}: writes fail.",
             $"Of the servers {facts.NamesOf(servers)}, {gone.Count} are missing, and {facts.NameOf(miss.Author)} still "
-            + $"found no {missed} at {LogTime.Write(miss.At)}.",
+            + $"found no {missed} at {facts.TimeOf(miss.At)}.",
             isCertain);
     }
 

@@ -27,7 +27,7 @@ internal static class MemberReturns
 
         var at = returns.Max(outage => outage.End);
         var were = back.Length == 1 ? "was" : "were";
-        var title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {LogTime.Write(at)}";
+        var title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {facts.TimeOf(at)}";
         if (!isPartition)
         {
             return cause with { Title = $"{title}.", Returned = back };

@@ -66,7 +66,7 @@ internal static class MergedClusters
             [
                 facts.Cite($"{facts.NameOf(failed)} failed, and the others kept trying its address.",
                     found => found.Subject == failed && found.Kind is LogEventKind.Failed or LogEventKind.Reconnecting),
-                facts.Cite($"{facts.NamesOf(added)} appeared at once at {LogTime.Write(join.At)}.", joins.ToHashSet()
+                facts.Cite($"{facts.NamesOf(added)} appeared at once at {facts.TimeOf(join.At)}.", joins.ToHashSet()
                     .Contains),
             ],
         }, found => found.Subject == failed);

@@ -36,7 +36,7 @@ internal static class MissedMembers
         var noticedAt = losses.Min(loss => loss?.At) ?? first.From;
         var isLate = noticedAt - first.From > MaxDelay;
         var names = facts.NamesOf(members);
-        var late = $"{names} ran cut off from the majority at {LogTime.Write(noticedAt)}, but had been missed "
+        var late = $"{names} ran cut off from the majority at {facts.TimeOf(noticedAt)}, but had been missed "
             + $"{LogFacts.Seconds(noticedAt - first.From)} before. Either it noticed that late, or a freeze came "
             + "first, or the clocks differ.";
         var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
@@ -232,10 +232,10 @@ internal static class MissedMembers
         var end = outage.IsOpen ? "and no known line ends that" : HeldFlags.DescribeDuration(facts, outage);
         if (Recoveries.IsUncleared(facts, outage))
         {
-            end = $"and no known line clears that. It served again at {LogTime.Write(outage.End)}";
+            end = $"and no known line clears that. It served again at {facts.TimeOf(outage.End)}";
         }
 
-        return facts.Cite($"{what} at {LogTime.Write(outage.From)}, {end}.",
+        return facts.Cite($"{what} at {facts.TimeOf(outage.From)}, {end}.",
             found => found.Subject == outage.Member && found.IsFailure && outage.Contains(found.At));
     }
 }

@@ -68,7 +68,7 @@ internal static class OpenQuestions
         if (FindPendingJoin(facts) is { } join)
         {
             return $"No fault was found, but {facts.AuthorOf(join)} has not joined yet: its contacts refused it at its "
-                + $"start at {LogTime.Write(join.At)}. That is normal while members start together. If it is still "
+                + $"start at {facts.TimeOf(join.At)}. That is normal while members start together. If it is still "
                 + "missing a minute later, check the address and the port, and whether it tries again.";
         }
 
@@ -215,7 +215,7 @@ internal static class OpenQuestions
         }
 
         return $"{facts.AuthorOf(first.Last)} did not reach {facts.AddressOf(first.Last)} at "
-            + $"{LogTime.Write(first.Last.At)}: {FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
+            + $"{facts.TimeOf(first.Last.At)}: {FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
                 ? "It was reached before, so it is down or cut off. "
                 : "That is normal while members start; if it lasts, check the address and the port. ");
     }

@@ -66,7 +66,8 @@ internal static class OwnLines
 
     /// <summary>Returns the line with which a shutdown begins. A member leaves some seconds before it ends.</summary>
     public static LogEvent BeginOf(LogFacts facts, LogEvent stop) => facts
-        .By(stop.Author, stop.At - MaxShutdown, stop.At).Reverse().TakeWhile(one => one.Kind != LogEventKind.Started)
+        .By(stop.Author, stop.At - MaxShutdown, stop.At).LatestFirst()
+        .TakeWhile(one => one.Kind != LogEventKind.Started)
         .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
 
     /// <summary>Takes the last line of a shutdown for its first, if the log lacks that.</summary>
@@ -213,7 +214,7 @@ internal static class OwnLines
     public static IEnumerable<string> DescribeRestarts(LogFacts facts, List<LikelyCause> incidents)
     {
         var untold = facts.Restarts.Where(start => !facts.Starts.IsAfterCrash(start) && !IsTold(start))
-            .Select(start => $"{facts.NameOf(start.Author)} at {LogTime.Write(start.At)}").ToList();
+            .Select(start => $"{facts.NameOf(start.Author)} at {facts.TimeOf(start.At)}").ToList();
         if (untold.Count > 0)
         {
             yield return $"Started again after a shutdown or a leave: {LogFacts.List(untold)}.";
@@ -234,7 +235,7 @@ internal static class OwnLines
 
         var was = stops.Count == 1 ? "was" : "were";
         return $"{facts.NamesOf(stops.ConvertAll(stop => stop.Author))} {was} shut down "
-            + $"{LogTime.Write(stops.Min(stop => stop.At), stops.Max(stop => stop.At))}, and no start follows.";
+            + $"{facts.Between(stops.Min(stop => stop.At), stops.Max(stop => stop.At))}, and no start follows.";
     }
 
     /// <summary>Returns whether a line reports that its author starts, or ends on purpose.</summary>
@@ -289,7 +290,7 @@ internal static class OwnLines
         var refused = RaftPort.RefusalsOf(facts, member).Where(found => found.At > accepted).ToList();
         if (refused is not [var first, ..])
         {
-            var at = LogTime.Write(accepted);
+            var at = facts.TimeOf(accepted);
             var change = facts.Log.Members[member].HasFile ? "ended" : "ended or woken up";
             return cause with { Title = $"{cause.Title} That was so at {at}; it may have {change} since." };
         }
@@ -298,7 +299,7 @@ internal static class OwnLines
         var name = facts.NameOf(member);
         return cause with
         {
-            Title = $"The process of {name} was frozen or hung, and had ended by {LogTime.Write(first.At)}.",
+            Title = $"The process of {name} was frozen or hung, and had ended by {facts.TimeOf(first.At)}.",
             For = [.. cause.For, new LogEvidence("Then its machine refused connections.", [.. lines])],
         };
     }
@@ -307,9 +308,9 @@ internal static class OwnLines
     {
         var steps = turns.Select(found => found.Kind switch
         {
-            LogEventKind.Stopped => $"was shut down at {LogTime.Write(found.At)}",
-            LogEventKind.Started => $"was started again at {LogTime.Write(found.At)}",
-            _ => $"failed to start at {LogTime.Write(found.At)}",
+            LogEventKind.Stopped => $"was shut down at {facts.TimeOf(found.At)}",
+            LogEventKind.Started => $"was started again at {facts.TimeOf(found.At)}",
+            _ => $"failed to start at {facts.TimeOf(found.At)}",
         });
         var when = isMeanwhile ? "Meanwhile" : "Then";
         return $"{when} {facts.NameOf(turns[0].Author)} {LogFacts.List([.. steps])}.";

@@ -18,10 +18,10 @@ internal static class OwnReports
         var restart = facts.Next(member, LogEventKind.Started, crash.At);
         var until = restart?.At ?? facts.End;
         var verdict = facts.About(member, crash.At, until).FirstOf(found => found.IsFailure);
-        var end = restart is null ? "" : $", and was started again at {LogTime.Write(until)}";
+        var end = restart is null ? "" : $", and was started again at {facts.TimeOf(until)}";
         var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} crashed at {LogTime.Write(crash.At)}{end}. Its log has a crash report.",
+            Title = $"{facts.NameOf(member)} crashed at {facts.TimeOf(crash.At)}{end}. Its log has a crash report.",
             Advice = "Read the report from that line on, and keep it. It has a stack trace, and names the process "
                 + "that sent the signal if there was one.",
             IsStated = true,
@@ -59,7 +59,7 @@ internal static class OwnReports
             .TakeWhile(found => found.Kind is not (LogEventKind.SlowScript or LogEventKind.Started))
             .FirstOf(found => found.Kind == LogEventKind.ScriptKilled);
         var end = kill is { } killed
-            ? $"It answered its clients with BUSY until a script was killed at {LogTime.Write(killed.At)}."
+            ? $"It answered its clients with BUSY until a script was killed at {facts.TimeOf(killed.At)}."
             : "It answers its clients with BUSY until a script ends, which can be long after this time.";
         var cause = new LikelyCause(FaultKind.SlowScript, [member])
         {

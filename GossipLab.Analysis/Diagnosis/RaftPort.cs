@@ -109,11 +109,11 @@ internal static class RaftPort
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);
         var from = loss?.At ?? timeouts[0].At;
-        var before = loss is not { } step ? "" : $" The first timeout came at {LogTime.Write(timeouts[0].At)}, but "
+        var before = loss is not { } step ? "" : $" The first timeout came at {facts.TimeOf(timeouts[0].At)}, but "
             + $"{facts.NameOf(step.Author)} had stepped down as the leader before, which a block causes too.";
         var election = FindElectionAfter(facts, timeouts, last.At);
         var after = election is not { } won ? "" : $" {facts.NameOf(won.Author)} was elected at "
-            + $"{LogTime.Write(won.At)}, so it reached a majority again. That does not show that all connections work.";
+            + $"{facts.TimeOf(won.At)}, so it reached a majority again. That does not show that all connections work.";
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
             Title = $"Connections to the port of Raft timed out between {between}.{before}{after}",
@@ -138,14 +138,14 @@ internal static class RaftPort
             .Where(found => OwnLines.FindFinalShutdown(facts, found.Author) is null && LacksLeaderSince(facts, found));
         foreach (var found in exclusions.Take(MaxCited))
         {
-            yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {LogTime.Write(found.At)}, "
+            yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. A leader removes a failed server, and only a leader can add it again. So "
                 + "its return does not restore the majority: bring back the other servers.";
         }
 
         foreach (var removal in FindRemovedVoters(facts).Take(MaxCited))
         {
-            yield return $"{facts.NameOf(removal.Subject)} was removed at {LogTime.Write(removal.At)}, after its "
+            yield return $"{facts.NameOf(removal.Subject)} was removed at {facts.TimeOf(removal.At)}, after its "
                 + "failure, and has returned while there was no leader. Only a leader can make it a voter again. So "
                 + "its return may not restore the majority: bring back the other servers.";
         }
@@ -163,7 +163,7 @@ internal static class RaftPort
         {
             yield return $"No known cause accounts for {LogFacts.Count(open.Count, "connection")} to the port of Raft "
                 + $"that timed out, the last from {facts.NameOf(open[^1].Author)} to {facts.AddressOf(open[^1])} at "
-                + $"{LogTime.Write(open[^1].At)}. That port may be blocked, or a server is down or cut off.";
+                + $"{facts.TimeOf(open[^1].At)}. That port may be blocked, or a server is down or cut off.";
         }
     }
 
@@ -172,7 +172,7 @@ internal static class RaftPort
         from cause in causes
         let last = cause.Period.LastSeen.GetValueOrDefault()
         where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - last <= MaxPause
-        select $"Connections of Raft with {facts.NamesOf(cause.Members)} still timed out at {LogTime.Write(last)}.";
+        select $"Connections of Raft with {facts.NamesOf(cause.Members)} still timed out at {facts.TimeOf(last)}.";
 
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
@@ -182,12 +182,12 @@ internal static class RaftPort
     // A server that was down during its removal does not know of it, and so does not report it.
     private static IEnumerable<LogEvent> FindRemovedVoters(LogFacts facts)
     {
-        if (LeaderVacancy.Find(facts) is not [.., { Election: null } vacancy])
+        if (facts.Vacancies is not [.., { Election: null } vacancy])
         {
             return [];
         }
 
-        return from server in RaftServers.Find(facts).Except(facts.Log.RaftExclusions.Select(found => found.Author))
+        return from server in facts.Servers.Except(facts.Log.RaftExclusions.Select(found => found.Author))
                let before = facts.About(server, TimeSpan.MinValue, vacancy.From).LastOrDefault(IsChange)
                let last = facts.About(server).LastOrDefault(IsChange)
                where before is { Kind: LogEventKind.Left, IsForced: true } && last.Kind == LogEventKind.Joined
@@ -209,10 +209,10 @@ internal static class RaftPort
     {
         var first = refusals[0].At;
         var when = facts.Log.Members[member].Last is { } last
-            ? $"stopped between {LogTime.Write(last)}, when its log ends, and" : "had stopped by";
+            ? $"stopped between {facts.TimeOf(last)}, when its log ends, and" : "had stopped by";
         return new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} {when} {LogTime.Write(first)}.",
+            Title = $"{facts.NameOf(member)} {when} {facts.TimeOf(first)}.",
             Advice = StoppedProcesses.Advice,
             IsStated = true,
             From = first,
@@ -234,14 +234,14 @@ internal static class RaftPort
     private static LogEvent? FindElectionAfter(LogFacts facts, List<LogEvent> timeouts, TimeSpan last)
     {
         var election = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > last);
-        if (election is not { } won || !RaftServers.AreAllKnown(facts))
+        if (election is not { } won || !facts.AreAllServersKnown)
         {
             return null;
         }
 
         var unreached = timeouts.Where(one => one.Author == won.Author && last - one.At <= MaxPause)
             .DistinctBy(one => one.Subject).Count();
-        return 2 * unreached >= RaftServers.Find(facts).Count ? won : null;
+        return 2 * unreached >= facts.Servers.Count ? won : null;
     }
 
     // A leader notices a block within seconds. A new connection is tried only later, and takes 10 s to time out.

@@ -21,8 +21,8 @@ internal static class RefusalPeriods
         {
             int[] members = [.. same.Select(found => found.Author).Order()];
             var from = members.Min(member => facts.Log.Members[member].First).GetValueOrDefault();
-            var first = LogTime.Write(same[0].At);
-            var last = LogTime.Write(same[^1].At);
+            var first = facts.TimeOf(same[0].At);
+            var last = facts.TimeOf(same[^1].At);
             var when = first == last ? last : $"times between {first} and {last}";
             yield return new Interruption(members, from, same[^1].At, IsOngoing: false)
             {
@@ -42,8 +42,8 @@ internal static class RefusalPeriods
         foreach (var same in LogFacts.Split(starts, SameStart).Take(MaxListed))
         {
             int[] members = [.. same.Select(found => found.Author).Distinct().Order()];
-            var first = LogTime.Write(same[0].At);
-            var later = first == LogTime.Write(same[^1].At) ? "" : " or later";
+            var first = facts.TimeOf(same[0].At);
+            var later = first == facts.TimeOf(same[^1].At) ? "" : " or later";
             var was = members.Length == 1 ? "was" : "were";
             yield return new Interruption(members, same[0].At, Until: null, IsOngoing: false)
             {
@@ -72,7 +72,7 @@ internal static class RefusalPeriods
         yield return new Interruption(members, from, Until: null, IsOngoing: true)
         {
             Basis = TimeBasis.Latest,
-            Text = $"{facts.NamesOf(members)} refused commands {LogTime.Write(from, starts.Max(found => found.At))}, "
+            Text = $"{facts.NamesOf(members)} refused commands {facts.Between(from, starts.Max(found => found.At))}, "
                 + $"and {have} not reported an end of that. So it seems to be still going on"
                 + $"{LastLines.AsOf(facts, members)}.",
         };
@@ -115,7 +115,7 @@ internal static class RefusalPeriods
         return new Interruption(members, from, until, IsOngoing: false)
         {
             Basis = TimeBasis.Exact,
-            Text = $"{facts.NamesOf(members)} refused commands at different times {LogTime.Write(from, until)}, in "
+            Text = $"{facts.NamesOf(members)} refused commands at different times {facts.Between(from, until)}, in "
                 + $"{chain.Count} periods that overlap.",
         };
     }
@@ -148,8 +148,8 @@ internal static class RefusalPeriods
         select new Interruption([member], period.Start.At, period.End.At, IsOngoing: false)
         {
             Basis = TimeBasis.Exact,
-            Text = $"{facts.NameOf(member)} began to refuse commands at {LogTime.Write(period.Start.At)}, and served "
-                + $"again at {LogTime.Write(period.End.At)}. It was missed at {LogTime.Write(silence.From)}, so it may "
+            Text = $"{facts.NameOf(member)} began to refuse commands at {facts.TimeOf(period.Start.At)}, and served "
+                + $"again at {facts.TimeOf(period.End.At)}. It was missed at {facts.TimeOf(silence.From)}, so it may "
                 + "have stood still for a part of that time.",
         };
 

@@ -65,7 +65,7 @@ internal static class RefusingPrimaries
 
     /// <summary>Returns the refusals of a member as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, int member, List<LogEvent> refusals) => facts.Cite(
-        $"From {LogTime.Write(refusals[0].At)} on, the replica {facts.NameOf(refusals[0].Author)} was refused at "
+        $"From {facts.TimeOf(refusals[0].At)} on, the replica {facts.NameOf(refusals[0].Author)} was refused at "
         + $"{FindAddress(facts, member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
         + "firewall rejects the connections.", found => found == refusals[0]);
 
@@ -76,7 +76,7 @@ internal static class RefusingPrimaries
         var before = first < outage.From ? "" : " It was missed before that, so it may have hung first.";
         return new LikelyCause(FaultKind.StoppedProcess, [outage.Member])
         {
-            Title = $"{facts.NameOf(outage.Member)} had stopped by {LogTime.Write(first)}: the connections of its "
+            Title = $"{facts.NameOf(outage.Member)} had stopped by {facts.TimeOf(first)}: the connections of its "
                 + $"replica are refused.{before}",
             Advice = StoppedProcesses.Advice,
             IsStated = true,

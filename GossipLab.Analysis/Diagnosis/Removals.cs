@@ -70,13 +70,13 @@ internal static class Removals
             return cause;
         }
 
-        var told = facts.Cite(Describe(removal), found => found == removal);
+        var told = facts.Cite(Describe(facts, removal), found => found == removal);
         return cause with { For = [.. cause.For, told] };
     }
 
     /// <summary>Returns a forced leave as a sentence.</summary>
-    public static string Describe(LogEvent removal) =>
-        $"It was removed at {LogTime.Write(removal.At)}, by force-leave or automatically.";
+    public static string Describe(LogFacts facts, LogEvent removal) =>
+        $"It was removed at {facts.TimeOf(removal.At)}, by force-leave or automatically.";
 
     /// <summary>Returns whether a plain leave can be the removal of a member that had failed or was cut off.</summary>
     /// <remarks>
@@ -91,7 +91,7 @@ internal static class Removals
             return false;
         }
 
-        var before = facts.About(leave.Subject, leave.At - MaxSuspicion, leave.At).Reverse().TakeWhile(IsOfSameRun);
+        var before = facts.About(leave.Subject, leave.At - MaxSuspicion, leave.At).LatestFirst().TakeWhile(IsOfSameRun);
         var after = facts.About(leave.Subject, leave.At, leave.At + MaxLeave).TakeWhile(IsOfSameRun);
         var near = before.Concat(after).ToList();
         return near.Exists(IsMiss) && !near.Exists(IsOwnExit);

@@ -51,7 +51,7 @@ internal sealed class RepeatedWarnings
         }
 
         return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
-            + $"last at {LogTime.Write(latest.Last)}, and no incident explains it. "
+            + $"last at {facts.TimeOf(latest.Last)}, and no incident explains it. "
             + $"The first of these lines: \"{latest.Text}\".";
     }
 

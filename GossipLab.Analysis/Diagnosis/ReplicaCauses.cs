@@ -108,7 +108,7 @@ internal static class ReplicaCauses
         {
             var isEmptied = facts.By(member, own[^1].At, won.At).Any(one => one.Kind == LogEventKind.LoadedNothing);
             var loss = isEmptied ? ", after it had flushed its data and loaded 0 keys" : "";
-            title = $"At first, {title} It took over at {LogTime.Write(won.At)}{loss}.";
+            title = $"At first, {title} It took over at {facts.TimeOf(won.At)}{loss}.";
         }
 
         var flags = facts.AllOutages.Where(one => one.From <= own[0].At).ToList();
@@ -145,7 +145,7 @@ internal static class ReplicaCauses
     /// <summary>Returns a sentence for each replica whose last word on its primary is that it lost it.</summary>
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
         .Select(member => FindLastingLoss(facts, member)).OfType<LogEvent>().Take(MaxIdle)
-        .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {LogTime.Write(loss.At)}, "
+        .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {facts.TimeOf(loss.At)}, "
             + "and no known line shows that it replicates again.");
 
     /// <summary>Returns a sentence for each primary that has lost a replica too recently for a verdict.</summary>
@@ -153,7 +153,7 @@ internal static class ReplicaCauses
         .Where(member => IsPrimary(facts, member))
         .Select(primary => facts.By(primary).Last(found => found.Kind == LogEventKind.ReplicaLost))
         .Where(loss => facts.End - loss.At <= Together && !ReplicationPeers.IsDropped(facts.Log, loss)).Take(MaxIdle)
-        .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to a replica at {LogTime.Write(loss.At)}, "
+        .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to a replica at {facts.TimeOf(loss.At)}, "
             + "and no known line shows that it returned.");
 
     /// <summary>Returns the line with which a replica lost its primary, if that is its last word on it.</summary>
@@ -355,7 +355,7 @@ internal static class ReplicaCauses
         .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned or LogEventKind.Joined);
 
     // The last second does not count: then all nodes may have ended together.
-    private static bool IsLeftWithoutPrimary(LogFacts facts, int member) => facts.By(member).Reverse()
+    private static bool IsLeftWithoutPrimary(LogFacts facts, int member) => facts.By(member).LatestFirst()
         .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
         .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToList() is [var last, .., var first]
         && last.At - first.At >= Together / 4;
@@ -387,7 +387,7 @@ internal static class ReplicaCauses
         var runs = facts.Log.Members[member].Last is { } last && last > change.At ? " runs, but it" : "";
         LogEvidence[] evidence =
         [
-            facts.Cite($"It has announced this address since {LogTime.Write(change.At)}.", found => found == change),
+            facts.Cite($"It has announced this address since {facts.TimeOf(change.At)}.", found => found == change),
             facts.Cite("Its replica finds no way to it.", IsAttempt),
             facts.Cite($"It was {facts.Log.Program.FailedWord}.", found => IsAfter(found) && found.IsFailure),
             facts.Cite("It reaches the others itself.", found => IsAfter(found) && found.Author == member

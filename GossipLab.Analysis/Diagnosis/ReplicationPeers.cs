@@ -75,7 +75,7 @@ internal static class ReplicationPeers
         .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
         .Where(loss => IsDropped(facts.Log, loss)).Take(MaxTold)
         .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
-            + $"{LogTime.Write(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
+            + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
             + "primary runs, check the network between the two.");
 
     private static string? AddressIn(LogFacts facts, LogEvent line)

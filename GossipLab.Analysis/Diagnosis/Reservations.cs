@@ -50,7 +50,7 @@ internal static class Reservations
 
         if (FindLastAccepted(facts, cause) is { } at)
         {
-            yield return $"At {LogTime.Write(at)} its machine still accepted a connection, which got no answer. So it "
+            yield return $"At {facts.TimeOf(at)} its machine still accepted a connection, which got no answer. So it "
                 + "may have been frozen first, and have ended later.";
         }
 

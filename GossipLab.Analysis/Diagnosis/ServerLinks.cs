@@ -14,7 +14,7 @@ internal static class ServerLinks
     /// <param name="problems">The problems of the second pool, in the order of time. At least one.</param>
     public static List<LogEvent> FindTimeouts(LogFacts facts, List<LogEvent> problems)
     {
-        var servers = problems.SelectMany(found => new[] { found.Author, found.Subject }).ToHashSet();
+        var servers = ServersOf(problems);
         var later = facts.Log.RaftTimeouts.Where(found => found.At >= problems[0].At - Near)
             .Where(found => servers.Contains(found.Author) && servers.Contains(found.Subject))
             .Where(found => !IsMissed(facts, found.Author, found.At) && !IsMissed(facts, found.Subject, found.At));
@@ -32,7 +32,7 @@ internal static class ServerLinks
     public static Explanation Describe(LogFacts facts, List<LogEvent> problems, List<LogEvent> timeouts)
     {
         var (members, between) = SecondPool.FindEnds(facts, [.. problems, .. timeouts]);
-        var servers = problems.SelectMany(found => new[] { found.Author, found.Subject }).ToHashSet();
+        var servers = ServersOf(problems);
         var explained = problems.ToHashSet();
         var last = timeouts[^1].At;
         var meeting = facts.Within(last, facts.End).FirstOf(found =>
@@ -41,8 +41,8 @@ internal static class ServerLinks
         {
             Title = $"Connections between {between} timed out, both of Raft and of the WAN pool. The LAN pool need not "
                 + "show such a cut, because other members pass on its pings.",
-            Advice = "Check the routes and firewall rules between the servers: more than one port is closed. A leader "
-                + "needs a majority of the servers.",
+            Advice = "Check the routes and firewall rules between the servers: more than one port is affected. A "
+                + "leader needs a majority of the servers.",
             IsStated = true,
             Period = new IncidentPeriod(problems[0].At, meeting?.At) { LastSeen = last, MayEndEarlier = true },
             For =
@@ -57,6 +57,9 @@ internal static class ServerLinks
         bool IsFailedExchange(LogEvent found) => found is { IsSync: true, Kind: LogEventKind.ConnectionTimeout }
             && servers.Contains(found.Author) && servers.Contains(found.Subject) && found.At >= problems[0].At - Near;
     }
+
+    private static HashSet<int> ServersOf(List<LogEvent> problems) =>
+        [.. problems.SelectMany(found => new[] { found.Author, found.Subject })];
 
     private static bool IsMissed(LogFacts facts, int member, TimeSpan at) => facts.OutagesOf(member).Any(outage =>
         outage is { IsFailed: true, First.IsSecondPool: false } && outage.From <= at + Near

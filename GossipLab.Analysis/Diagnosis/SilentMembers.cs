@@ -64,7 +64,7 @@ internal static class SilentMembers
             return null;
         }
 
-        var last = LogTime.Write(silent.Max(member => LastOf(facts, member)));
+        var last = facts.TimeOf(silent.Max(member => LastOf(facts, member)));
         return $"{facts.NamesOf(silent)} missed pings and wrote nothing after {last}, and may be down. Only one log "
             + "goes on, and it ends before a verdict.";
     }

@@ -37,7 +37,7 @@ internal static class StaleVerdicts
 
             var last = listers.Max(lister => facts.Log.Members[lister].Last.GetValueOrDefault());
             yield return $"{facts.NamesOf(listers)} had listed {names} as failed, but wrote nothing after "
-                + $"{LogTime.Write(last)}, so that verdict does not tell the state at the end.";
+                + $"{facts.TimeOf(last)}, so that verdict does not tell the state at the end.";
         }
     }
 

@@ -24,22 +24,24 @@ public enum TimeBasis
 /// <param name="Basis">What that time tells about the real start.</param>
 public readonly record struct StatedTime(TimeSpan At, TimeBasis Basis)
 {
+    /// <summary>Returns the start with its time of day. An answer uses <see cref="Write"/>.</summary>
+    public override string ToString() => Write(default);
+
     /// <summary>Returns the start of something that lasts, such as "noticed at 16:23:45".</summary>
-    public override string ToString() => Basis switch
+    internal string Write(TimeFormat times) => Basis switch
     {
-        TimeBasis.Exact => $"since {LogTime.Write(At)}",
-        TimeBasis.Latest => $"since {LogTime.Write(At)} at the latest",
-        TimeBasis.Open => $"since {LogTime.Write(At)} or earlier",
-        TimeBasis.Missed => $"missed at {LogTime.Write(At)}",
-        _ => $"noticed at {LogTime.Write(At)}",
+        TimeBasis.Exact => $"since {times.Write(At)}",
+        TimeBasis.Latest => $"since {times.Write(At)} at the latest",
+        TimeBasis.Open => $"since {times.Write(At)} or earlier",
+        TimeBasis.Missed => $"missed at {times.Write(At)}",
+        _ => $"noticed at {times.Write(At)}",
     };
 
     /// <summary>Returns the time from this start to an end, such as "16:23:45 to 16:24:24".</summary>
-    internal string Until(TimeSpan end)
+    internal string Until(TimeSpan end, TimeFormat times)
     {
-        var isOneDay = end.Days == At.Days;
-        var from = Write(At);
-        var to = Write(end);
+        var from = times.Write(At);
+        var to = times.Write(end);
         return Basis switch
         {
             TimeBasis.Exact => $"{from} to {to}",
@@ -48,7 +50,5 @@ public readonly record struct StatedTime(TimeSpan At, TimeBasis Basis)
             TimeBasis.Missed => $"missed at {from}, until {to}",
             _ => $"noticed at {from}, until {to}",
         };
-
-        string Write(TimeSpan time) => isOneDay ? LogTime.Write(time) : IncidentPeriod.Write(time).Replace('T', ' ');
     }
 }

@@ -67,6 +67,10 @@ internal static class StoppedProcesses
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
+    /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
+    public static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
+        facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any();
+
     /// <summary>Returns whether a member was missed long before its start, and only by failed members.</summary>
     public static bool IsUnrelated(LogFacts facts, LogOutage outage, LogEvent start) => !outage.IsWithinSide
         && start.At - outage.From > ProbesToNotice * facts.ProbeInterval
@@ -266,8 +270,7 @@ internal static class StoppedProcesses
                 continue;
             }
 
-            // A member that was cut off writes on until somebody restarts it.
-            if (restart is { } start && !facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any())
+            if (restart is { } start && !RanDuring(facts, outage, start))
             {
                 var settled = BeforeNextOutage(facts, start, BeforeNextRestart(restarts, start, start.At + notice));
                 var back = settled > outage.To ? settled : outage.To;
@@ -466,7 +469,7 @@ internal static class StoppedProcesses
         var ended = ends.FindAll(end => end is { Restart: null, Outage: { } outage } && IsEndOfLog(facts, outage));
         foreach (var (member, from, _) in ended.Take(MaxCitedEnds))
         {
-            var end = facts.Log.Members[member].Last is { } last ? $"ends at {LogTime.Write(last)}" : "is empty";
+            var end = facts.Log.Members[member].Last is { } last ? $"ends at {facts.TimeOf(last)}" : "is empty";
             yield return facts.Cite($"The log of {facts.NameOf(member)} {end}; others continue.",
                 found => found.Subject == member && found.IsFailure && found.At >= from);
         }

@@ -98,7 +98,7 @@ internal static class UnreachedVoters
         new(FaultKind.StoppedProcess, [voter])
         {
             Title = $"The Raft peer {NameOf(facts, voter, refusals[0])} had stopped by "
-                + $"{LogTime.Write(refusals[0].At)}: it refuses connections, and has not joined since "
+                + $"{facts.TimeOf(refusals[0].At)}: it refuses connections, and has not joined since "
                 + $"{facts.NameOf(refusals[^1].Author)} was started.",
             Advice = "Start that server. If it is gone for good or has another address now, remove this one from the "
                 + "peers of Raft. A voter that is down still counts for the size of the majority.",

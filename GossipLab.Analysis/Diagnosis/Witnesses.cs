@@ -87,7 +87,7 @@ internal static class Witnesses
             return null;
         }
 
-        var removals = facts.About(member).Reverse().TakeWhile(found => found.Kind != LogEventKind.Joined)
+        var removals = facts.About(member).LatestFirst().TakeWhile(found => found.Kind != LogEventKind.Joined)
             .Where(found => found is { Kind: LogEventKind.Left, IsForced: true, Author: >= 0 });
         var witnesses = Of(facts, member).Union(removals.Select(found => found.Author)).ToList();
         List<AbsentMember> absent = [.. state.Absent];

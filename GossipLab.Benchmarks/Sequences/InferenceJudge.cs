@@ -90,7 +90,7 @@ internal sealed class InferenceJudge(ClusterDiagnosis diagnosis, List<PlayedFaul
                 && faults.FindLast(fault => fault.Stops(memberOf(absent.Member)))?.Step.Kind == FaultAction.Remove;
             if (!isOfEarlierFault && WasBackAfter(memberOf(absent.Member), since))
             {
-                yield return $"was back after {LogTime.Write(since)}: {name} is {absent.Kind}";
+                yield return $"was back after {diagnosis.Log.Times.Write(since)}: {name} is {absent.Kind}";
             }
         }
     }

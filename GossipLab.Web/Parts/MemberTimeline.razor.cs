@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Analysis.Diagnosis;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Parts;
@@ -24,12 +25,19 @@ public sealed partial class MemberTimeline
     [Parameter]
     public TimeSpan End { get; set; }
 
+    /// <summary>How times are written. Default: the time of day. Dates need times since the start of year 1.</summary>
+    [Parameter]
+    public TimeFormat Times { get; set; }
+
     /// <summary>The heading of the names.</summary>
     [Parameter, EditorRequired]
     public string Heading { get; set; } = "";
 
     [Parameter]
     public string? TestId { get; set; }
+
+    // A phone has no room for three dates.
+    private double[] LabelPlaces => Times.HasDate ? [0, 1] : [0, 0.5, 1];
 
     private TimeSpan Duration => TimeSpan.FromSeconds(Math.Max(1, (End - Start).TotalSeconds));
 
@@ -47,10 +55,8 @@ public sealed partial class MemberTimeline
 
     private static string Number(double value) => value.ToString("0.#", CultureInfo.InvariantCulture);
 
-    private static string TimeOfDay(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
-
-    private static string TitleOf(MemberMark mark) => mark.From == mark.To
-        ? $"{TimeOfDay(mark.From)} {mark.Text}".TrimEnd() : $"{TimeOfDay(mark.From)} to {TimeOfDay(mark.To)}";
+    private string TitleOf(MemberMark mark) => mark.From == mark.To
+        ? $"{Times.Write(mark.From)} {mark.Text}".TrimEnd() : $"{Times.Write(mark.From)} to {Times.Write(mark.To)}";
 
     private string LeftOf(MemberMark mark) => Number(Math.Min(Width - MinWidth, PlaceOf(mark.From)));
 
@@ -58,7 +64,7 @@ public sealed partial class MemberTimeline
 
     private double PlaceOf(TimeSpan time) => Math.Clamp((time - Start) / Duration, 0, 1) * Width;
 
-    private string TimeOf(double share) => TimeOfDay(Start + share * Duration);
+    private string TimeOf(double share) => Times.Write(Start + share * Duration);
 }
 
 /// <summary>The marks of a <see cref="MemberTimeline"/>.</summary>

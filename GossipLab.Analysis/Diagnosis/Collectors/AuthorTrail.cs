@@ -78,7 +78,7 @@ internal sealed class AuthorTrail
                 _turns++;
                 if (_turns >= MinTurnsOfRole || IdOf(other) != IdOf(process))
                 {
-                    Sign ??= $"at {LogTime.Write(at)} lines of \"{other}\" and of \"{process}\" take turns";
+                    Sign ??= $"at {TimeFormat.Dated.Write(at)} lines of \"{other}\" and of \"{process}\" take turns";
                 }
             }
             else
@@ -108,7 +108,7 @@ internal sealed class AuthorTrail
         var isSame = before.Kind == change.Kind && change.Kind != LogEventKind.Left;
         if (isSame && distance > TimeSpan.Zero && distance <= Spreading)
         {
-            Sign ??= $"at {LogTime.Write(change.At)} it reports the same change twice";
+            Sign ??= $"at {TimeFormat.Dated.Write(change.At)} it reports the same change twice";
         }
 
         Keep(_changes, change);

@@ -50,7 +50,7 @@ internal static class MixedAuthors
     private static (int Author, string Sign)? FindOwnFailure(ClusterLog log) => log.Events
         .FirstOf(found => found.Author == found.Subject && !found.IsSecondPool && !log.Members[found.Author].IsRenamed
             && found.Kind is LogEventKind.Suspicion or LogEventKind.Failed or LogEventKind.DeclaredFailed) is { } own
-            ? (own.Author, $"at {LogTime.Write(own.At)} it reports its own failure") : null;
+            ? (own.Author, $"at {log.Times.Write(own.At)} it reports its own failure") : null;
 
     private static (int Author, string Sign)? FindRepeatedChange(ClusterLog log)
     {
@@ -84,7 +84,7 @@ internal static class MixedAuthors
                     LogEventKind.Unavailable => "it refuses requests",
                     _ => $"{name} is gone",
                 };
-                return (found.Author, $"at {LogTime.Write(first.At)} it reports again and again that {change}");
+                return (found.Author, $"at {log.Times.Write(first.At)} it reports again and again that {change}");
             }
         }
 
@@ -112,7 +112,7 @@ internal static class MixedAuthors
             var host = own.ToString();
             if (latest.TryGetValue(key, out var before) && before.Host != host && found.At - before.At <= Moment)
             {
-                return (found.Author, $"at {LogTime.Write(found.At)} it connects from {before.Host} and from {host}");
+                return (found.Author, $"at {log.Times.Write(found.At)} it connects from {before.Host} and from {host}");
             }
 
             latest[key] = (host, found.At);

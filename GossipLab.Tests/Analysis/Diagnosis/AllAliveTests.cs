@@ -47,6 +47,4 @@ public sealed class AllAliveTests
     public void An_incident_that_may_last_is_listed_before_those_that_are_over() =>
         Assert.Equal(FaultKind.Rejected, Of("consul-wiped-client-is-not-registered").OngoingFirst
             .First(one => one.Period.Status != IncidentStatus.Ongoing && one.Title.Contains("c1")).Kind);
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -123,6 +123,4 @@ public sealed class ConsistencyTests
     [InlineData("consul-leave-missed-by-one", "Others saw it leave; n4 took that for a failure.")]
     public void A_title_claims_only_what_the_lines_show(string log, string title) =>
         Assert.Contains(Of(log).Incidents, one => one.Title.Contains(title, StringComparison.Ordinal));
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -1,4 +1,3 @@
-using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -63,6 +62,4 @@ public sealed class CoveredTimeTests
         Assert.Contains("from 04:22:09 on, when that of s1 begins", Of("consul-tails-with-a-stale-leave").Coverage);
         Assert.Null(Of("redis-two-primaries-killed-after-a-cut").Coverage);
     }
-
-    private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }

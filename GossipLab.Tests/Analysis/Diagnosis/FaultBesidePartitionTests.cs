@@ -133,8 +133,6 @@ public sealed class FaultBesidePartitionTests
         Assert.EndsWith("all others may run.", diagnosis.State?.Text);
     }
 
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
-
     private static string CausesOf(string log)
     {
         var diagnosis = Of(log);

@@ -37,7 +37,7 @@ public sealed class FewLogsTests
     [InlineData("consul-pair-with-a-verdict-before-a-cut", "15:01:43")]
     [InlineData("consul-pair-with-two-cuts", "14:54:40")]
     public void A_partition_is_not_dated_by_an_earlier_fault(string log, string start) =>
-        Assert.Equal(start, LogTime.Write(Assert.Single(Of(log).Causes).Period.From));
+        Assert.Equal(start, default(TimeFormat).Write(Assert.Single(Of(log).Causes).Period.From));
 
     [Fact]
     public void Old_refutations_do_not_show_that_a_member_runs() =>
@@ -70,6 +70,4 @@ public sealed class FewLogsTests
     [Fact]
     public void A_freeze_is_not_counted_through_a_time_without_logs() =>
         Assert.DoesNotContain("176 seconds", Of("consul-pair-with-a-gap-after-a-freeze").Summary);
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -54,6 +54,4 @@ public sealed class FirstSecondsTests
         var loop = diagnosis.Causes.Single(cause => cause.Kind == FaultKind.CrashLoop);
         Assert.StartsWith("noticed at 14:48:12", diagnosis.Describe(loop));
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

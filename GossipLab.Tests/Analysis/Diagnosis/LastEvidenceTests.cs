@@ -93,6 +93,4 @@ public sealed class LastEvidenceTests
         Assert.Empty(diagnosis.Incidents);
         Assert.Contains(diagnosis.Notes, note => note.Contains("after a shutdown", StringComparison.Ordinal));
     }
-
-    private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }

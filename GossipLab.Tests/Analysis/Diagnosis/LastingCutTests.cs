@@ -88,8 +88,6 @@ public sealed class LastingCutTests
         Assert.Equal(Absence.Silent, AbsenceOf(diagnosis, "n1"));
     }
 
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
-
     private static Absence? AbsenceOf(ClusterDiagnosis diagnosis, string name) =>
         diagnosis.State?.Absent.SingleOrDefault(one => diagnosis.Log.Members[one.Member].Name == name)?.Kind;
 }

@@ -116,6 +116,4 @@ public sealed class LastingFailureTests
 
         Assert.DoesNotContain(Diagnose(Logs).Notes, note => note.Contains("one file per member"));
     }
-
-    private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }

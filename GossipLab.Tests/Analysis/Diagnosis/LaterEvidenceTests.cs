@@ -97,6 +97,4 @@ public sealed class LaterEvidenceTests
 
         Assert.Contains("for an unknown time", Assert.Single(diagnosis.Incidents).Title);
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -22,7 +22,12 @@ internal static class LogSamples
            select (lines[0].Split(' ')[0], line),
     ];
 
-    public static ClusterDiagnosis Diagnose(params IEnumerable<string> texts)
+    /// <summary>Returns the diagnosis of a recording in the folder "sequences".</summary>
+    public static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
+
+    public static ClusterDiagnosis Diagnose(params IEnumerable<string> texts) => ClusterDiagnosis.Of(Parse(texts));
+
+    public static ClusterLog Parse(params IEnumerable<string> texts)
     {
         var reader = new ClusterLogReader();
         foreach (var text in texts)
@@ -30,6 +35,6 @@ internal static class LogSamples
             reader.Append(text);
         }
 
-        return ClusterDiagnosis.Of(reader.Finish());
+        return reader.Finish();
     }
 }

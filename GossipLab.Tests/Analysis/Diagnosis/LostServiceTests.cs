@@ -107,6 +107,4 @@ public sealed class LostServiceTests
 
         Assert.Contains("still flagged as failed for r5 ", diagnosis.Describe(diagnosis.OngoingFirst[0]));
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -59,6 +59,4 @@ public sealed class MinorityViewTests
     [Fact]
     public void Primaries_that_refuse_connections_are_the_first_reason_for_a_lone_loss_of_the_majority() =>
         Assert.Contains("can have taken the majority from r4", Of("redis-tails-of-the-last-primary").State?.Details);
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

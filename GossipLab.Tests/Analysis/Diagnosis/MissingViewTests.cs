@@ -20,6 +20,10 @@ public sealed class MissingViewTests
     }
 
     [Fact]
+    public void A_shutdown_is_not_dated_by_an_earlier_removal_that_the_member_outlived() => Assert.Matches(
+        @"n3 \([^)]*14:59:29\)", Of("consul-removed-server-is-shut-down-later").State?.Headline);
+
+    [Fact]
     public void The_last_complaint_of_a_failed_and_silent_member_is_not_still_going_on() =>
         Assert.DoesNotContain(Of("consul-client-without-leader-ends").Interruptions, one => one.IsOngoing);
 
@@ -114,6 +118,4 @@ public sealed class MissingViewTests
     public void The_verdict_of_a_node_that_has_ended_does_not_keep_a_restart_going() =>
         Assert.DoesNotContain(Of("redis-crash-loop-with-an-ended-witness").Causes,
             cause => cause.Title.StartsWith("r1") && cause.Period.Status == IncidentStatus.Ongoing);
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

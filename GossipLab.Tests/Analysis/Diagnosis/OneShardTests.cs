@@ -39,6 +39,4 @@ public sealed class OneShardTests
     [Fact]
     public void A_node_that_was_called_possibly_failing_has_been_suspected() =>
         Assert.DoesNotContain("shows a suspicion", Of("valkey-only-log-of-a-cut-link").Summary);
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -100,6 +100,4 @@ public sealed class OperatorViewTests
     [Fact]
     public void A_member_that_is_cut_off_does_not_make_a_quiet_one_seem_down() =>
         Assert.DoesNotContain("may be down", Of("consul-cut-off-client-writes-last").State?.Text);
-
-    private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 }

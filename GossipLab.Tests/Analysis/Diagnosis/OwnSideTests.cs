@@ -84,8 +84,6 @@ public sealed class OwnSideTests
             string.Join(' ', diagnosis.Notes.Prepend(diagnosis.Summary)));
     }
 
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
-
     private static string NamesOf(ClusterDiagnosis diagnosis, IEnumerable<int> members) =>
         string.Join(' ', members.Select(member => diagnosis.Log.Members[member].Name).Order(StringComparer.Ordinal));
 }

@@ -87,6 +87,4 @@ public sealed class OwnWordTests
     public void The_removal_of_a_frozen_member_is_told() => Assert.Contains(
         Assert.Single(Of("consul-frozen-and-removed").Causes).For,
         evidence => evidence.Text.StartsWith("It was removed at 11:46:25"));
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -61,6 +61,4 @@ public sealed class RedisClaimTests
         Assert.DoesNotContain(Of("redis-restart-then-lost-majority").Notes, note => note.Contains("unexplained"));
 
     private static IncidentStatus StatusOf(LikelyCause incident) => incident.Period.Status;
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -53,6 +53,4 @@ public sealed class RedisSentenceTests
         Assert.Contains("redis-3 and redis-4 seem to be down", diagnosis.State?.Text);
         Assert.Contains("That is not certain", Assert.Single(diagnosis.Causes).Title);
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

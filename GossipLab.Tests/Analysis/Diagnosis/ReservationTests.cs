@@ -82,6 +82,4 @@ public sealed class ReservationTests
         Assert.Equal("noticed at 12:54:27, until 12:55:21 at the latest, now over", $"{freeze.Period}");
         Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -102,6 +102,4 @@ public sealed class SequenceOfFaultsTests
 
         Assert.DoesNotContain(Diagnose(others).Causes, cause => cause.Kind == FaultKind.OverloadedMember);
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

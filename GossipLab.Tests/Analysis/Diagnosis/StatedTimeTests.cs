@@ -72,6 +72,4 @@ public sealed class StatedTimeTests
     [InlineData(TimeBasis.Open, 98, false)]
     public void The_judge_compares_a_time_by_its_basis(TimeBasis basis, int second, bool fits) => Assert.Equal(
         fits, TimeJudge.Fits(new StatedTime(TimeSpan.FromSeconds(second), basis), [TimeSpan.FromSeconds(100)]));
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

@@ -122,8 +122,6 @@ public sealed class WeakEvidenceTests
     public void A_join_that_waits_for_its_second_attempt_is_no_problem() =>
         Assert.StartsWith("No fault was found, but c3 has not joined", Of("consul-start-with-a-pending-join").Summary);
 
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
-
     private static string Without(string log, string pattern) =>
         string.Join('\n', Read($"sequences/{log}").Split('\n').Where(line => !Regex.IsMatch(line, pattern)));
 

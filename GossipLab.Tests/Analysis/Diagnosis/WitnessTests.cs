@@ -73,6 +73,4 @@ public sealed class WitnessTests
 
         Assert.Contains("last seen at 15:00:26", diagnosis.Describe(Assert.Single(diagnosis.Incidents)));
     }
-
-    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

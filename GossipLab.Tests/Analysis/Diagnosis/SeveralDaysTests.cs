@@ -1,0 +1,72 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
+using GossipLab.Benchmarks;
+using GossipLab.Benchmarks.Inputs;
+using GossipLab.Cli;
+using GossipLab.Tests.TestKit;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Logs from production cover days or weeks. A time of day alone would read as one of the last day.</summary>
+public sealed class SeveralDaysTests
+{
+    private const int FewDays = 30;
+
+    // For 16 times the days, linear growth gives 16.
+    private const double MaxGrowth = 40;
+
+    [Theory]
+    [InlineData("2026/12/21", "2026/12/24", "2026-12-21", "2026-12-24")]
+    [InlineData("Dec 21", "Dec 24", "Dec 21", "Dec 24")]
+    public void A_failure_of_an_earlier_day_has_its_date(string first, string last, string failed, string ended)
+    {
+        var diagnosis = Diagnose(FailureOn(first, last));
+
+        Assert.StartsWith($"At the end of the logs, {ended} 14:00:00,", diagnosis.State?.Headline);
+        Assert.Contains($"{failed} 13:00:00", diagnosis.State?.Headline);
+        Assert.Contains($"{failed} 13:00:00", diagnosis.Describe(Assert.Single(diagnosis.Incidents)));
+    }
+
+    [Fact]
+    public void Logs_of_one_day_get_only_times_of_day() =>
+        Assert.StartsWith("At the end of the logs, 14:00:00,", Diagnose(FailureOn("Dec 21", "Dec 21")).State?.Headline);
+
+    [Fact]
+    public void No_sentence_about_any_recording_leaves_out_a_date() => Faults.AssertNone(
+        from path in Directory.GetFiles(RecordedLog.Folder, "*.log", SearchOption.AllDirectories)
+        let log = Parse(File.ReadAllText(path))
+        where log.Members.All(member => member.First is not { } first || LogTime.HasYear(first))
+        from line in DiagnosisReport.Write(ClusterDiagnosis.Of(log with { Times = TimeFormat.Dated })).Split('\n')
+        where !IsQuoted(line) && Regex.IsMatch(line, @"(?<!\d{4}-\d\d-\d\d )\b\d\d:\d\d:\d\d\b(?!\.\d)")
+        select $"{Path.GetFileName(path)}: {line}");
+
+    [Theory]
+    [InlineData("starved-member")]
+    [InlineData("situations/consul-6")]
+    public void A_fault_that_returns_every_day_costs_no_more_than_linear_time(string recording)
+    {
+        var text = Read(recording);
+        var logs = new[] { FewDays, 16 * FewDays }.Select(days => OnDays(text, days)).ToArray();
+
+        var growth = InputGrowth.Rounds(log => Diagnose(log), logs[0], logs[1]);
+
+        Assert.Contains(growth.Take(3), one => one.Ratio <= MaxGrowth);
+    }
+
+    private static string OnDays(string text, int days) => string.Join('\n',
+        from day in Enumerable.Range(0, days)
+        select Regex.Replace(text, @"\d{4}([-/])\d\d\1\d\d", date => new DateOnly(2026, 1, 1).AddDays(day)
+            .ToString($"yyyy{date.Groups[1]}MM{date.Groups[1]}dd", CultureInfo.InvariantCulture)));
+
+    private static bool IsQuoted(string line) => line.StartsWith("      ", StringComparison.Ordinal);
+
+    private static string FailureOn(string first, string last) => $"""
+        ==> n1 <==
+        {first} 12:00:00 [INFO] serf: EventMemberJoin: n2 10.0.0.2
+        {first} 13:00:00 [INFO] memberlist: Suspect n2 has failed, no acks received
+        {first} 13:00:05 [INFO] serf: EventMemberFailed: n2 10.0.0.2
+        {last} 14:00:00 [INFO] serf: attempting reconnect to n2 10.0.0.2:7946
+        """;
+}
