@@ -37,9 +37,9 @@ internal static class LastEvidence
         [
             .. facts.AllOutages.Where(outage => outage is { IsFailed: false, ReturnedAt: null })
                 .Where(outage => !outage.First.IsSecondPool && !named.Contains(outage.Member))
+                .Where(outage => !outage.Accusers.All(named.Contains) && SilentMembers.MayBeSuspected(facts, outage))
                 .Where(outage => !facts.Log.Members[outage.Member].HasFile
                     || facts.OutagesOf(outage.Member).Any(other => other.IsOpen))
-                .Where(outage => !outage.Accusers.All(named.Contains) && SilentMembers.MayBeSuspected(facts, outage))
                 .DistinctBy(outage => outage.Member)
                 .Select(outage => new AbsentMember(outage.Member, Absence.Suspected, Onsets.OfAbsence(facts, outage))),
         ];

@@ -309,7 +309,8 @@ internal sealed class LogFacts
         }
 
         // A member that wakes up later reports the same freeze again, and no cause explains both outages.
-        if (cause is { Kind: FaultKind.FrozenProcess, Members: [var frozen] } && outages.Count == 0)
+        if (cause is { Kind: FaultKind.FrozenProcess, Members: [var frozen] }
+            && outages.TrueForAll(outage => outage.ReturnedAt is null))
         {
             outages.AddRange(OutagesOf(frozen).Where(outage => outage.IsOpen && outage.Contains(cause.From)));
         }

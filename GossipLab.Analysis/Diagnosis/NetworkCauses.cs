@@ -5,6 +5,7 @@ internal static class NetworkCauses
 {
     private const int MinCount = 5;
     private const int MinProbes = 2;
+    private const int MaxProbesOfPing = 8;
     private const int MaxPeriods = 20;
     private const int ProbesOfPause = 45;
     private const int ProbesOfMargin = 5;
@@ -29,11 +30,17 @@ internal static class NetworkCauses
         }
 
         return LogFacts.Split(OfFirstMember(facts, all), ProbesOfPause * facts.ProbeInterval)
-            .Where(answers => answers.Count >= MinCount && IsLasting(answers)).Take(MaxPeriods)
+            .Where(answers => answers.Count >= MinCount && IsLasting(facts, answers)).Take(MaxPeriods)
             .Select(answers => BlockedIn(facts, answers)).FirstOrDefault(found => found is not null);
+    }
 
-        // When a cut is repaired, TCP repeats the pings that were under way, and UDP does not.
-        bool IsLasting(List<LogEvent> answers) => answers[^1].At - answers[0].At > MinProbes * facts.ProbeInterval;
+    // When a cut is repaired, TCP repeats the pings that were under way, and UDP does not. Each member has one such
+    // ping in each pool, which can wait for several probe intervals.
+    private static bool IsLasting(LogFacts facts, List<LogEvent> answers)
+    {
+        var isRepeated = answers.CountBy(found => (found.Author, found.IsSecondPool)).Any(own => own.Value > 1);
+        var probes = isRepeated ? MinProbes : MaxProbesOfPing;
+        return answers[^1].At - answers[0].At > probes * facts.ProbeInterval;
     }
 
     // If two members without UDP account for all answers, each is an incident of its own.

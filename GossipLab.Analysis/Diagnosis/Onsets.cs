@@ -47,7 +47,7 @@ internal static class Onsets
         }
 
         from = FindCredible(facts, outage, from) ?? from;
-        if (facts.Log.Members[outage.Member].HasFile && !(isFreeze && HasAccusedAtStart(facts, outage)))
+        if (facts.Log.Members[outage.Member].HasFile && !isFreeze)
         {
             return from;
         }
@@ -125,10 +125,6 @@ internal static class Onsets
 
     /// <summary>Returns a time at which the fault of a member had begun, but that is not its start.</summary>
     public static StatedTime Bound(LogFacts facts, int member, TimeSpan at) => new(at, BoundOf(facts, [member], at));
-
-    private static bool HasAccusedAtStart(LogFacts facts, LogOutage outage) =>
-        facts.By(outage.Member, outage.From - Noticing, outage.From + Noticing)
-            .Any(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject));
 
     // A new verdict in a log that begins after all earlier witnesses have fallen silent can follow an unseen return.
     private static TimeSpan? FindAfterGap(LogFacts facts, LogOutage outage)
@@ -241,7 +237,8 @@ internal static class Onsets
         // The other side of a cut can have missed the member long before its process ended.
         var isOfOtherSide = facts.AllOutages.Any(outage =>
             outage.From == from && outage.Next is { } next && own.Contains(next) && !own.Contains(outage));
-        var isLater = (isOfOtherSide || onset > own.Min(outage => outage.From)) && onset > from;
+        var isShownFreeze = cause.Kind == FaultKind.FrozenProcess && facts.Log.Program.ReportsProbes;
+        var isLater = (isOfOtherSide || isShownFreeze || onset > own.Min(outage => outage.From)) && onset > from;
         return isLater && !(onset > cause.Period.Until) ? onset : from;
     }
 
@@ -273,6 +270,12 @@ internal static class Onsets
         if (cause.Kind == FaultKind.Partition)
         {
             return cause.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority)?.At > from + Noticing;
+        }
+
+        if (cause is { Kind: FaultKind.StoppedProcess, Members: [var only] }
+            && RefusingPrimaries.FindLateClose(facts, only, from) is not null)
+        {
+            return true;
         }
 
         return cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart

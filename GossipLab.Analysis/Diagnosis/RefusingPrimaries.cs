@@ -8,6 +8,7 @@ internal static class RefusingPrimaries
 {
     // A replica that is refused tries again every second.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the attempts that the address of a member refused after the end of its log.</summary>
     public static List<LogEvent> FindRefusals(LogFacts facts, int member)
@@ -45,6 +46,22 @@ internal static class RefusingPrimaries
         var before = FindRefusals(facts, outage.Member).Where(found => found.At < outage.From);
         return LogFacts.Split(before, MaxPause) is [.., var run] && outage.From - run[^1].At <= MaxPause
             ? run[0].At : null;
+    }
+
+    /// <summary>
+    /// Returns the first refusal of a member that was missed well before it; otherwise null. The end of a process
+    /// closes its connections at once, so it had hung or was cut off first. A replica that was away tells nothing.
+    /// </summary>
+    public static LogEvent? FindLateClose(LogFacts facts, int member, TimeSpan missedAt)
+    {
+        if (FindRefusals(facts, member) is not [var first, ..] || first.At - missedAt <= Moment)
+        {
+            return null;
+        }
+
+        var wasAway = facts.Log.Members[first.Author].First > missedAt
+            || facts.Next(first.Author, LogEventKind.Started, missedAt - MaxPause)?.At < first.At;
+        return wasAway ? null : first;
     }
 
     /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>

@@ -62,6 +62,11 @@ internal static class ReplicationPeers
             return own;
         }
 
+        if (MayBeSwapped(facts, member))
+        {
+            return null;
+        }
+
         // After a restart, the address can be another.
         var last = facts.About(member)
             .LastOf(found => found.Kind == LogEventKind.Started || facts.Log.Labels.ContainsKey(found.Line));
@@ -77,6 +82,14 @@ internal static class ReplicationPeers
         .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
             + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
             + "primary runs, check the network between the two.");
+
+    // Two silent logs can be matched with two failed ids in either way. The address belongs to the id.
+    private static bool MayBeSwapped(LogFacts facts, int member)
+    {
+        return IsUnplaced(member) && Enumerable.Range(0, facts.MemberCount).Count(IsUnplaced) > 1;
+
+        bool IsUnplaced(int one) => facts.Log.Members[one].IsInferred && facts.OutagesOf(one).All(own => own.IsOpen);
+    }
 
     private static string? AddressIn(LogFacts facts, LogEvent line)
     {

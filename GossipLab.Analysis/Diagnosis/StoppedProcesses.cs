@@ -23,8 +23,8 @@ internal static class StoppedProcesses
     private static readonly TimeSpan InTurn = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
 
-    // A process writes its last lines while it ends, and the others notice its end and its return some probes later.
-    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
+    /// <summary>The time in which a process writes its last lines, and the others notice its end or return.</summary>
+    public static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private const int ProbesToNotice = 10;
 
     /// <summary>Returns the first processes that ended in the same way, together or one after the other.</summary>
@@ -52,6 +52,13 @@ internal static class StoppedProcesses
         if (ends.TrueForAll(end => end is { MayHang: true, Outage: { } one } && LoneRefusals.MayBeRemovals(facts, one)))
         {
             cause = cause with { Title = $"{cause.Title} {LoneRefusals.Reservation}" };
+        }
+
+        if (ends is [{ Kind: EndKind.Stopped } late]
+            && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
+        {
+            var hang = $"It was missed before its port refused at {facts.TimeOf(refusal.At)}, and may have hung first.";
+            cause = cause with { Title = $"{cause.Title} {hang}" };
         }
 
         if (members.Length > 1 && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }))
@@ -332,13 +339,6 @@ internal static class StoppedProcesses
             && IsExact(facts, start.Author))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
-    // A single accuser with which the other logs do not agree may itself be cut off.
-    private static bool HasDoubtfulAccuser(LogFacts facts, LogOutage outage) =>
-        outage is { Accusers.Count: 1, Listers.Count: 1, IsWithinSide: false }
-        && Enumerable.Range(0, facts.MemberCount).Where(other => facts.Log.Members[other].HasFile)
-            .Except(outage.Listers).Any(other => facts.Log.Members[other].Last > outage.To
-                || !facts.About(other).Any(one => one.Kind is LogEventKind.Suspicion or LogEventKind.Stopped));
-
     // If members share a machine, no line tells whose port accepted a connection and then stayed silent.
     private static bool IsSomebodyListening(LogFacts facts, LogOutage outage) => outage.Accusers
         .SelectMany(accuser => facts.By(accuser, outage.From - facts.ProbeInterval, outage.To))
@@ -369,59 +369,8 @@ internal static class StoppedProcesses
         }
 
         return outage.IsRefusing ? member.HasFile || outageCount == 1
-            : IsEndOfLog(facts, outage) || RefusingPrimaries.FindOnset(facts, outage) is not null;
+            : EndedLogs.ShowsEnd(facts, outage) || RefusingPrimaries.FindOnset(facts, outage) is not null;
     }
-
-    // A log that is older than those of the accusers may be in another time zone.
-    private static bool IsEndOfLog(LogFacts facts, LogOutage outage)
-    {
-        var member = facts.Log.Members[outage.Member];
-        var last = member.Last ?? outage.From;
-
-        // Without probes, a verdict takes a whole timeout. So a member that writes after it has run on.
-        var ending = facts.Log.Program.ReportsProbes ? Ending : TimeSpan.Zero;
-        var isHearsay = facts.Log.Program.ReportsProbes && outage.Accusers.Count == 0;
-        return outage is { IsOpen: true, IsListening: false } && member.HasFile && last <= outage.From + ending
-            && !((last > outage.From || isHearsay) && facts.End - last < Ending)
-            && !outage.First.IsSecondPool
-            && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
-            && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
-                .Any(found => IsOfOwnFault(facts, found, outage.From))
-            && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
-            && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
-            && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
-    }
-
-    // Logs that were copied soon after a partition began all end there. And a member that misses those who already
-    // miss it runs behind a cut, where a freeze looks like an end.
-    private static bool SuspectsItsAccusers(LogFacts facts, LogOutage outage) =>
-        facts.By(outage.Member, outage.From - Ending, TimeSpan.MaxValue)
-            .Where(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject))
-            .Any(found => found.At >= outage.From
-                || facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
-
-    // A member that is cut off lists all others as failed, and these need not write anything.
-    private static bool IsListedByMost(LogFacts facts, LogOutage outage) => outage.Listers.Count > ManyMembers
-        || outage.First.Kind == LogEventKind.Unheard || 2 * outage.Listers.Count >= facts.Authors
-            .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxDetection / 4);
-
-    // The word of those that were missed first counts less: by this member itself, or by more members than it is.
-    private static bool IsListedByMissing(LogFacts facts, LogOutage outage) => outage.Listers.Count <= ManyMembers
-        && outage.Listers.All(lister => facts.AllOutages.Any(other => other.Member == lister && other.IsOpen
-            && other.From < outage.FirstFailure?.At && !other.First.IsSecondPool
-            && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count)));
-
-    // A member that misses one whom nobody else misses has a fault of its own, which is no end.
-    private static bool IsOfOwnFault(LogFacts facts, LogEvent found, TimeSpan missedAt) => found.Kind switch
-    {
-        LogEventKind.Refutation => !facts.Starts.IsStarting(found),
-        LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered =>
-            !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together)
-                .Any(other => other.Kind == found.Kind && other.Author != found.Author),
-        LogEventKind.PossiblyFailing => missedAt - found.At <= Together
-            && !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together).Any(one => one.IsFailure),
-        _ => false,
-    };
 
     private static IEnumerable<LogEvidence> Evidence(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
@@ -466,7 +415,8 @@ internal static class StoppedProcesses
                 + "belongs to another cluster, the two merge: give each its own key or label.", IsInherited);
         }
 
-        var ended = ends.FindAll(end => end is { Restart: null, Outage: { } outage } && IsEndOfLog(facts, outage));
+        var ended = ends.FindAll(end =>
+            end is { Restart: null, Outage: { } outage } && EndedLogs.ShowsEnd(facts, outage));
         foreach (var (member, from, _) in ended.Take(MaxCitedEnds))
         {
             var end = facts.Log.Members[member].Last is { } last ? $"ends at {facts.TimeOf(last)}" : "is empty";

@@ -26,6 +26,7 @@ internal sealed class UnheardNodes(ClusterLog log)
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
             if (loss.IsUnconfirmed || loss.At <= _until || HasMajorityElsewhere(loss) || IsStillListed(loss)
+                || MayBeListedById(loss)
                 || _outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;
@@ -111,6 +112,11 @@ internal sealed class UnheardNodes(ClusterLog log)
     private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>
         ListsAsFailed(_written.Of(member, TimeSpan.MinValue, loss.At), loss.Author)
         && !_outages[member].Any(outage => outage.Contains(loss.At)));
+
+    // A log that has no id can be that of a failed node which it never names.
+    private bool MayBeListedById(LogEvent loss) => log.Members[loss.Author].IsAnonymous && !IsSharedByOthers(loss)
+        && _outages.Where(own => !log.Members[own.Key].HasFile && own.Any(outage => outage.Contains(loss.At)))
+            .Any(own => AllOf(loss.Author).All(found => found.Subject != own.Key));
 
     // A node that starts finds the cluster as it is. The others may have refused commands since before their logs.
     private bool MayRefuseAlready(int member, LogEvent loss) =>

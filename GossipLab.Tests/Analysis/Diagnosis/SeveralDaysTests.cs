@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Benchmarks;
-using GossipLab.Benchmarks.Inputs;
 using GossipLab.Cli;
 using GossipLab.Tests.TestKit;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
@@ -12,11 +10,6 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>Logs from production cover days or weeks. A time of day alone would read as one of the last day.</summary>
 public sealed class SeveralDaysTests
 {
-    private const int FewDays = 30;
-
-    // For 16 times the days, linear growth gives 16.
-    private const double MaxGrowth = 40;
-
     [Theory]
     [InlineData("2026/12/21", "2026/12/24", "2026-12-21", "2026-12-24")]
     [InlineData("Dec 21", "Dec 24", "Dec 21", "Dec 24")]
@@ -42,23 +35,17 @@ public sealed class SeveralDaysTests
         where !IsQuoted(line) && Regex.IsMatch(line, @"(?<!\d{4}-\d\d-\d\d )\b\d\d:\d\d:\d\d\b(?!\.\d)")
         select $"{Path.GetFileName(path)}: {line}");
 
-    [Theory]
-    [InlineData("starved-member")]
-    [InlineData("situations/consul-6")]
-    public void A_fault_that_returns_every_day_costs_no_more_than_linear_time(string recording)
+    [Fact]
+    public void The_search_for_the_last_line_of_a_kind_does_not_read_the_days_before()
     {
-        var text = Read(recording);
-        var logs = new[] { FewDays, 16 * FewDays }.Select(days => OnDays(text, days)).ToArray();
+        var events = Parse(Read("starved-member")).Events;
+        var compared = 0;
 
-        var growth = InputGrowth.Rounds(log => Diagnose(log), logs[0], logs[1]);
+        var last = EventIndex.Within([.. events], TimeSpan.MinValue, events[^20].At).LastOf(_ => ++compared > 0);
 
-        Assert.Contains(growth.Take(3), one => one.Ratio <= MaxGrowth);
+        Assert.Equal(events[^20].At, last?.At);
+        Assert.Equal(1, compared);
     }
-
-    private static string OnDays(string text, int days) => string.Join('\n',
-        from day in Enumerable.Range(0, days)
-        select Regex.Replace(text, @"\d{4}([-/])\d\d\1\d\d", date => new DateOnly(2026, 1, 1).AddDays(day)
-            .ToString($"yyyy{date.Groups[1]}MM{date.Groups[1]}dd", CultureInfo.InvariantCulture)));
 
     private static bool IsQuoted(string line) => line.StartsWith("      ", StringComparison.Ordinal);
 

@@ -1,0 +1,87 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Decides whether the end of a log is the end of its process. A member that runs can be quiet too, and those who miss
+/// it can be cut off themselves.
+/// </summary>
+internal static class EndedLogs
+{
+    private const int ManyMembers = 3;
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxQuiet = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Ending = StoppedProcesses.Ending;
+
+    /// <summary>Returns whether the log of a member ends before credible witnesses miss it for good.</summary>
+    /// <remarks>A log that is older than those of the accusers may be in another time zone.</remarks>
+    public static bool ShowsEnd(LogFacts facts, LogOutage outage)
+    {
+        var member = facts.Log.Members[outage.Member];
+        var last = member.Last ?? outage.From;
+
+        // Without probes, a verdict takes a whole timeout. So a member that writes after it has run on.
+        var ending = facts.Log.Program.ReportsProbes ? Ending : TimeSpan.Zero;
+        var isHearsay = facts.Log.Program.ReportsProbes && (outage.Accusers.Count == 0 || outage.First.IsFailure);
+        return outage is { IsOpen: true, IsListening: false } && member.HasFile && last <= outage.From + ending
+            && !((last > outage.From || isHearsay) && facts.End - last < Ending)
+            && !outage.First.IsSecondPool
+            && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
+            && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
+                .Any(found => IsOfOwnFault(facts, found, outage.From))
+            && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
+            && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
+            && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
+    }
+
+    // Logs that were copied soon after a partition began all end there. And a member that misses those who already
+    // miss it runs behind a cut, where a freeze looks like an end.
+    private static bool SuspectsItsAccusers(LogFacts facts, LogOutage outage) =>
+        facts.By(outage.Member, outage.From - Ending, TimeSpan.MaxValue)
+            .Where(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject))
+            .Any(found => found.At >= outage.From
+                || facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
+
+    // A member that is cut off lists all others as failed, and these need not write anything.
+    private static bool IsListedByMost(LogFacts facts, LogOutage outage)
+    {
+        if (outage.Listers.Count > ManyMembers || outage.First.Kind == LogEventKind.Unheard)
+        {
+            return true;
+        }
+
+        var witnesses = facts.Authors
+            .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxQuiet);
+        return 2 * outage.Listers.Count > witnesses
+            || (2 * outage.Listers.Count == witnesses && !ListRunningMember(facts, outage));
+    }
+
+    // Those who also list a member that writes on are on one side of a cut.
+    private static bool ListRunningMember(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
+        && facts.AllOutages.Any(other => other is { IsOpen: true, First.IsSecondPool: false }
+            && facts.Log.Members[other.Member].Last > other.From + Ending
+            && outage.Listers.All(other.Listers.Contains));
+
+    // The word of those that were missed first counts less: by this member itself, or by more members than it is.
+    private static bool IsListedByMissing(LogFacts facts, LogOutage outage) => outage.Listers.Count <= ManyMembers
+        && outage.Listers.All(lister => facts.AllOutages.Any(other => other.Member == lister && other.IsOpen
+            && other.From < outage.FirstFailure?.At && !other.First.IsSecondPool
+            && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count)));
+
+    // A member that misses one whom nobody else misses has a fault of its own, which is no end.
+    private static bool IsOfOwnFault(LogFacts facts, LogEvent found, TimeSpan missedAt) => found.Kind switch
+    {
+        LogEventKind.Refutation => !facts.Starts.IsStarting(found),
+        LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered =>
+            !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together)
+                .Any(other => other.Kind == found.Kind && other.Author != found.Author),
+        LogEventKind.PossiblyFailing => missedAt - found.At <= Together
+            && !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together).Any(one => one.IsFailure),
+        _ => false,
+    };
+
+    // A single accuser with which the other logs do not agree may itself be cut off.
+    private static bool HasDoubtfulAccuser(LogFacts facts, LogOutage outage) =>
+        outage is { Accusers.Count: 1, Listers.Count: 1, IsWithinSide: false }
+        && Enumerable.Range(0, facts.MemberCount).Where(other => facts.Log.Members[other].HasFile)
+            .Except(outage.Listers).Any(other => facts.Log.Members[other].Last > outage.To
+                || !facts.About(other).Any(one => one.Kind is LogEventKind.Suspicion or LogEventKind.Stopped));
+}
