@@ -133,6 +133,7 @@ public sealed record ClusterDiagnosis
             [
                 .. DataLosses.Describe(facts), .. open, .. rest, .. search.Notes(causes), .. DiagnosisNotes.Of(log),
                 .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
+                .. OwnLines.DescribeAbortedShutdowns(facts),
                 .. LastLines.FindNotes(facts, causes, state.Absent),
             ],
             Causes =

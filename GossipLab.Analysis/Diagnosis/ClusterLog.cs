@@ -52,6 +52,9 @@ public sealed record ClusterLog
     /// <summary>The results of the attempts of agents to register. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Registrations { get; init; } = [];
 
+    /// <summary>The lines in which processes give up their shutdown. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> AbortedShutdowns { get; init; } = [];
+
     /// <summary>The lines about new tags of a member. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Updates { get; init; } = [];
 

@@ -178,7 +178,7 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
-        log = OwnLines.WithExitsAsStops(log);
+        log = OwnLines.WithExitsAsStops(OwnLines.WithoutAbortedShutdowns(log));
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         log = LoadFailures.WithoutTheirStarts(log with { Times = TimeFormat.For(log.Members) });
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
@@ -206,6 +206,7 @@ internal sealed class ClusterLogBuilder
             UnservedSlots = [.. side.Where(found => found.Kind == LogEventKind.SlotsUnserved)],
             Registrations =
                 [.. side.Where(found => found.Kind is LogEventKind.NameTaken or LogEventKind.Registered)],
+            AbortedShutdowns = [.. side.Where(found => found.Kind == LogEventKind.ShutdownAborted)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -220,7 +221,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
             || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved
-            || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered;
+            || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted;
     }
 
     // An id alone does not tell the reader where to look.

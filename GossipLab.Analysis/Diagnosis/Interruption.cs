@@ -70,6 +70,7 @@ internal static class InterruptionSearch
             .Concat(RefusalPeriods.FindBeforeRestarts(facts))
             .Concat(RefusalPeriods.FindAroundSilences(facts))
             .Concat(RefusalPeriods.FindSinceStarts(facts, state))
+            .Concat(TotalOutages.Find(facts))
             .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));

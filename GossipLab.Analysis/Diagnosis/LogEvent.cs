@@ -338,6 +338,9 @@ public enum LogEventKind
     /// <summary>The author's process has completed a shutdown.</summary>
     Exited,
 
+    /// <summary>The author gives up its shutdown and keeps running, for example because it cannot save.</summary>
+    ShutdownAborted,
+
     /// <summary>The author gives the lack of a majority as its reason to refuse requests.</summary>
     InMinority,
 

@@ -10,6 +10,7 @@ internal static class OpenQuestions
 
     private const int MinRepeats = 2;
     private const int MaxProblemsOfWork = 1_000;
+    private static readonly TimeSpan MaxPauseOfTrouble = TimeSpan.FromHours(1);
     private static readonly TimeSpan UsualSuspicion = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan MaxWork = TimeSpan.FromMinutes(1);
 
@@ -252,7 +253,9 @@ internal static class OpenQuestions
             return $"{node} was {what}, but only its own log tells whether it crashed, stood still or was cut off. ";
         }
 
-        var about = facts.About(member).Where(found => found.Author != member).ToList();
+        // What happened to it hours before tells nothing about the last trouble.
+        var reports = facts.About(member).Where(found => found.Author != member);
+        var about = LogFacts.Split(reports, MaxPauseOfTrouble).LastOrDefault() ?? [];
         var returns = about.SkipWhile(found => !found.IsFailure)
             .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false });
         var isFlapping = returns.CountBy(found => found.Author).Any(one => one.Value >= MinRepeats);

@@ -28,6 +28,26 @@ internal static class OwnLines
             && failures.Of(found.Author, found.At, found.At + Moment).Any();
     }
 
+    /// <summary>Returns the log without the requests for shutdowns that were given up.</summary>
+    public static ClusterLog WithoutAbortedShutdowns(ClusterLog log)
+    {
+        var aborts = log.Events.Where(found => found.Kind == LogEventKind.ShutdownAborted).ToList();
+        if (aborts.Count == 0)
+        {
+            return log;
+        }
+
+        var turns = new EventIndex(log, found => found.Author, IsStartOrStop);
+        var requests = aborts.SelectMany(abort => turns.Of(abort.Author, abort.At - MaxShutdown, abort.At)
+            .LatestFirst().Take(1).Where(found => found.Kind == LogEventKind.Stopped)).ToHashSet();
+        return log with { Events = log.Events.Where(found => !requests.Contains(found)).ToArray() };
+    }
+
+    /// <summary>Returns a note on each of the last shutdowns that were given up.</summary>
+    public static IEnumerable<string> DescribeAbortedShutdowns(LogFacts facts) => facts.Log.AbortedShutdowns
+        .TakeLast(MaxTold).Select(abort => $"{facts.AuthorOf(abort)} gave up its shutdown at {facts.TimeOf(abort.At)}, "
+            + "and kept running. The lines before that tell why, such as a full disk.");
+
     /// <summary>
     /// Returns the log without the joins of members that stay silent. A member that wakes up spreads its old list, and
     /// the others then list those as alive for some seconds that have ended meanwhile.

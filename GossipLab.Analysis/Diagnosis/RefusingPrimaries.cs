@@ -59,9 +59,11 @@ internal static class RefusingPrimaries
             return null;
         }
 
+        var wasConnected = facts.By(first.Author, first.At - Moment, first.At)
+            .Any(found => found.Kind == LogEventKind.PrimaryLost);
         var wasAway = facts.Log.Members[first.Author].First > missedAt
             || facts.Next(first.Author, LogEventKind.Started, missedAt - MaxPause)?.At < first.At;
-        return wasAway ? null : first;
+        return wasAway && !wasConnected ? null : first;
     }
 
     /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>

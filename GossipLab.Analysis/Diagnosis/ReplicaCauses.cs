@@ -13,6 +13,8 @@ internal static class ReplicaCauses
     private const int MinAttempts = 2;
     private const int MinPrimaries = 3;
     private const int MaxIdle = 3;
+    private const int MaxPlanned = 10;
+    private static readonly TimeSpan MaxPauseOfWork = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
@@ -211,18 +213,25 @@ internal static class ReplicaCauses
                 && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together)).ToList();
         var missed = facts.AllOutages.Select(outage => outage.Member).ToHashSet();
         var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !missed.Contains(one.Author))
-            .ToList();
-        return requests.GroupBy(found => found.IsForced)
-            .Select(same => DescribeRequests(facts, [.. same], same.Key ? [] : restarts));
+            .Except(TotalOutages.FindStarts(facts).SelectMany(starts => starts));
+        var planned = requests.Where(found => !found.IsForced).Concat(restarts).OrderBy(found => found.At);
+        return LogFacts.Split(planned, MaxPauseOfWork)
+            .Concat(LogFacts.Split(requests.Where(found => found.IsForced), MaxPauseOfWork))
+            .Where(steps => steps.Exists(found => found.Kind != LogEventKind.Started))
+            .OrderBy(steps => steps[0].At).TakeLast(MaxPlanned).Select(steps => DescribeRequests(facts, steps));
     }
 
-    private static LikelyCause DescribeRequests(LogFacts facts, List<LogEvent> requests, List<LogEvent> restarts)
+    private static LikelyCause DescribeRequests(LogFacts facts, List<LogEvent> steps)
     {
+        var requests = steps.FindAll(found => found.Kind != LogEventKind.Started);
+        var restarts = steps.FindAll(found => found.Kind == LogEventKind.Started);
         int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
-        var times = requests.Concat(restarts).Select(found => found.At).ToList();
+        var times = steps.ConvertAll(found => found.At);
 
         // The restarts of members that were ever missed are left out.
-        var bound = facts.Restarts.Count(one => !facts.Starts.IsAfterCrash(one)) > restarts.Count ? "At least " : "";
+        var near = facts.Restarts.Count(one => !facts.Starts.IsAfterCrash(one)
+            && one.At >= times[0] - MaxPauseOfWork && one.At <= times[^1] + MaxPauseOfWork);
+        var bound = near > restarts.Count ? "At least " : "";
         var title = (restarts.Count, requests.Count) switch
         {
             (0, 1) => $"{facts.NamesOf(members)} became primary because somebody asked for a failover.",

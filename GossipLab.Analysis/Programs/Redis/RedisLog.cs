@@ -99,6 +99,9 @@ internal static class RedisLog
         [
             OfAuthor(" is starting oO0O", LogEventKind.Started),
             OfAuthor("User requested shutdown", LogEventKind.Stopped),
+            OfAuthor("Errors trying to shut down the server", LogEventKind.ShutdownAborted),
+            OfAuthor("but errors trying to shut down the server", LogEventKind.ShutdownAborted),
+            OfAuthor("Shutdown manually aborted", LogEventKind.ShutdownAborted),
             OfAuthor(" is now ready to exit", LogEventKind.Exited),
             .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with { Read = ReadCrash }),
             OfAuthor("Slow script detected: ", LogEventKind.SlowScript),

@@ -27,6 +27,19 @@ public sealed class SeveralDaysTests
         Assert.StartsWith("At the end of the logs, 14:00:00,", Diagnose(FailureOn("Dec 21", "Dec 21")).State?.Headline);
 
     [Fact]
+    public void Single_failures_on_several_days_are_no_flapping()
+    {
+        var lines = from day in (int[])[21, 24, 27]
+                    select $"""
+                        Dec {day} 13:00:05 [INFO] serf: EventMemberFailed: n2 10.0.0.2
+                        Dec {day} 13:00:20 [INFO] serf: EventMemberJoin: n2 10.0.0.2
+
+                        """;
+
+        Assert.Contains("n2 was declared failed.", Diagnose(lines).Summary);
+    }
+
+    [Fact]
     public void No_sentence_about_any_recording_leaves_out_a_date() => Faults.AssertNone(
         from path in Directory.GetFiles(RecordedLog.Folder, "*.log", SearchOption.AllDirectories)
         let log = Parse(File.ReadAllText(path))

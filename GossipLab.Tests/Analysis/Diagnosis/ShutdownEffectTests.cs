@@ -1,0 +1,31 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Ends of processes that no other member reports. Redis 8.8.0 and Consul 1.7.3.</summary>
+public sealed class ShutdownEffectTests
+{
+    [Fact]
+    public void A_node_of_Redis_that_cannot_save_has_not_been_shut_down()
+    {
+        var diagnosis = Of("redis-shutdown-is-aborted");
+
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.StartsWith("node2 was shut down"));
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("node2 gave up its shutdown at 19:59:06"));
+    }
+
+    [Fact]
+    public void A_shutdown_of_all_nodes_is_an_outage_and_no_harmless_work()
+    {
+        var diagnosis = Of("redis-all-are-shut-down");
+
+        var outage = Assert.Single(diagnosis.Interruptions, one => one.Text.Contains("were all shut down"));
+        Assert.Contains("from 19:56:57 on", outage.Text);
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.IsHarmless && one.Period.Until >= outage.From);
+    }
+
+    [Fact]
+    public void Members_that_start_late_after_an_end_of_all_can_have_been_down_since_then() => Assert.Contains(
+        Of("consul-all-are-killed-and-two-start-late").Interruptions,
+        one => one.Text.StartsWith("c1, c3, s1, s2 and s3 were started again between 19:54:42 and 19:55:22"));
+}
