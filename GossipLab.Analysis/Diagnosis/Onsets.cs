@@ -203,6 +203,15 @@ internal static class Onsets
                 or LogEventKind.SameId or LogEventKind.OtherDatacenter)?.At ?? from;
         }
 
+        // Pings that were lost just before a freeze, as at a restart or across a cut, got no connection.
+        if (cause is { Kind: FaultKind.FrozenProcess, Members: [var frozen] }
+            && facts.About(frozen, from - Moment, cause.Period.Until ?? facts.End)
+                .FirstOf(found => found.Kind == LogEventKind.ConnectionSilent) is { } accepted
+            && accepted.At > from + Moment)
+        {
+            return accepted.At;
+        }
+
         var own = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
         if (own.Count == 0 || IsRefusedAt(facts, own[0].Member, from))
         {
@@ -237,8 +246,7 @@ internal static class Onsets
         // The other side of a cut can have missed the member long before its process ended.
         var isOfOtherSide = facts.AllOutages.Any(outage =>
             outage.From == from && outage.Next is { } next && own.Contains(next) && !own.Contains(outage));
-        var isShownFreeze = cause.Kind == FaultKind.FrozenProcess && facts.Log.Program.ReportsProbes;
-        var isLater = (isOfOtherSide || isShownFreeze || onset > own.Min(outage => outage.From)) && onset > from;
+        var isLater = (isOfOtherSide || onset > own.Min(outage => outage.From)) && onset > from;
         return isLater && !(onset > cause.Period.Until) ? onset : from;
     }
 
@@ -273,7 +281,7 @@ internal static class Onsets
         }
 
         if (cause is { Kind: FaultKind.StoppedProcess, Members: [var only] }
-            && RefusingPrimaries.FindLateClose(facts, only, from) is not null)
+            && RefusingPrimaries.FindRefusals(facts, only) is [var refusal, ..] && refusal.At > from + Moment)
         {
             return true;
         }

@@ -19,6 +19,7 @@ public sealed class EarlierFaultTests
     [Theory]
     [InlineData("consul-cut-off-member-freezes-in-tails", "noticed at 19:47:06")]
     [InlineData("consul-freeze-after-a-verdict-across-a-cut", "noticed at 19:54:26")]
+    [InlineData("consul-freeze-just-after-a-restart", "noticed at 19:45:34")]
     public void A_freeze_begins_with_the_first_connection_that_its_machine_accepts(string log, string start) =>
         Assert.Equal(start, $"{FreezeIn(log).Period.Start}");
 
