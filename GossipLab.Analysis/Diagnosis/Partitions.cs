@@ -342,6 +342,16 @@ internal static class Partitions
         return [.. larger.Intersect(early.Select(found => found.Subject))];
     }
 
+    // Members that join during the cut can make the other side the smaller one.
+    private static (int[] Smaller, int[] Larger) WithCompanions(
+        LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems)
+    {
+        var companions = facts.Log.Program.ReportsProbes ? FindCompanions(facts, smaller, larger, problems) : [];
+        int[] grown = [.. smaller.Concat(companions).Order()];
+        int[] rest = [.. larger.Except(companions)];
+        return rest.Length > 0 && rest.Length < grown.Length ? (rest, grown) : (smaller, larger);
+    }
+
     // A member without a log that no line names can be on either side: it may just not have been probed yet.
     private static string NameSides(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems, int[] doubted)
     {
@@ -378,7 +388,8 @@ internal static class Partitions
             .Except(MembersOf(problems)).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
         var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
-        var (smaller, larger) = isSmaller ? (side, others) : (others, side);
+        var (smaller, larger) = isSmaller
+            ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);
         var inSmaller = smaller.ToHashSet();
         var first = FindLostFirst(facts, problems).Intersect(larger);
         int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart];

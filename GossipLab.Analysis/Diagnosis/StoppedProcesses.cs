@@ -245,6 +245,7 @@ internal static class StoppedProcesses
         var outages = facts.AllOutages.CountBy(outage => outage.Member).ToDictionary();
         var notice = ProbesToNotice * facts.ProbeInterval;
         var lost = new LostConnections(facts);
+        var fresh = new FreshStarts(facts.Log);
         var unexplained = facts.Problems.Where(found => found.Kind == LogEventKind.Started).ToHashSet();
 
         // With probes, a member that wakes up writes at once. So a later start tells only that the clocks differ.
@@ -277,6 +278,12 @@ internal static class StoppedProcesses
                 continue;
             }
 
+            // A suspicion that was about an earlier process does not last until the next restart.
+            if (restart is { At: var at } && at - outage.To > notice && fresh.FindEndOf(outage, at) is not null)
+            {
+                continue;
+            }
+
             if (restart is { } start && !RanDuring(facts, outage, start))
             {
                 var settled = BeforeNextOutage(facts, start, BeforeNextRestart(restarts, start, start.At + notice));
@@ -290,18 +297,9 @@ internal static class StoppedProcesses
             else if (restart is null
                 && (HasEnded(facts, outage, outages[outage.Member]) || lost.HasEndedWithoutLog(outage)))
             {
-                var endedAt = lost.FindEndOf(outage);
-                var isRefusing = outage.IsRefusing || lost.IsIdentified(outage) || RaftPort.During(facts, outage).Any()
-                    || RefusingPrimaries.FindRefusals(facts, outage.Member).Count > 0;
-
-                // Only a member's own probe shows whether a connection was accepted.
-                var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
-                    && LogCoverage.CoversProbe(facts, outage) && !LoneVerdicts.MayBeAcrossCut(facts, outage);
-                var isClosed = isRefusing || endedAt is not null;
-                var mayHang = !isClosed && (!showsHangs || IsSomebodyListening(facts, outage));
-                if (isClosed || !MayRunInSilence(facts, outage))
+                if (FindLastingEnd(facts, outage, lost) is { } lasting)
                 {
-                    yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
+                    yield return lasting with { To = until };
                 }
             }
         }
@@ -317,6 +315,30 @@ internal static class StoppedProcesses
                 Shutdown = facts.Starts.ShutdownBefore(restart),
             };
         }
+    }
+
+    // Returns null if the member may run, and only writes nothing.
+    private static ProcessEnd? FindLastingEnd(LogFacts facts, LogOutage outage, LostConnections lost)
+    {
+        var endedAt = lost.FindEndOf(outage);
+        var isRefusing = outage.IsRefusing || lost.IsIdentified(outage) || RaftPort.During(facts, outage).Any()
+            || RefusingPrimaries.FindRefusals(facts, outage.Member).Count > 0;
+        var isClosed = isRefusing || endedAt is not null;
+        if (!isClosed && MayRunInSilence(facts, outage))
+        {
+            return null;
+        }
+
+        // Only a member's own probe shows whether a connection was accepted.
+        var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
+            && LogCoverage.CoversProbe(facts, outage) && !LoneVerdicts.MayBeAcrossCut(facts, outage);
+        return new ProcessEnd(outage.Member, outage.From, TimeSpan.MaxValue)
+        {
+            Outage = outage,
+            EndedAt = endedAt,
+            IsRefusing = isRefusing,
+            MayHang = !isClosed && (!showsHangs || IsSomebodyListening(facts, outage)),
+        };
     }
 
     // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added,

@@ -13,14 +13,14 @@ public readonly record struct TimeFormat(bool HasDate)
     /// <param name="time">The time since the start of year 1. One from a line without a date never gets one.</param>
     public string Write(TimeSpan time)
     {
-        var pattern = (HasDate && LogTime.HasDate(time), LogTime.HasYear(time)) switch
+        var ofDay = time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
+        if (!HasDate || !LogTime.HasDate(time))
         {
-            (false, _) => "HH:mm:ss",
-            (true, false) => "MMM d HH:mm:ss",
-            (true, true) => "yyyy-MM-dd HH:mm:ss",
-        };
-        var ticks = Math.Clamp(time.Ticks, 0, DateTime.MaxValue.Ticks);
-        return new DateTime(ticks, DateTimeKind.Utc).ToString(pattern, CultureInfo.InvariantCulture);
+            return ofDay;
+        }
+
+        var pattern = LogTime.HasYear(time) ? "yyyy-MM-dd" : "MMM d";
+        return $"{DateOnly.FromDayNumber(time.Days).ToString(pattern, CultureInfo.InvariantCulture)} {ofDay}";
     }
 
     /// <summary>Returns the format for the logs of some members.</summary>

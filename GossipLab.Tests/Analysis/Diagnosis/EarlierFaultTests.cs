@@ -45,6 +45,16 @@ public sealed class EarlierFaultTests
     public void A_node_that_may_be_the_flagged_id_shows_no_freeze_of_the_others() => Assert.DoesNotContain(
         Of("valkey-starts-cut-off-without-its-id").Causes, cause => cause.Title.Contains("stood still"));
 
+    [Fact]
+    public void The_suspicion_at_one_restart_does_not_last_until_the_next() => Assert.DoesNotContain(
+        Of("consul-two-restarts-in-tails").Incidents,
+        one => one.Title.StartsWith("s1") && one.Period.Until - one.Period.From > TimeSpan.FromSeconds(30));
+
+    [Fact]
+    public void Members_that_join_during_a_cut_count_for_the_size_of_their_side() => Assert.Matches(
+        @"20:35:20, c1 \([^)]*\) and s1 \([^)]*\) are not reached",
+        Of("consul-clients-join-one-half").State?.Headline);
+
     private static LikelyCause FreezeIn(string log) =>
         Of(log).Causes.Single(cause => cause.Kind == FaultKind.FrozenProcess);
 }
