@@ -178,9 +178,11 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
-        log = OwnLines.WithExitsAsStops(OwnLines.WithoutAbortedShutdowns(log));
+        log = OwnLines.WithoutAbortedShutdowns(log);
+        log = OwnLines.WithExitsAsStops(log);
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
-        log = LoadFailures.WithoutTheirStarts(log with { Times = TimeFormat.For(log.Members) });
+        log = log with { Times = TimeFormat.For(log.Members) };
+        log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }

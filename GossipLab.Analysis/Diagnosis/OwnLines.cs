@@ -46,7 +46,7 @@ internal static class OwnLines
     /// <summary>Returns a note on each of the last shutdowns that were given up.</summary>
     public static IEnumerable<string> DescribeAbortedShutdowns(LogFacts facts) => facts.Log.AbortedShutdowns
         .TakeLast(MaxTold).Select(abort => $"{facts.AuthorOf(abort)} gave up its shutdown at {facts.TimeOf(abort.At)}, "
-            + "and kept running. The lines before that tell why, such as a full disk.");
+            + "and kept running. Look for the reason in its lines before that, such as a failed save.");
 
     /// <summary>
     /// Returns the log without the joins of members that stay silent. A member that wakes up spreads its old list, and

@@ -295,12 +295,10 @@ internal static class StoppedProcesses
                 yield return end with { Shutdown = shutdown };
             }
             else if (restart is null
-                && (HasEnded(facts, outage, outages[outage.Member]) || lost.HasEndedWithoutLog(outage)))
+                && (HasEnded(facts, outage, outages[outage.Member]) || lost.HasEndedWithoutLog(outage))
+                && FindLastingEnd(facts, outage, until, lost) is { } lasting)
             {
-                if (FindLastingEnd(facts, outage, lost) is { } lasting)
-                {
-                    yield return lasting with { To = until };
-                }
+                yield return lasting;
             }
         }
 
@@ -318,7 +316,7 @@ internal static class StoppedProcesses
     }
 
     // Returns null if the member may run, and only writes nothing.
-    private static ProcessEnd? FindLastingEnd(LogFacts facts, LogOutage outage, LostConnections lost)
+    private static ProcessEnd? FindLastingEnd(LogFacts facts, LogOutage outage, TimeSpan until, LostConnections lost)
     {
         var endedAt = lost.FindEndOf(outage);
         var isRefusing = outage.IsRefusing || lost.IsIdentified(outage) || RaftPort.During(facts, outage).Any()
@@ -332,7 +330,7 @@ internal static class StoppedProcesses
         // Only a member's own probe shows whether a connection was accepted.
         var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true }
             && LogCoverage.CoversProbe(facts, outage) && !LoneVerdicts.MayBeAcrossCut(facts, outage);
-        return new ProcessEnd(outage.Member, outage.From, TimeSpan.MaxValue)
+        return new ProcessEnd(outage.Member, outage.From, until)
         {
             Outage = outage,
             EndedAt = endedAt,

@@ -52,8 +52,8 @@ internal static class TotalOutages
         return new Interruption(members, back, back, IsOngoing: false)
         {
             Basis = TimeBasis.Open,
-            Text = $"{names} {again}, and no log shows a member that ran just before. All can have ended at once, each "
-                + "until its start. No line tells for how long the cluster was unavailable then.",
+            Text = $"{names} {again}. No log shows a running member just before the first start, so all may have "
+                + "stopped together, and stayed down until their own start. The logs do not tell when they stopped.",
         };
     }
 }
