@@ -19,7 +19,6 @@ internal static class DiagnosisReport
         text.Append(diagnosis.State?.Details is [_, ..] details ? Line(details) : "");
         text.Append(diagnosis.Coverage is { } coverage ? Line(coverage) : "");
         text.Append(diagnosis.Causes.Count == 0 ? Line(diagnosis.Summary) : "");
-        text.AppendJoin("", effects[false].Select(effect => Line($"Effect: {effect}")));
         text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
         foreach (var (index, cause) in diagnosis.OngoingFirst.Index())
         {
@@ -30,6 +29,8 @@ internal static class DiagnosisReport
             text.Append(Line($"  Next: {cause.Advice}"));
         }
 
+        text.Append(effects[false].Any() ? "\n" : "");
+        text.AppendJoin("", effects[false].Select(effect => Line($"Effect: {effect}")));
         if (log.UnknownWarnings is { } unknown)
         {
             Add(text.Append('\n'), "?", unknown);

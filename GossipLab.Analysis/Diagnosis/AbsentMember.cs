@@ -42,7 +42,7 @@ public enum Absence
     /// <summary>Nobody reports it as failed, but its log lacks lines that a running member writes.</summary>
     Silent,
 
-    /// <summary>It was started after a leave or under a new id, and no line shows it in the cluster since.</summary>
+    /// <summary>It was started, and no line shows it in the cluster since.</summary>
     NotRejoined,
 
     /// <summary>It runs, but some have yet to clear their verdict on it.</summary>

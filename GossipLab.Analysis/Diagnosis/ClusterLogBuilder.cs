@@ -178,6 +178,7 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
+        log = LateStarts.DateBack(log);
         log = OwnLines.WithoutAbortedShutdowns(log);
         log = OwnLines.WithExitsAsStops(log);
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));

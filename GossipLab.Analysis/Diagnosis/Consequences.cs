@@ -34,7 +34,7 @@ internal static class Consequences
 
             if (!HasOtherPrimaryFailed(facts, members, from, ok?.At ?? facts.End))
             {
-                var what = ok is { } end ? $"refused commands for {LogFacts.Seconds(end.At - down.At)}"
+                var what = ok is { } end ? $"refused commands for {LogFacts.Duration(end.At - down.At)}"
                     : "began to refuse commands. No known line shows that it served again";
                 yield return facts.Cite(
                     $"At {facts.TimeOf(down.At)}, {facts.NameOf(down.Author)} {what}.", found => found == down);
@@ -73,7 +73,7 @@ internal static class Consequences
     private static string DescribeFailover(LogFacts facts, LogEvent won, TimeSpan flagged)
     {
         var text = $"Failover: the replica {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)}, "
-            + $"{LogFacts.Seconds(won.At - flagged)} after its primary was flagged";
+            + $"{LogFacts.Duration(won.At - flagged)} after its primary was flagged";
         var first = facts.By(won.Author, TimeSpan.MinValue, flagged).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
             .LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
@@ -83,7 +83,7 @@ internal static class Consequences
         }
 
         var delay = won.At - loss.At;
-        var time = loss.Kind == LogEventKind.PrimaryLost ? LogFacts.Seconds(delay) : LogFacts.AtLeast(delay);
+        var time = loss.Kind == LogEventKind.PrimaryLost ? LogFacts.Duration(delay) : LogFacts.AtLeast(delay);
         return $"{text}, and {time} after it had lost the connection to it.";
     }
 
@@ -94,7 +94,7 @@ internal static class Consequences
         if (FindLossByReplica(facts, restart) is { } loss && restart.At - loss.At > Soon / 2)
         {
             yield return facts.Cite($"Its replica {facts.NameOf(loss.Author)} had lost {name} at "
-                + $"{facts.TimeOf(loss.At)}, {LogFacts.Seconds(restart.At - loss.At)} before the start, and did not "
+                + $"{facts.TimeOf(loss.At)}, {LogFacts.Duration(restart.At - loss.At)} before the start, and did not "
                 + "take over meanwhile.", found => found == loss);
         }
 

@@ -7,6 +7,9 @@ internal static class EndGroups
     private const int MaxCompared = 8;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
 
+    // Of a few members that are down together for longer, each is missed.
+    private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(20);
+
     // The members of one rolling restart are away for similar times.
     private static readonly TimeSpan MaxDifference = TimeSpan.FromSeconds(30);
 
@@ -65,7 +68,8 @@ internal static class EndGroups
 
         // With probes, it is chance when a member is first missed, and whether it is missed before its restart.
         var isBackTogether = (one.Restart?.At - other.Restart?.At)?.Duration() <= Moment;
-        return distance <= 2 * Moment || (isBackTogether && (distance <= 4 * Moment || IsQuick(one) || IsQuick(other)));
+        var maxDistance = IsQuick(one) || IsQuick(other) ? MaxUnnoticed : 4 * Moment;
+        return distance <= 2 * Moment || (isBackTogether && distance <= maxDistance);
     }
 
     private static bool IsQuick(ProcessEnd end) => end.Restart?.At - end.From <= Moment;

@@ -53,6 +53,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent.AddRange(FindEarlier(facts, absent));
         absent.AddRange(NewIdentities.FindOutside(facts).FindAll(one => absent.TrueForAll(
             other => other.Member != one.Member)));
+        absent.AddRange(UnjoinedMembers.Find(facts, absent));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         var flagged = Recoveries.FindStillFlagged(facts, absent);
         absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
@@ -90,6 +91,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
 
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
+        text = string.Join(' ', UnjoinedMembers.DescribeSilent(facts, absent).Prepend(text));
         text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
         text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));
         text = string.Join(' ', AbsenceSentences.DescribeRunning(facts, absent).Prepend(text));

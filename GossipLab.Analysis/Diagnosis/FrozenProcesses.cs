@@ -122,8 +122,8 @@ internal static class FrozenProcesses
         var name = facts.NameOf(outage.Member);
         var end = LogCoverage.FindWatchedEnd(facts, outage);
         var accusers = outage.Accusers.Count(accuser => !LogCoverage.BeginsAfter(facts.Log.Members[accuser], end));
-        var seconds = (int)(FindShownEnd(facts, outage, end) - Onsets.Of(facts, outage, isFreeze: true)).TotalSeconds;
-        var duration = LogFacts.Count(Math.Max(1, seconds), "second");
+        var shown = FindShownEnd(facts, outage, end) - Onsets.Of(facts, outage, isFreeze: true);
+        var duration = LogFacts.WholeSeconds(shown);
         var evidence = new List<LogEvidence>
         {
             facts.Cite($"{LogFacts.Count(accusers, "member")} got no answer from {name} "

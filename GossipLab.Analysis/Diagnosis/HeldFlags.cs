@@ -43,7 +43,7 @@ internal static class HeldFlags
         var end = LogCoverage.FindWatchedEnd(facts, outage);
         var isBound = isLonger || end < outage.End || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
         var duration = end - from;
-        return isBound ? $"for {LogFacts.AtLeast(duration)}" : $"for {LogFacts.Seconds(duration)}";
+        return isBound ? $"for {LogFacts.AtLeast(duration)}" : $"for {LogFacts.Duration(duration)}";
     }
 
     /// <summary>Adds to an incident how its flags differ from the time of its fault.</summary>

@@ -75,6 +75,11 @@ internal static class ImpairedObservers
                 || (found.Author == member && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing));
     }
 
+    /// <summary>Returns whether a member ran undisturbed before a time. One with a wrong address never does.</summary>
+    public static bool WasReached(LogFacts facts, int member, TimeSpan before) =>
+        facts.Log.Members[member].First < before - AfterStart && !WrongAddresses.IsNeverReached(facts, member)
+        && !facts.By(member, before - AfterStart, before).Any(found => found.Kind == LogEventKind.Started);
+
     // Returns the lines of that member; none if no member, or more than one, has them about nearly all others.
     private static List<LogEvent> FindOnlyObserver(LogFacts facts, IEnumerable<LogEvent> symptoms)
     {
@@ -100,9 +105,4 @@ internal static class ImpairedObservers
             && found.Author == answers[0].Author && found.At >= answers[0].At && found.At <= answers[^1].At);
         return 2 * answers.Count >= probes && suspicions <= (1 - Most) * answers.Count;
     }
-
-    // A member with a wrong address has these lines from its start on.
-    private static bool WasReached(LogFacts facts, int member, TimeSpan before) =>
-        facts.Log.Members[member].First < before - AfterStart && !WrongAddresses.IsNeverReached(facts, member)
-        && !facts.By(member, before - AfterStart, before).Any(found => found.Kind == LogEventKind.Started);
 }

@@ -414,7 +414,7 @@ internal static class InterruptionSearch
             .LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Stopped } stop)
         {
             return $"; the slots of {facts.NameOf(primary)} had been without a primary for "
-                + $"{LogFacts.Seconds(refusal.At - stop.At)} before that, since its shutdown";
+                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since its shutdown";
         }
 
         return "; requests to the failed primary may have failed before that";
@@ -425,7 +425,7 @@ internal static class InterruptionSearch
     {
         var from = ended.Min(report => report.First.At);
         var until = EndOf(ended);
-        var length = LogFacts.Seconds(until - from);
+        var length = LogFacts.Duration(until - from);
         var when = facts.TimeOf(until) == facts.TimeOf(from)
             ? $"at {facts.TimeOf(from)}" : $"from {facts.TimeOf(from)} to {facts.TimeOf(until)}";
         var isShared = ended.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);

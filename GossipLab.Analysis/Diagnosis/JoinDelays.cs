@@ -16,7 +16,7 @@ internal static class JoinDelays
         where delay.HasRunningContact && !IsExplained(delay, causes)
         select new LikelyCause(FaultKind.Unknown, [delay.Last.Author])
         {
-            Title = $"{Describe(facts, delay)} The logs do not tell why.",
+            Title = $"{facts.AuthorOf(delay.Last)} {DescribeAttempts(facts, delay)} The logs do not tell why.",
             Advice = Advice,
             From = delay.Attempts[0].At,
             To = delay.Last.At,
@@ -28,7 +28,8 @@ internal static class JoinDelays
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes) =>
         from delay in Find(facts)
         where delay is { HasRunningContact: false, MetAt: not null } && !IsExplained(delay, causes)
-        select $"{Describe(facts, delay)} That is normal if its contacts started later.";
+        group delay.Last.Author by DescribeAttempts(facts, delay) into same
+        select $"{facts.NamesOf([.. same])} {same.Key} That is normal if the contacts started later.";
 
     /// <summary>Returns why logs without other problems are not those of a healthy cluster; null if they are.</summary>
     public static string? FindDoubt(LogFacts facts) => Find(facts).Find(delay => delay.HasRunningContact) is { } first
@@ -38,12 +39,12 @@ internal static class JoinDelays
         cause.Problems.Contains(delay.Last) || (cause.Period.From <= delay.Last.At
             && !(cause.Period.Until < delay.Attempts[0].At) && cause.Members.Any(delay.Last.Concerns)));
 
-    private static string Describe(LogFacts facts, Delay delay)
+    private static string DescribeAttempts(LogFacts facts, Delay delay)
     {
         var contacts = delay.Attempts.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal);
         var end = delay.MetAt is { } at
-            ? $"It met another member at {facts.TimeOf(at)}." : "No known line reports a later success.";
-        return $"{facts.AuthorOf(delay.Last)} could not join {LogFacts.List([.. contacts])}. The last error, at "
+            ? $"Another member was first met at {facts.TimeOf(at)}." : "No known line reports a later success.";
+        return $"could not join {LogFacts.List([.. contacts])}. The last error, at "
             + $"{facts.TimeOf(delay.Last.At)}: {FailedJoins.Reason(delay.Last.Kind)}. {end}";
     }
 

@@ -103,7 +103,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         // Only the log of a server itself is certain to have its election.
         var condition = HasLogsOfAllServers(facts, From) ? ""
             : ", unless a server whose lines are missing led in between";
-        return $"The cluster had no leader for at least {LogFacts.Seconds(election.At - From)}{condition}: {end}, and "
+        return $"The cluster had no leader for at least {LogFacts.Duration(election.At - From)}{condition}: {end}, and "
             + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
     }
 
@@ -148,7 +148,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         if (SilentSince is { } since)
         {
             return $" {name} had been missed and silent since {facts.TimeOf(since)}, and a frozen leader steps down "
-                + $"only when it wakes up. So it may have been {LogFacts.Seconds(election.At - since)} or more.";
+                + $"only when it wakes up. So it may have been {LogFacts.Duration(election.At - since)} or more.";
         }
 
         if (End.Kind == LogEventKind.LeadershipLost && facts.OnlyAuthor == Leader
@@ -172,7 +172,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
 
         return $" {name} had been missed since {facts.TimeOf(outage.From)}, so it may have been "
-            + $"{LogFacts.Seconds(election.At - outage.From)} or more.";
+            + $"{LogFacts.Duration(election.At - outage.From)} or more.";
     }
 
     // A member that returns reports the leader as new. One that was replaced would have stepped down at once.

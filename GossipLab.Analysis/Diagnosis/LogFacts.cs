@@ -19,6 +19,7 @@ internal sealed class LogFacts
 {
     private const int MaxCited = 3;
     private const double MinSeconds = 0.05;
+    private static readonly TimeSpan LongDuration = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan LeaveDuration = TimeSpan.FromSeconds(10);
 
     private readonly int _total;
@@ -80,6 +81,9 @@ internal sealed class LogFacts
 
     /// <summary>The changes of address after which no line shows that the node is reached there.</summary>
     public List<LogEvent> UnconfirmedAddresses => field ??= ReplicaCauses.FindUnconfirmedAddresses(this);
+
+    /// <summary>For each time in which all members were down, the first start of each after it.</summary>
+    public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];
 
     /// <summary>The members that the lines show as servers of Raft.</summary>
     public List<int> Servers => field ??= RaftServers.Find(this);
@@ -258,13 +262,23 @@ internal sealed class LogFacts
         return parts;
     }
 
-    /// <summary>Returns a duration in seconds, with its unit.</summary>
-    public static string Seconds(TimeSpan span) => span.TotalSeconds is >= 0 and < MinSeconds
-        ? "less than 0.1 s" : span.TotalSeconds.ToString("0.# s", CultureInfo.InvariantCulture);
+    /// <summary>Returns a duration with its unit: seconds, or larger units from 10 minutes on.</summary>
+    public static string Duration(TimeSpan span) => span switch
+    {
+        { TotalSeconds: >= 0 and < MinSeconds } => "less than 0.1 s",
+        _ when span < LongDuration => span.TotalSeconds.ToString("0.# s", CultureInfo.InvariantCulture),
+        { TotalHours: < 1 } => FormattableString.Invariant($"{span.Minutes} min {span.Seconds} s"),
+        { TotalDays: < 2 } => FormattableString.Invariant($"{(int)span.TotalHours} h {span.Minutes} min"),
+        _ => FormattableString.Invariant($"{span.Days} days {span.Hours} h"),
+    };
+
+    /// <summary>As <see cref="Duration"/>, but a short one in whole seconds, and at least one.</summary>
+    public static string WholeSeconds(TimeSpan span) =>
+        span < LongDuration ? Count(Math.Max(1, (int)span.TotalSeconds), "second") : Duration(span);
 
     /// <summary>Returns a lower bound of a duration. One that is nearly zero tells nothing.</summary>
     public static string AtLeast(TimeSpan span) =>
-        span.TotalSeconds < MinSeconds ? "an unknown time" : $"at least {Seconds(span)}";
+        span.TotalSeconds < MinSeconds ? "an unknown time" : $"at least {Duration(span)}";
 
     /// <summary>Returns a number and a noun in singular or plural.</summary>
     public static string Count(int count, string noun) =>

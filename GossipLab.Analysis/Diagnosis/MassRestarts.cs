@@ -3,7 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Describes processes that ended at about the same time. The advice depends on how they ended.</summary>
 internal static class MassRestarts
 {
-    private const string Common = "Look for what they have in common: a machine, a zone, or a deployment at that time.";
+    public const string Common = "Look for what they have in common: a machine, a zone, or a deployment at that time.";
     private const string NoShutdown = "No shutdown comes before these starts: a crash, a kill or a loss of power.";
 
     /// <summary>Returns the incident of ends that are all of one kind.</summary>

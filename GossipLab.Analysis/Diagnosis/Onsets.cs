@@ -67,7 +67,7 @@ internal static class Onsets
         var basis = cause switch
         {
             _ when IsStatedAt(facts, cause, from) => TimeBasis.Exact,
-            _ when IsClosedAt(facts, cause, from) => TimeBasis.Latest,
+            _ when IsClosedAt(facts, cause, from) || EndsTotalOutage(facts, cause, from) => TimeBasis.Latest,
             _ when MayFollowOtherFault(facts, cause, from) => TimeBasis.Missed,
             _ => BoundOf(facts, cause.Members, from),
         };
@@ -314,6 +314,9 @@ internal static class Onsets
             found.Kind == LogEventKind.ReplicaLost
             || (found.Kind == LogEventKind.PrimaryLost
                 && facts.Next(found.Author, LogEventKind.PrimaryRefused, at)?.At - at <= Moment));
+
+    private static bool EndsTotalOutage(LogFacts facts, LikelyCause cause, TimeSpan at) =>
+        cause.Kind == FaultKind.MassRestart && facts.StartsAfterTotalOutages.Exists(starts => starts[0].At == at);
 
     private static bool CanBeAbout(LogFacts facts, LogEvent found, LikelyCause cause) =>
         cause.Members.Any(member => ReplicationPeers.CanBeAbout(facts, found, member));

@@ -4,7 +4,6 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class OpenQuestions
 {
     // Consul tries to join every 30 s.
-    private const int SecondsToRetry = 35;
 
     public const string LongerLogs = "A longer part of the logs, from before the first problem on, may tell it.";
 
@@ -66,11 +65,9 @@ internal static class OpenQuestions
             return work;
         }
 
-        if (FindPendingJoin(facts) is { } join)
+        if (UnjoinedMembers.DescribePending(facts) is { } pending)
         {
-            return $"No fault was found, but {facts.AuthorOf(join)} has not joined yet: its contacts refused it at its "
-                + $"start at {facts.TimeOf(join.At)}. That is normal while members start together. If it is still "
-                + "missing a minute later, check the address and the port, and whether it tries again.";
+            return pending;
         }
 
         var hasDoubt = accused is [var most, ..] && GossipTrouble.FindDoubtOfAuthors(facts, most) is not null;
@@ -219,22 +216,6 @@ internal static class OpenQuestions
             + $"{facts.TimeOf(first.Last.At)}: {FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
                 ? "It was reached before, so it is down or cut off. "
                 : "That is normal while members start; if it lasts, check the address and the port. ");
-    }
-
-    // The contacts were started with it, and their logs show that they run.
-    private static LogEvent? FindPendingJoin(LogFacts facts)
-    {
-        var joins = facts.Joins.All;
-        var isPending = joins.Count > 0 && facts.Problems.TrueForAll(found => found.IsJoin)
-            && facts.AllOutages.Count == 0
-            && joins.TrueForAll(one => one is { IsFromStart: true, IsRepeated: false, IsAlone: true }
-                && one.Last.Kind == LogEventKind.ConnectionRefused && one.Last.Author == joins[0].Last.Author
-                && (facts.End - one.First.At).TotalSeconds < SecondsToRetry
-                && HasLog(LogAddress.Host(facts.AddressOf(one.Last))));
-        return isPending ? joins[0].First : null;
-
-        bool HasLog(string host) => facts.Authors
-            .Any(author => facts.Log.Members[author].Addresses.Select(LogAddress.Host).Contains(host));
     }
 
     private static string OfMember(LogFacts facts, int member)

@@ -37,7 +37,7 @@ internal static class Partitions
         return LogFacts.Split(losses.Where(found => !IsMissedLeave(facts, found)), Pause)
             .OrderByDescending(group => group.Count).Take(MaxIncidents)
             .SelectMany(group => SplitWhereHealed(facts, group) is { Count: > 1 and <= MaxInTurn } parts
-                ? parts.Append(group) : [group]);
+                ? parts : [group]);
     }
 
     // Some members take a leave for a failure.

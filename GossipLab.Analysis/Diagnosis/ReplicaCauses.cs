@@ -213,7 +213,7 @@ internal static class ReplicaCauses
                 && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together)).ToList();
         var missed = facts.AllOutages.Select(outage => outage.Member).ToHashSet();
         var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !missed.Contains(one.Author))
-            .Except(TotalOutages.FindStarts(facts).SelectMany(starts => starts));
+            .Except(facts.StartsAfterTotalOutages.SelectMany(starts => starts));
         var planned = requests.Where(found => !found.IsForced).Concat(restarts).OrderBy(found => found.At);
         return LogFacts.Split(planned, MaxPauseOfWork)
             .Concat(LogFacts.Split(requests.Where(found => found.IsForced), MaxPauseOfWork))

@@ -15,7 +15,7 @@ public enum TimeBasis
     /// <summary>Its member was missed then, perhaps because of another fault. This one can have begun later.</summary>
     Missed,
 
-    /// <summary>A connection to its member was closed then. A frozen or cut-off witness sees that late.</summary>
+    /// <summary>Its member had ended by then, as a closed connection or a new start shows.</summary>
     Latest,
 }
 

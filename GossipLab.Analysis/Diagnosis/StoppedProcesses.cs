@@ -31,15 +31,23 @@ internal static class StoppedProcesses
     public static Explanation? Find(LogFacts facts)
     {
         var notice = ProbesToNotice * facts.ProbeInterval;
-        if (FirstGroup(facts, Missed(facts), notice) is not [_, ..] ends)
+        var missed = Missed(facts);
+        if (FirstGroup(facts, missed, notice) is not [_, ..] ends)
         {
             return null;
+        }
+
+        var crashed = ends[0].Restart is { } restart ? TotalOutages.FindCrashedWith(facts, restart) : [];
+        if (crashed.Count > 0)
+        {
+            ends = missed.FindAll(end => end.Restart is { } start && crashed.Contains(start));
         }
 
         int[] members = [.. ends.Select(end => end.Member).Distinct().Order()];
         var isStated = ends.Exists(end => end.Restart is not null || end.Shutdown is not null || end.IsRefusing);
         var lost = new LostConnections(facts);
-        var cause = Describe(facts, ends, members) with
+        var described = crashed.Count > 0 ? TotalOutages.DescribeCrash(facts, crashed) : Describe(facts, ends, members);
+        var cause = described with
         {
             For = [.. Evidence(facts, ends, lost), .. ConsequencesOf(facts, ends)],
             IsStated = isStated,
@@ -59,6 +67,12 @@ internal static class StoppedProcesses
         {
             var hang = $"It was missed before its port refused at {facts.TimeOf(refusal.At)}, and may have hung first.";
             cause = cause with { Title = $"{cause.Title} {hang}" };
+        }
+
+        if (ends is [{ Kind: EndKind.Restarted, Restart: { } again }]
+            && UnjoinedMembers.DescribeUnnoticedEnd(facts, again) is { } unnoticed)
+        {
+            cause = cause with { Title = $"{cause.Title} {unnoticed}" };
         }
 
         if (members.Length > 1 && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }))

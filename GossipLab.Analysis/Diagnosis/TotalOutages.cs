@@ -6,6 +6,7 @@ internal static class TotalOutages
     private const int MinMembers = 3;
     private const int MaxRestarts = 200;
     private const int MaxListed = 10;
+    private const int MaxSteps = 4;
 
     // A process writes some lines before the one that is known as its start.
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(2);
@@ -18,7 +19,7 @@ internal static class TotalOutages
         foreach (var first in restarts.Where(start => !told.Contains(start)))
         {
             var starts = restarts.Where(start => start.At >= first.At).DistinctBy(start => start.Author)
-                .Where(start => !facts.By(start.Author, first.At - Starting, start.At - Starting).Any()).ToList();
+                .Where(start => !HasRun(facts, start, first.At)).ToList();
             var others = facts.Authors.Except(starts.Select(start => start.Author));
             if (starts.Count >= MinMembers && others.All(member => facts.Log.Members[member].Last < first.At))
             {
@@ -30,7 +31,63 @@ internal static class TotalOutages
 
     /// <summary>Returns the latest of these times as effects.</summary>
     public static IEnumerable<Interruption> Find(LogFacts facts) =>
-        FindStarts(facts).TakeLast(MaxListed).Select(starts => Describe(facts, starts));
+        facts.StartsAfterTotalOutages.TakeLast(MaxListed).Select(starts => Describe(facts, starts));
+
+    /// <summary>
+    /// Returns the starts of all that had crashed together with the author of a start; none if it ended apart. A member
+    /// that had been missed before has an incident of its own.
+    /// </summary>
+    public static List<LogEvent> FindCrashedWith(LogFacts facts, LogEvent restart)
+    {
+        if (facts.StartsAfterTotalOutages.Find(starts => starts.Contains(restart)) is not [var first, ..] all)
+        {
+            return [];
+        }
+
+        var crashed = all.FindAll(start => facts.Starts.IsAfterCrash(start) && !facts.Starts.MayHideShutdown(start)
+            && IsShownDown(facts, start, first.At) && !WasMissedBefore(facts, start, first.At));
+        return crashed.Count >= MinMembers && crashed.Contains(restart) ? crashed : [];
+    }
+
+    /// <summary>Returns the incident of the starts that <see cref="FindCrashedWith"/> has found.</summary>
+    public static LikelyCause DescribeCrash(LogFacts facts, List<LogEvent> starts)
+    {
+        var steps = LogFacts.Split(starts, Starting).ConvertAll(step =>
+            $"{facts.NamesOf([.. step.Select(start => start.Author).Order()])} at {facts.TimeOf(step[0].At)}");
+        var again = steps.Count <= MaxSteps ? $": {string.Join("; ", steps)}"
+            : $" {facts.Between(starts[0].At, starts[^1].At)}";
+        return new LikelyCause(FaultKind.MassRestart, [.. starts.Select(start => start.Author).Order()])
+        {
+            Title = $"{starts.Count} members were down at the same time, with no shutdown in the logs: a crash, a kill "
+                + $"or a loss of power. They were started again{again}.",
+            Advice = MassRestarts.Common,
+        };
+    }
+
+    private static bool HasRun(LogFacts facts, LogEvent start, TimeSpan since)
+    {
+        if (facts.By(start.Author, since - Starting, start.At - Starting).Any()
+            || facts.Starts.ShutdownBefore(start)?.At > since)
+        {
+            return true;
+        }
+
+        // A member that starts lists all that run, unless its program hides that.
+        return facts.Log.Program switch
+        {
+            { ReportsProbes: false } => false,
+            { HidesJoinSuccess: true } => !IsShownDown(facts, start, since),
+            _ => facts.About(start.Author, since, start.At - Starting).Any(found => found.Kind == LogEventKind.Joined),
+        };
+    }
+
+    // A quiet log alone does not show that its member was down until a later start.
+    private static bool IsShownDown(LogFacts facts, LogEvent start, TimeSpan since) => start.At - since <= Starting
+        || facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false }
+        || facts.OutagesOf(start.Author).Any(outage => outage.From >= since && outage.From < start.At);
+
+    private static bool WasMissedBefore(LogFacts facts, LogEvent start, TimeSpan time) => facts.OutagesOf(start.Author)
+        .Any(outage => outage.IsFailed && outage.From < time - Starting && (outage.IsOpen || outage.End >= time));
 
     private static Interruption Describe(LogFacts facts, List<LogEvent> starts)
     {
@@ -44,7 +101,7 @@ internal static class TotalOutages
             return new Interruption(members, from, back, IsOngoing: false)
             {
                 Basis = TimeBasis.Exact,
-                Text = $"{names} were all shut down for at least {LogFacts.Seconds(back - from)}, from "
+                Text = $"{names} were all shut down for at least {LogFacts.Duration(back - from)}, from "
                     + $"{facts.TimeOf(from)} on, and {again}. Unless other members ran, the cluster was unavailable.",
             };
         }

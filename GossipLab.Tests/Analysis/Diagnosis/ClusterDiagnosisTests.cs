@@ -158,7 +158,7 @@ public sealed class ClusterDiagnosisTests
     [Fact]
     public void The_lines_of_a_fault_without_a_cause_are_not_compared()
     {
-        var diagnosis = Diagnose(Read("sequences/consul-killed-beside-an-unknown-fault")).WithSimulation();
+        var diagnosis = Diagnose(KilledBesideAnUnknownFault()).WithSimulation();
 
         Assert.Equal("client6 probably stopped.", Assert.Single(diagnosis.Causes).Title);
         Assert.True(diagnosis.Check?.IsMatch);
@@ -167,7 +167,7 @@ public sealed class ClusterDiagnosisTests
     [Fact]
     public void Lines_that_belong_to_no_incident_withdraw_no_cause()
     {
-        var diagnosis = Diagnose(Read("sequences/consul-killed-beside-an-unknown-fault")) with { Others = [] };
+        var diagnosis = Diagnose(KilledBesideAnUnknownFault()) with { Others = [] };
 
         var check = diagnosis.WithSimulation().Check;
 
@@ -242,4 +242,9 @@ public sealed class ClusterDiagnosisTests
         var end = text.IndexOf("\n==> n", start, StringComparison.Ordinal);
         return end < 0 ? text[start..] : text[start..end];
     }
+
+    // Without the refutations, no line tells that client4 could send.
+    private static string KilledBesideAnUnknownFault() => string.Join('\n',
+        Read("sequences/consul-killed-beside-an-unknown-fault").Split('\n')
+            .Where(line => !line.Contains("(from: client4)", StringComparison.Ordinal)));
 }

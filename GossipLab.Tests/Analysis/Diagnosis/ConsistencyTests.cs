@@ -64,8 +64,8 @@ public sealed class ConsistencyTests
         var incidents = Of("redis-in-turn-then-all").Incidents;
 
         Assert.StartsWith("r1, r2, r3, r4 and r5 restarted one after the other", incidents[0].Title);
-        Assert.Equal("4 members restarted at about the same time: r1, r2, r4 and r5. No shutdown comes before these "
-            + "starts: a crash, a kill or a loss of power.", incidents[1].Title);
+        Assert.Equal("4 members were down at the same time, with no shutdown in the logs: a crash, a kill or a loss "
+            + "of power. They were started again: r1, r2, r4 and r5 at 09:34:59.", incidents[1].Title);
     }
 
     [Fact]

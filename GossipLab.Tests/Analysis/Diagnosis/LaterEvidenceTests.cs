@@ -46,8 +46,8 @@ public sealed class LaterEvidenceTests
     }
 
     [Fact]
-    public void A_second_restart_within_seconds_is_no_part_of_the_first() =>
-        Assert.Contains(Of(Cut).Causes, cause => cause.Title.StartsWith("5 members restarted at about the same time"));
+    public void A_second_restart_within_seconds_is_no_part_of_the_first() => Assert.Contains(Of(Cut).Causes,
+        cause => cause.Title.EndsWith("started again: r1, r2, r3, r4 and r5 at 08:41:06; r6 at 08:41:29."));
 
     [Fact]
     public void A_log_that_ends_with_an_exit_is_that_of_a_node_that_was_shut_down() =>

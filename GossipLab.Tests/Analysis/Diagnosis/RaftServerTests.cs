@@ -49,7 +49,7 @@ public sealed class RaftServerTests
     {
         var cause = Assert.Single(Of("power-loss").Causes, cause => cause.Kind == FaultKind.MassRestart);
 
-        Assert.EndsWith("a crash, a kill or a loss of power.", cause.Title, StringComparison.Ordinal);
+        Assert.Contains("a crash, a kill or a loss of power.", cause.Title, StringComparison.Ordinal);
         Assert.StartsWith("Look for what they have in common", cause.Advice, StringComparison.Ordinal);
     }
 

@@ -36,7 +36,7 @@ public sealed class RivalCauseTests
 
     [Fact]
     public void An_old_election_that_one_member_learns_late_does_not_make_another_silent() =>
-        Assert.Empty(Diagnose(BeforeTheJoin()).State!.Absent);
+        Assert.Equal(Absence.NotRejoined, Assert.Single(Diagnose(BeforeTheJoin()).State!.Absent).Kind);
 
     [Fact]
     public void A_first_attempt_that_times_out_at_running_contacts_is_an_incident() =>

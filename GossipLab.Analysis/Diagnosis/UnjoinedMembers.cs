@@ -1,0 +1,84 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds the members that have met nobody since their start. Nobody can miss these.</summary>
+internal static class UnjoinedMembers
+{
+    // Consul tries to join every 30 s. It waits 10 s for a connection, unless that is refused.
+    private static readonly TimeSpan NextAttempt = TimeSpan.FromSeconds(35);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+
+    /// <summary>Returns those whose attempts to join have failed, unless they are among the known ones.</summary>
+    public static List<AbsentMember> Find(LogFacts facts, List<AbsentMember> known) =>
+    [
+        .. from member in FindAlone(facts).Except(known.Select(one => one.Member))
+           let start = facts.By(member).Last(found => found.Kind == LogEventKind.Started)
+           select new AbsentMember(member, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
+    ];
+
+    /// <summary>Says which of them have stopped writing, although they would try again.</summary>
+    public static IEnumerable<string> DescribeSilent(LogFacts facts, List<AbsentMember> absent)
+    {
+        int[] silent =
+        [
+            .. absent.Where(one => one.Kind == Absence.NotRejoined).Select(one => one.Member)
+                .Intersect(FindAlone(facts)).Where(member => facts.End - facts.Log.Members[member].Last > MaxPause),
+        ];
+        if (silent.Length > 0)
+        {
+            var last = silent.Max(member => facts.Log.Members[member].Last.GetValueOrDefault());
+            yield return $"{facts.NamesOf(silent)} wrote nothing after {facts.TimeOf(last)}, and may have ended or "
+                + "given up. Nobody misses a member that has not joined.";
+        }
+    }
+
+    /// <summary>Returns the summary if the only problem is that members started before their contacts.</summary>
+    public static string? DescribePending(LogFacts facts)
+    {
+        var joins = facts.Joins.All;
+        if (joins.Count == 0 || facts.AllOutages.Count > 0 || !facts.Problems.TrueForAll(found => found.IsJoin)
+            || !joins.TrueForAll(attempts => IsPending(facts, attempts)))
+        {
+            return null;
+        }
+
+        int[] members = [.. joins.Select(attempts => attempts.Last.Author).Distinct().Order()];
+        var at = facts.TimeOf(joins.Min(attempts => attempts.First.At));
+        var what = members.Length == 1
+            ? $"{facts.AuthorOf(joins[0].First)} has not joined yet: its contacts refused it at its start"
+            : $"{facts.NamesOf(members)} have not joined yet: their contacts refused them at their start";
+        return $"No fault was found, but {what} at {at}. That is normal while members start together. If a member is "
+            + "still missing a minute later, check the address and the port, and whether it tries again.";
+    }
+
+    /// <summary>Says since when a member can have been down that had met nobody before its restart; or null.</summary>
+    public static string? DescribeUnnoticedEnd(LogFacts facts, LogEvent restart)
+    {
+        var member = restart.Author;
+        var before = restart.At - StoppedProcesses.Ending;
+        if (facts.By(member, TimeSpan.MinValue, before).LastOf(OwnLines.IsStartOrStop) is not
+            { Kind: LogEventKind.Started } start || facts.Log.Members[member].FindSilenceBefore(before) is not { } gap)
+        {
+            return null;
+        }
+
+        var own = facts.By(member, start.At, before).ToList();
+        var isAlone = own.Exists(found => found.IsJoin && found.IsConnectionError)
+            && !own.Concat(facts.About(member, start.At, before)).Any(FailedJoins.IsCompany);
+        return isAlone && gap.To >= before && !facts.Log.Program.HidesJoinSuccess
+            ? $"It had not joined, so nobody missed it: it can have been down since {facts.TimeOf(gap.From)}." : null;
+    }
+
+    // The contacts were started with it, and their logs show that they run.
+    private static bool IsPending(LogFacts facts, FailedAttempts attempts)
+    {
+        var host = LogAddress.Host(facts.AddressOf(attempts.Last));
+        return attempts is { IsFromStart: true, IsRepeated: false, IsAlone: true }
+            && attempts.Last.Kind == LogEventKind.ConnectionRefused && facts.End - attempts.First.At < NextAttempt
+            && facts.Authors.Any(author => facts.Log.Members[author].Addresses.Select(LogAddress.Host).Contains(host));
+    }
+
+    // Without a line for a success, a member can have joined unseen.
+    private static IEnumerable<int> FindAlone(LogFacts facts) => facts.Joins.All
+        .Where(attempts => attempts is { IsAlone: true, IsFromStart: true } && !facts.Log.Program.HidesJoinSuccess)
+        .Select(attempts => attempts.Last.Author).Distinct();
+}

@@ -1,0 +1,40 @@
+using System.Text.RegularExpressions;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Consul 1.7.3. A firewall drops all that arrives at c3 from 19:59:03 to 19:59:23, and later at c1.</summary>
+public sealed class OneWayCutTests
+{
+    private const string InTurn = "consul-two-receive-nothing-in-turn";
+    private const string OneWay = "was cut off in one direction: its messages arrived, but it received none.";
+
+    [Fact]
+    public void A_member_whose_accusations_are_refuted_can_send()
+    {
+        var diagnosis = Of(InTurn);
+
+        var cuts = diagnosis.Incidents.Where(one => one.Title.EndsWith(OneWay)).Select(diagnosis.Describe);
+
+        Assert.Equal(
+            [
+                "noticed at 19:59:04, until 19:59:25 at the latest, now over",
+                "noticed at 20:00:05, still going on as of the last line at 20:00:27",
+            ],
+            cuts);
+    }
+
+    [Fact]
+    public void The_accusations_of_a_later_cut_do_not_prolong_an_earlier_one()
+    {
+        var diagnosis = Diagnose(Regex.Replace(Read($"sequences/{InTurn}"), ".*Refuting a .*\n", ""));
+
+        var ofFirst = diagnosis.Incidents.Where(one => one.Title.StartsWith("c3 ")).Select(diagnosis.Describe);
+
+        Assert.Contains("until 19:59:25", Assert.Single(ofFirst));
+    }
+
+    [Fact]
+    public void One_side_of_a_partition_is_not_told_member_by_member() =>
+        Assert.DoesNotContain(Diagnose(Read("partition")).Incidents, one => one.Title.EndsWith(OneWay));
+}
