@@ -6,9 +6,9 @@ internal static class Consistency
     private const int MinMissingOfMajority = 2;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
-    /// <summary>Returns the causes without the freezes of processes that had ended at that time.</summary>
+    /// <summary>Returns the causes without those that another one rules out, or leaves without a witness.</summary>
     public static List<LikelyCause> WithoutContradictions(List<LikelyCause> causes) =>
-        causes.FindAll(cause => !causes.Exists(other => Contradicts(other, cause)));
+        causes.FindAll(cause => !causes.Exists(other => Contradicts(other, cause) || Blinds(other, cause)));
 
     /// <summary>Returns what the causes leave open about the end of the logs; null if there is nothing.</summary>
     public static string? FindGap(LogFacts facts, EndState state, List<LikelyCause> causes)
@@ -127,6 +127,13 @@ internal static class Consistency
         Absence.Down or Absence.Suspected or Absence.Silent or Absence.NotRejoined => true,
         _ => false,
     };
+
+    // Those on the other side of a cut miss a member whether it runs or not.
+    private static bool Blinds(LikelyCause cut, LikelyCause end) =>
+        cut is { Kind: FaultKind.Partition, Period.Until: null } && IsEnd(end)
+        && end is { IsStated: false, Outages.Count: > 0 } && end.Outages.All(outage => outage.From >= cut.From
+            && outage.Accusers.Concat(outage.Listers)
+                .All(witness => cut.Members.Contains(witness) != cut.Members.Contains(outage.Member)));
 
     private static bool Contradicts(LikelyCause end, LikelyCause freeze) => IsEnd(end)
         && freeze is { Kind: FaultKind.FrozenProcess, Members: [var member], Period.Until: { } until }

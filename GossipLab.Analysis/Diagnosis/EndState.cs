@@ -223,7 +223,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
-        if (kind == Absence.Down && shutdown is null && LoneVerdicts.IsDoubtful(facts, outage))
+        if (kind == Absence.Down && shutdown is null
+            && (LoneVerdicts.IsDoubtful(facts, outage) || MayHaveRestartedUnseen(facts, outage)))
         {
             kind = Absence.ListedAsFailed;
         }
@@ -256,6 +257,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         };
         return new AbsentMember(outage.Member, absence, since);
     }
+
+    // A replica that has taken over no longer tries its old primary, which can start again behind a cut.
+    private static bool MayHaveRestartedUnseen(LogFacts facts, LogOutage outage) => !facts.Log.Program.ReportsProbes
+        && !facts.Log.Members[outage.Member].HasFile && facts.End - outage.From > MaxSilence
+        && !LastEvidence.StillRefuses(facts, outage.Member);
 
     // A fault of other members explains only what they believe, and only while it lasts.
     private static bool IsFailedBeside(LogFacts facts, LogOutage outage, LikelyCause cause) =>
@@ -357,9 +363,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             return null;
         }
 
-        var start = facts.Restarts.Where(one => one.Author == member && facts.End - one.At > MaxJoin)
-            .Select(one => (TimeSpan?)one.At).LastOrDefault();
-        if (start is not { } at)
+        // A filter can drop the line of a start, and keep the one in which the new process lists itself.
+        var start = facts.Restarts.LastOf(one => one.Author == member) ?? facts.About(member).LatestFirst()
+            .TakeWhile(found => found.Kind != LogEventKind.Left)
+            .FirstOf(found => found.Kind == LogEventKind.Joined && found.Author == member);
+        if (start is not { At: var at })
         {
             return null;
         }

@@ -88,7 +88,7 @@ internal static class LastLines
                     || (one.Kind == Absence.Down && HasLog(one.Member)))
                 .Where(one => facts.End - one.Since.At > Ending).Select(one => one.Member).Except(inferred),
         ];
-        if (mayBeDivided && facts.Log.Program.ReportsProbes && gone.Length > 0)
+        if (mayBeDivided && gone.Length > 0)
         {
             yield return $"A new start of {facts.NamesOf(gone)} behind a cut of the network would not show if the logs "
                 + "of that side are missing, or were copied before the others.";

@@ -43,6 +43,8 @@ internal static class LogCoverage
     public static bool Supports(LogFacts facts, LikelyCause cause) => cause.Kind switch
     {
         FaultKind.FrozenProcess => CoversFreezes(facts, cause),
+        FaultKind.OverloadedMember => cause.Members.All(member =>
+            !BeginsAfter(facts.Log.Members[member], cause.From + (cause.To - cause.From) / 2)),
         FaultKind.Partition when facts.Log.Program.ReportsProbes => CoversSides(facts, cause),
         _ => true,
     };

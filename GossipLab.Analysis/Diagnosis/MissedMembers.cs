@@ -10,7 +10,9 @@ internal static class MissedMembers
 {
     private const int MaxOutages = 200;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
+
+    /// <summary>The usual time after its verdict within which a node that is cut off notices that itself.</summary>
+    public static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
 
     // A node can notice a cut up to half a timeout after the others. This allows for a timeout of 30 s.
     private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(15);
@@ -37,8 +39,8 @@ internal static class MissedMembers
         var isLate = noticedAt - first.From > MaxDelay;
         var names = facts.NamesOf(members);
         var late = $"{names} ran cut off from the majority at {facts.TimeOf(noticedAt)}, but had been missed "
-            + $"{LogFacts.Duration(noticedAt - first.From)} before. Either it noticed that late, or a freeze came "
-            + "first, or the clocks differ.";
+            + $"{LogFacts.Duration(noticedAt - first.From)} before. Either it noticed that late, or a freeze or "
+            + "another fault came first, or the clocks differ.";
         var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
         var ran = members.Length == 1 ? "was running when it was" : "were running when they were";
         var when = isLate ? "Later" : "At the same time";

@@ -277,7 +277,8 @@ internal static class Onsets
     {
         if (cause.Kind == FaultKind.Partition)
         {
-            return cause.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority)?.At > from + Noticing;
+            return cause.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority)?.At
+                > from + MissedMembers.MaxDelay;
         }
 
         if (cause is { Kind: FaultKind.StoppedProcess, Members: [var only] }

@@ -105,7 +105,8 @@ internal static class Partitions
         if (!IsDivided([.. connections, .. suspicions], side) || !AreLostOnce(losses, side)
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
             || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
-            || AreOfOneProbe(facts, suspicions) || HaveMetMeanwhile(facts, side, suspicions))
+            || AreOfOneProbe(facts, suspicions) || HasLostOwnMember(facts, side, suspicions, lasting)
+            || HaveMetMeanwhile(facts, side, suspicions))
         {
             return null;
         }
@@ -236,6 +237,15 @@ internal static class Partitions
         return losses.Exists(found => found.IsFailure && side.Contains(found.Author) == side.Contains(found.Subject)
             && pairs.Contains((found.Author, found.Subject)) && pairs.Contains((found.Subject, found.Author)));
     }
+
+    // A verdict on a member that runs, at the start of a cut, comes from the other side.
+    private static bool HasLostOwnMember(
+        LogFacts facts, HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> losses) => losses.Exists(loss =>
+        loss.IsFailure && side.Contains(loss.Author) && side.Contains(loss.Subject) && loss.Author != loss.Subject
+        && loss.At - suspicions[0].At <= Detection / 2
+        && !facts.By(loss.Author, loss.At, facts.End)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Subject == loss.Subject)
+        && suspicions.Exists(found => found.Author == loss.Subject && found.At > loss.At + Detection / 2));
 
     // If only one side cannot connect, both suspect each other all the same, because each answer is a connection.
     private static bool HaveBothTimeouts(List<LogEvent> events, HashSet<int> side) =>

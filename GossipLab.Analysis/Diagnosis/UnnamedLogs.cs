@@ -67,9 +67,15 @@ internal static class UnnamedLogs
                 node.Candidates.RemoveWhere(log => elected.Contains(log.Index));
             }
 
+            // Nor can a node answer again after the shutdown with which its log ends.
+            var answeredAt = lines.LastOf(found => found.Kind == LogEventKind.Joined)?.At;
+            node.Candidates.RemoveWhere(log => answeredAt > log.Last + Moment / 2 && EndsWithShutdown(events, log));
             return node;
         }
     }
+
+    private static bool EndsWithShutdown(List<LogEvent> events, LogSource log) =>
+        events.FindLast(found => found.Author == log.Index).Kind is LogEventKind.Stopped or LogEventKind.Exited;
 
     private static TimeSpan FirstLineAfter(List<LogEvent> events, LogSource log, TimeSpan from) => events
         .Where(found => found.Author == log.Index && found.At > from).Select(found => found.At)

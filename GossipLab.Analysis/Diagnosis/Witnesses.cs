@@ -18,6 +18,13 @@ internal static class Witnesses
     /// <summary>Returns an incident as "last seen" if nothing but dated absences keeps it going.</summary>
     public static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
+        // A return to others does not take back the verdict of a witness whose log has ended before.
+        if (incident is { Kind: FaultKind.Unknown, Members: [var only], Period.Until: { } until }
+            && state.AsOf(only) is { } last && last >= incident.To && last < until)
+        {
+            return incident with { Period = incident.Period with { Until = null, LastSeen = last } };
+        }
+
         if (incident.Affected.Count > 0 && !incident.Affected.Any(member => IsOut(incident, member, state)))
         {
             return incident with { Period = incident.Period with { LastSeen = incident.To, IsFlagHeld = false } };
