@@ -188,6 +188,37 @@ public sealed class FocusJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_lesson_that_loads_slowly_leaves_the_focus_where_the_visitor_has_put_it()
+    {
+        await using var visit = await browser.VisitFirstTimeAsync();
+        var isFocused = new TaskCompletionSource();
+        await visit.Page.RouteAsync("**/lab/focus*.mjs", async route =>
+        {
+            await isFocused.Task;
+            await route.ContinueAsync();
+        });
+        await visit.GoAsync("/learn/rumour/1");
+        var control = visit.Page.Locator("article :is(input, button):enabled").First;
+        await control.FocusAsync();
+
+        // The script begins with a search for the heading.
+        await visit.Page.EvaluateAsync("""
+            () => {
+              const heading = document.querySelector("article [tabindex='-1']");
+              document.querySelector = selector => {
+                const found = Document.prototype.querySelector.call(document, selector);
+                window.hasFollowed ||= found === heading;
+                return found;
+              };
+            }
+            """);
+        isFocused.SetResult();
+        await visit.Page.WaitForFunctionAsync("() => window.hasFollowed");
+
+        await Expect(control).ToBeFocusedAsync();
+    }
+
+    [Fact]
     public async Task Keys_pressed_before_the_page_is_interactive_are_not_lost()
     {
         await using var visit = await browser.VisitFirstTimeAsync();

@@ -12,5 +12,9 @@ internal static class BrowserFocus
     /// Moves the focus to the next part of an article and scrolls it into view, unless the focus is elsewhere on the
     /// page.
     /// </summary>
-    public static Task MoveFocusAsync(this IJSRuntime js, string id) => js.CallModuleAsync(Module, "follow", $"#{id}");
+    /// <param name="js">The browser.</param>
+    /// <param name="id">The id of the part.</param>
+    /// <param name="isFirstRender">Whether the article has just appeared. A focus within it then stays too.</param>
+    public static Task MoveFocusAsync(this IJSRuntime js, string id, bool isFirstRender) =>
+        js.CallModuleAsync(Module, "follow", $"#{id}", isFirstRender);
 }

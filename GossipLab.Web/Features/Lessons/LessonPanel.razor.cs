@@ -62,12 +62,13 @@ public sealed partial class LessonPanel(IJSRuntime js)
         if (_shown != (Attempt, Slide.Phase))
         {
             _shown = (Attempt, Slide.Phase);
-            await js.MoveFocusAsync(Slide.Phase switch
+            var next = Slide.Phase switch
             {
                 SlidePhase.Waiting => HeadingId,
                 SlidePhase.Running => LessonActions.SkipId,
                 _ => LessonOutcome.Id,
-            });
+            };
+            await js.MoveFocusAsync(next, firstRender);
         }
     }
 

@@ -64,7 +64,7 @@ public sealed partial class StoryPanel(IJSRuntime js)
         _shown = (Slide.Index, Slide.Phase);
         if (before != _shown)
         {
-            await js.MoveFocusAsync(before?.Index == Slide.Index ? StateId : HeadingId);
+            await js.MoveFocusAsync(before?.Index == Slide.Index ? StateId : HeadingId, firstRender);
         }
     }
 

@@ -75,7 +75,7 @@ public sealed partial class CompareDetectors(
         if (_focusId is { } id)
         {
             _focusId = null;
-            await Js.MoveFocusAsync(id);
+            await Js.MoveFocusAsync(id, firstRender);
         }
     }
 

@@ -59,7 +59,7 @@ public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, Naviga
         if (_focusId is { } id)
         {
             _focusId = null;
-            await js.MoveFocusAsync(id);
+            await js.MoveFocusAsync(id, firstRender);
         }
     }
 
