@@ -38,11 +38,12 @@ public sealed record ClusterDiagnosis
     /// <summary>All incidents, with a cause or without, in the order of their start.</summary>
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
-    /// <summary>All incidents as a report lists them: the ongoing ones first, and those that are over last.</summary>
+    /// <summary>All incidents as a report lists them: the ongoing faults first, and those that are over last.</summary>
     public IReadOnlyList<LikelyCause> OngoingFirst =>
     [
         .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing)
-            .ThenBy(one => one.Period.Status == IncidentStatus.Over),
+            .ThenBy(one => one.Period.Status == IncidentStatus.Over)
+            .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing }),
     ];
 
     /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>

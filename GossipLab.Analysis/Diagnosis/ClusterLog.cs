@@ -55,6 +55,9 @@ public sealed record ClusterLog
     /// <summary>The lines in which processes give up their shutdown. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> AbortedShutdowns { get; init; } = [];
 
+    /// <summary>The results of the attempts to write a snapshot. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> Saves { get; init; } = [];
+
     /// <summary>The lines about new tags of a member. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Updates { get; init; } = [];
 

@@ -24,7 +24,7 @@ internal static class ImpairedObservers
 
         var name = facts.NameOf(first.Author);
         var what = own.Exists(found => found.Kind == LogEventKind.OnlyTcpAnswered)
-            ? "gets answers over TCP only" : "misses answers";
+            ? "got answers over TCP only" : "missed answers";
         var peers = LogFacts.Count(own.DistinctBy(found => found.Subject).Count(), "member");
         var more = facts.OnlyAuthor < 0 ? ""
             : " The log of another member from the same time shows whether the whole network has the fault.";

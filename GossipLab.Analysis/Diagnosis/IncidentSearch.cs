@@ -206,7 +206,7 @@ internal sealed class IncidentSearch(LogFacts facts)
             advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
         }
 
-        if (Removals.FindForced(facts, outages[^1]) is { } removal)
+        if (Removals.FindForced(facts, outages[^1]) is { } removal && !Removals.FollowsOwnLeave(facts, removal))
         {
             title += $" {Removals.Describe(facts, removal)}";
         }

@@ -79,7 +79,9 @@ internal static class LastLines
     public static IEnumerable<string> FindNotes(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, IReadOnlyList<AbsentMember> absent)
     {
-        var mayBeDivided = causes.Any(cause => cause.Kind == FaultKind.Partition)
+        // With probes, members can stay apart for a minute after a repair.
+        var cuts = causes.Where(cause => cause.Kind == FaultKind.Partition);
+        var mayBeDivided = cuts.Any(cut => facts.Log.Program.ReportsProbes || cut.Period.Until is null)
             || absent.Count(one => one.Kind is Absence.ListedAsFailed or Absence.Removed) > 1;
         var inferred = SilentMembers.FindInferredEnds(causes);
         int[] gone =

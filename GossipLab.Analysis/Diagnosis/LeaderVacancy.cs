@@ -171,8 +171,9 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return "";
         }
 
-        return $" {name} had been missed since {facts.TimeOf(outage.From)}, so it may have been "
-            + $"{LogFacts.Duration(election.At - outage.From)} or more.";
+        var missed = Onsets.OfAbsence(facts, outage).At;
+        return missed >= End.At - Spreading ? "" : $" {name} had been missed since {facts.TimeOf(missed)}, so it may "
+            + $"have been {LogFacts.Duration(election.At - missed)} or more.";
     }
 
     // A member that returns reports the leader as new. One that was replaced would have stepped down at once.

@@ -341,6 +341,12 @@ public enum LogEventKind
     /// <summary>The author gives up its shutdown and keeps running, for example because it cannot save.</summary>
     ShutdownAborted,
 
+    /// <summary>The author could not write a snapshot of its data, or the process that writes it was killed.</summary>
+    SaveFailed,
+
+    /// <summary>The author has written a snapshot of its data.</summary>
+    Saved,
+
     /// <summary>The author gives the lack of a majority as its reason to refuse requests.</summary>
     InMinority,
 

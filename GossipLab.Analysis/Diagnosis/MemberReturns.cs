@@ -35,12 +35,19 @@ internal static class MemberReturns
 
         // Only a member that runs on after the return of the others shows that a part of the cut has remained.
         var isShown = Array.Exists(rest, member => facts.Log.Members[member].Last > at + Moment);
-        var last = cause.To < at ? cause.To : at;
+        var last = FindLastSign(facts, cause, at);
         return cause with
         {
             Title = $"{title}, so the network may be repaired, and what is still missing may have another cause.",
             Returned = back,
             Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
         };
+    }
+
+    // Without probes, nothing is repeated while a cut lasts. Later verdicts can be passed on after a repair.
+    private static TimeSpan FindLastSign(LogFacts facts, LikelyCause cut, TimeSpan back)
+    {
+        var last = facts.Log.Program.ReportsProbes ? cut.To : cut.Outages.Max(outage => outage.From);
+        return last < back ? last : back;
     }
 }

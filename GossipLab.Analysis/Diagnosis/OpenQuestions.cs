@@ -245,7 +245,7 @@ internal static class OpenQuestions
             && Count(about, LogEventKind.OnlyTcpAnswered) == 0;
         if (WrongAddresses.IsNeverReached(facts, member) || (isSuspected && isOnlyOutbound))
         {
-            return $"{name} runs, but the others do not reach it. Check the address and port that it announces, then "
+            return $"{name} ran, but the others did not reach it. Check the address and port that it announces, then "
                 + "its inbound firewall. ";
         }
 
@@ -257,7 +257,7 @@ internal static class OpenQuestions
 
         if (isFlapping)
         {
-            return $"{name} fails and returns again and again. Check UDP to its announced address, its CPU, and "
+            return $"{name} failed and returned again and again. Check UDP to its announced address, its CPU, and "
                 + "whether it restarts. ";
         }
 
@@ -301,17 +301,19 @@ internal static class OpenQuestions
     private static string OfRefuting(LogFacts facts, int member, List<LogEvent> about)
     {
         var name = facts.NameOf(member);
+        var refutations = facts.By(member).Where(found => found.Kind == LogEventKind.Refutation).ToList();
+        var last = facts.TimeOf(refutations[^1].At);
         var accusers = about.Where(found => found.Kind == LogEventKind.Suspicion).Select(found => found.Author)
-            .Union(facts.By(member).Where(found => found.Kind == LogEventKind.Refutation).Select(one => one.Subject));
+            .Union(refutations.Select(one => one.Subject));
         if (accusers.Where(accuser => accuser != member).ToList() is [var only])
         {
-            return $"{name} runs and hears the accusations of {facts.NameOf(only)}; no known line shows another "
-                + "accuser. Check the way between the two in both directions, their announced addresses, and their "
-                + "CPU. ";
+            return $"{name} refuted the accusations of {facts.NameOf(only)}, the last at {last}; no known line shows "
+                + "another accuser. Check the way between the two in both directions, their announced addresses, and "
+                + "their CPU. ";
         }
 
-        return $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
-            + "reached. Check its announced address, its firewall and its CPU. ";
+        return $"{name} refuted accusations, the last at {last}. So it ran, but its answers did not arrive in time, or "
+            + "it could not be reached. Check its announced address, its firewall and its CPU. ";
     }
 
     private static int Count(IEnumerable<LogEvent> events, LogEventKind kind) =>

@@ -60,12 +60,18 @@ internal static class Removals
         return isRemoved ? latestFirst.LastOf(IsForcedLeave) : null;
     }
 
+    /// <summary>Returns whether a member had left before a forced leave, which is then only a late view.</summary>
+    public static bool FollowsOwnLeave(LogFacts facts, LogEvent removal) =>
+        facts.By(removal.Subject, TimeSpan.MinValue, removal.At).LastOf(found => found.Subject == found.Author
+            && found is { Kind: LogEventKind.Left or LogEventKind.Started, IsSecondPool: false })
+            is { Kind: LogEventKind.Left };
+
     /// <summary>Adds to the cause of a single member that the member was removed since.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
         if (cause is not { Members: [var member], Period.Until: null }
             || cause.Outages.LastOrDefault(one => one.Member == member && !one.First.IsSecondPool) is not { } outage
-            || FindForced(facts, outage) is not { } removal)
+            || FindForced(facts, outage) is not { } removal || FollowsOwnLeave(facts, removal))
         {
             return cause;
         }

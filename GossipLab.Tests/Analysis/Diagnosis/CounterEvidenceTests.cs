@@ -47,7 +47,7 @@ public sealed class CounterEvidenceTests
     [Theory]
     [InlineData("reports/d1-one-log-blames-link", "Add the log of a third member")]
     [InlineData("reports/b5-declared-failed", "pine was declared failed.")]
-    [InlineData("reports/e1-names-with-suffix", "yew runs and hears the accusations")]
+    [InlineData("reports/e1-names-with-suffix", "yew refuted the accusations")]
     [InlineData("programs/alertmanager-info-udp-blocked", "--log.level=debug")]
     [InlineData("reports/i1-redis", "Node aaaaaaaa was flagged as failed")]
     [InlineData("redis/redis7-primaries-pause", "if its log is complete")]

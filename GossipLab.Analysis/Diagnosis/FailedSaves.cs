@@ -1,0 +1,35 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds the nodes whose last snapshot has failed. With their default settings, Redis 8.8.0 and Valkey 9.1.0 refuse all
+/// writes until a snapshot succeeds. They serve reads, and no other node notices it.
+/// </summary>
+internal static class FailedSaves
+{
+    private const int MaxListed = 3;
+
+    /// <summary>Returns an effect for each such node that has not ended or restarted since.</summary>
+    public static IEnumerable<Interruption> Find(LogFacts facts, EndState state)
+    {
+        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
+        return facts.Log.Saves.GroupBy(found => found.Author).ExceptBy(down, own => own.Key)
+            .Select(own => FindFirstLasting(facts, own)).OfType<LogEvent>().Take(MaxListed)
+            .Select(failure => Describe(facts, failure));
+    }
+
+    private static LogEvent? FindFirstLasting(LogFacts facts, IGrouping<int, LogEvent> own)
+    {
+        var start = facts.By(own.Key).LastOf(found => found.Kind == LogEventKind.Started)?.At ?? TimeSpan.MinValue;
+        return own.Reverse().TakeWhile(found => found.Kind == LogEventKind.SaveFailed && found.At >= start)
+            .LastOf(_ => true);
+    }
+
+    private static Interruption Describe(LogFacts facts, LogEvent failure) =>
+        new([failure.Author], failure.At, Until: null, IsOngoing: true)
+        {
+            Basis = TimeBasis.Exact,
+            Text = $"{facts.AuthorOf(failure)} could not save a snapshot at {facts.TimeOf(failure.At)}, and no later "
+                + "one has succeeded. With the default settings, a primary then refuses all writes (MISCONF). Check "
+                + "its disk, its data directory and its memory, then run BGSAVE.",
+        };
+}
