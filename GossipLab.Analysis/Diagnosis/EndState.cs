@@ -220,7 +220,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition } when doubted.Contains(outage)
                 || (!member.HasFile && FindLeave(facts, outage.Member)?.Kind is Absence.Left or Absence.LeftOrRemoved)
                 => Absence.ListedAsFailed,
-            { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
+            { Kind: FaultKind.Partition or FaultKind.WrongAddress } =>
+                Removals.HasLeftItself(facts, outage.Member, facts.End) ? null : Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
         if (kind == Absence.Down && shutdown is null

@@ -111,8 +111,14 @@ internal static class FrozenProcesses
             return new LogSilence(outage.From, first);
         }
 
-        return member.FindSilenceBefore(outage.From) is { } silence && silence.To >= outage.End - Moment
-            && silence.Duration >= MinFreeze ? silence : null;
+        if (member.FindSilenceBefore(outage.From) is not { } silence || silence.Duration < MinFreeze)
+        {
+            return null;
+        }
+
+        // Libraries of Consul write whole seconds, between lines that have milliseconds.
+        var latest = silence.To.Milliseconds == 0 && outage.IsListening ? silence.To + Moment : silence.To;
+        return latest >= outage.End - Moment ? silence : null;
     }
 
     private static LikelyCause Describe(LogFacts facts, LogOutage[] freezes)

@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class LogCoverage
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Short = TimeSpan.FromMinutes(2);
@@ -168,12 +169,15 @@ internal static class LogCoverage
     // A log that begins late can lack the suspicions that put its member on another side.
     private static bool PlacesLateLogs(LogFacts facts, HashSet<int> side, List<LogEvent> across)
     {
-        var placed = across.SelectMany(BothOf).ToHashSet();
+        var placed = across.Where(found => !WasAccepted(found)).SelectMany(BothOf).ToHashSet();
         placed.ExceptWith(facts.Within(across[0].At - Detection, across[^1].At)
             .Where(found => found.Kind == LogEventKind.Suspicion && IsWithin(found)).SelectMany(BothOf));
         return !facts.Authors.Except(placed).Any(member => BeginsAfter(facts.Log.Members[member], across[0].At));
 
         bool IsWithin(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject);
+
+        bool WasAccepted(LogEvent suspicion) => facts.By(suspicion.Author, suspicion.At - Moment, suspicion.At)
+            .Any(found => found.Kind == LogEventKind.ConnectionSilent && found.Subject == suspicion.Subject);
 
         static int[] BothOf(LogEvent found) => [found.Author, found.Subject];
     }

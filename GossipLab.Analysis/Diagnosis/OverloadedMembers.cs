@@ -57,6 +57,8 @@ internal static class OverloadedMembers
     {
         [var only] => only.IsFailed || ShowsNoLife(facts, only),
         [var first, ..] when facts.Log.Members[first.Member].Last < first.From => true,
+        [var first, ..] when facts.Log.Members[first.Member].HasLog
+            && outages.TrueForAll(outage => outage.IsFailed && ShowsNoLife(facts, outage)) => true,
         [{ IsFailed: true } first, { ReturnedAt: null }] => !facts.Log.Members[first.Member].HasLog,
         [.., { IsOpen: true }] => outages.TrueForAll(outage => outage.ReturnedAt is null),
         _ => false,

@@ -62,8 +62,12 @@ internal static class Removals
 
     /// <summary>Returns whether a member had left before a forced leave, which is then only a late view.</summary>
     public static bool FollowsOwnLeave(LogFacts facts, LogEvent removal) =>
-        facts.By(removal.Subject, TimeSpan.MinValue, removal.At).LastOf(found => found.Subject == found.Author
-            && found is { Kind: LogEventKind.Left or LogEventKind.Started, IsSecondPool: false })
+        HasLeftItself(facts, removal.Subject, removal.At);
+
+    /// <summary>Returns whether the log of a member has its leave before a time, and no return since.</summary>
+    public static bool HasLeftItself(LogFacts facts, int member, TimeSpan before) =>
+        facts.By(member, TimeSpan.MinValue, before).LastOf(found => found.Subject == member
+            && found is { Kind: LogEventKind.Left or LogEventKind.Started or LogEventKind.Joined, IsSecondPool: false })
             is { Kind: LogEventKind.Left };
 
     /// <summary>Adds to the cause of a single member that the member was removed since.</summary>

@@ -8,6 +8,8 @@ internal static class SilentMembers
     private const int MaxCompared = 500;
     private const int MaxNewcomers = 8;
     private const int ProbesOfSuspicion = 15;
+    private const int MinAttempts = 3;
+    private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CatchingUp = TimeSpan.FromSeconds(60);
@@ -136,7 +138,8 @@ internal static class SilentMembers
     {
         if (facts.Log.Program.ReportsProbes)
         {
-            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last);
+            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last)
+                || HasStoppedCampaigning(facts, member, last);
         }
 
         // A node that was removed hears of nothing.
@@ -245,6 +248,20 @@ internal static class SilentMembers
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed
                 && outage.From < latest.At && latest.At - outage.End < CatchingUp)
             && facts.Log.Members[member].IsVerbose == facts.Log.Members[latest.Author].IsVerbose;
+    }
+
+    // A candidate of Raft starts a new election within 10 s, until it knows a leader.
+    private static bool HasStoppedCampaigning(LogFacts facts, int member, TimeSpan last)
+    {
+        if (facts.End - last <= MinAttempts * ElectionTimeout || !facts.Servers.Contains(member))
+        {
+            return false;
+        }
+
+        var since = last - MinAttempts * ElectionTimeout;
+        var own = facts.Log.Elections.Where(found => found.Author == member && found.At >= since).ToList();
+        return own.Count >= MinAttempts && own.TrueForAll(found => found.Kind == LogEventKind.LeaderMissing)
+            && last - own[^1].At <= ElectionTimeout && LeaderVacancy.FindKnown(facts, member, since) is null;
     }
 
     // A replica that is refused tries again every second.

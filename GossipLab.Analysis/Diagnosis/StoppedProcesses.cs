@@ -397,7 +397,7 @@ internal static class StoppedProcesses
     private static bool HasEnded(LogFacts facts, LogOutage outage, int outageCount)
     {
         var member = facts.Log.Members[outage.Member];
-        if (member.Last > outage.From + Ending && member.First < outage.End)
+        if (member.Last > outage.From + Ending && (member.First < outage.End || outage.IsOpen))
         {
             return false;
         }

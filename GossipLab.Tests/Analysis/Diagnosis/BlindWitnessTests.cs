@@ -53,6 +53,14 @@ public sealed class BlindWitnessTests
         Of("consul-leave-and-kill-beside-a-cut").Causes, cause => cause.Title.Contains("n4 and n5 on one side"));
 
     [Fact]
+    public void A_suspicion_with_an_accepted_connection_puts_its_author_on_no_side() => Assert.DoesNotContain(
+        Of("consul-tails-of-a-freeze-after-a-cut").Causes, cause => cause.Title == "n5 was cut off from all others.");
+
+    [Fact]
+    public void A_candidate_that_starts_no_more_elections_may_be_down_although_nobody_misses_it() => Assert.Contains(
+        "n3 has written nothing since 22:36:20, and may be down", Of("consul-last-of-its-side-freezes").State?.Text);
+
+    [Fact]
     public void A_node_of_Redis_can_start_unseen_behind_a_cut() => Assert.Contains(
         Of("redis-copied-before-a-start-behind-a-cut").Notes, note => note.StartsWith("A new start of n2 behind"));
 }

@@ -36,6 +36,20 @@ public sealed class OutdatedLineTests
         Assert.Equal("s1 and s2 stopped.", Of(DeafServer).OngoingFirst[0].Title);
 
     [Fact]
+    public void A_refused_connection_from_before_the_log_of_a_member_does_not_show_that_it_is_down() =>
+        Assert.DoesNotContain(
+            Of("consul-tails-after-a-restart-behind-a-cut").Causes, cause => cause.Title == "n2 stopped.");
+
+    [Fact]
+    public void A_member_that_has_left_behind_a_cut_no_longer_runs() =>
+        Assert.DoesNotContain("n1 runs", Of("consul-filtered-leave-behind-a-cut").State?.Headline);
+
+    [Fact]
+    public void A_line_with_whole_seconds_does_not_turn_two_freezes_into_an_overload() => Assert.All(
+        Of("consul-frozen-twice-with-whole-seconds").Causes,
+        cause => Assert.Equal(FaultKind.FrozenProcess, cause.Kind));
+
+    [Fact]
     public void A_failed_snapshot_is_an_effect_that_lasts() => Assert.StartsWith(
         "r2 could not save a snapshot at 22:39:28, and no later one has succeeded.",
         Assert.Single(Of("redis-snapshot-fails").Interruptions, one => one.IsOngoing).Text);
