@@ -79,11 +79,10 @@ internal static class DiagnosisReport
 
         foreach (var member in members)
         {
-            var made = table.MadeBy(member);
-            var received = table.ReceivedBy(member);
+            var totals = table.TotalsOf(member);
             var own = diagnosis.Activities[member];
-            text.Append(Line($"{log.Members[member].Name,-24} {received.Suspicions,10:N0} {made.Suspicions,10:N0} "
-                + $"{received.FailedPings,10:N0} {made.FailedPings,10:N0} {Cell(own.RefutationsPerMinute),20} "
+            text.Append(Line($"{log.Members[member].Name,-24} {Cell(totals.Suspected),10} {Cell(totals.Suspects),10} "
+                + $"{Cell(totals.Unanswered),10} {Cell(totals.GotNone),10} {Cell(own.RefutationsPerMinute),20} "
                 + $"{Cell(own.LongestGapSeconds),16} {Cell(own.Confirmations),14} {Cell(own.HealthScore),13}"));
         }
     }

@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 public sealed class AccusationTable
 {
     private readonly Dictionary<(int Accuser, int Accused), Accusations> _pairs = [];
+    private readonly ClusterLog _log;
     private readonly Accusations[] _made;
     private readonly Accusations[] _received;
 
@@ -12,6 +13,7 @@ public sealed class AccusationTable
     public AccusationTable(ClusterLog log)
     {
         ArgumentNullException.ThrowIfNull(log);
+        _log = log;
         _made = new Accusations[log.Members.Count];
         _received = new Accusations[log.Members.Count];
         foreach (var found in log.Events)
@@ -31,6 +33,22 @@ public sealed class AccusationTable
 
     /// <summary>Returns how often a member was accused.</summary>
     public Accusations ReceivedBy(int member) => _received[member];
+
+    /// <summary>Returns the totals of a member. A total is 0 only if a log could have had such a line.</summary>
+    /// <param name="member">Index of the member.</param>
+    public AccusationTotals TotalsOf(int member)
+    {
+        var own = _log.Members[member];
+        var others = _log.Members.Where((one, index) => index != member && one.HasLog);
+        var hasProbes = _log.Program.ReportsProbes;
+        return new AccusationTotals(
+            Known(_received[member].Suspicions, hasProbes && others.Any()),
+            Known(_made[member].Suspicions, hasProbes && own.HasLog),
+            Known(_received[member].FailedPings, hasProbes && others.Any(other => other.IsVerbose)),
+            Known(_made[member].FailedPings, hasProbes && own.IsVerbose));
+
+        static int? Known(int count, bool isLogged) => count > 0 || isLogged ? count : null;
+    }
 
     private void Add(ClusterLog log, LogEvent found)
     {
@@ -59,6 +77,13 @@ public sealed class AccusationTable
         _received[accused] += one;
     }
 }
+
+/// <summary>The problems of one member with all others. A number is null if the logs cannot show it.</summary>
+/// <param name="Suspected">How often others suspected it.</param>
+/// <param name="Suspects">How often it suspected others.</param>
+/// <param name="Unanswered">Pings that it did not answer in time. Logged only at level DEBUG.</param>
+/// <param name="GotNone">Pings to which it got no answer in time. Logged only at level DEBUG.</param>
+public readonly record struct AccusationTotals(int? Suspected, int? Suspects, int? Unanswered, int? GotNone);
 
 /// <summary>Numbers of problems that members had with others.</summary>
 /// <param name="FailedPings">Number of pings without an answer in time. Logged only at level DEBUG.</param>

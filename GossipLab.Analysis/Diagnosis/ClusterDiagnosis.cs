@@ -169,6 +169,26 @@ public sealed record ClusterDiagnosis
         return $"{period}{whom} as of the last line at {Log.Times.Write(state.At)}";
     }
 
+    /// <summary>Returns the time until which the logs show an outage. One that lasts does so until their end.</summary>
+    /// <param name="outage">One of the outages.</param>
+    public TimeSpan ShownEndOf(LogOutage outage)
+    {
+        ArgumentNullException.ThrowIfNull(outage);
+        var absent = State?.Absent.FirstOrDefault(one => one.Member == outage.Member);
+        if (!outage.IsOpen || State is null || absent is null)
+        {
+            return outage.End;
+        }
+
+        var until = absent.Kind switch
+        {
+            Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Disputed or Absence.StillFlagged
+                or Absence.FailedInSecondPool or Absence.Removed => absent.AsOf ?? State.At,
+            _ => outage.End,
+        };
+        return until > outage.End ? until : outage.End;
+    }
+
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
     public ClusterDiagnosis WithSimulation() => ReplayCheck.Run(this) switch
     {
@@ -356,7 +376,7 @@ public sealed record ClusterDiagnosis
 
 /// <summary>What the logs tell about a member, apart from accusations.</summary>
 /// <param name="Refutations">The times at which it refuted a suspicion, in their order.</param>
-/// <param name="Gaps">The times of 10 s or more in which it wrote nothing, the longest first.</param>
+/// <param name="Gaps">The times of 10 s or more in which it wrote nothing, also the last; the longest first.</param>
 /// <param name="Confirmations">Most peer confirmations with which it was declared failed; null if unknown.</param>
 /// <param name="HealthScore">Its highest health score, where 0 is healthy; null if unknown.</param>
 public sealed record MemberActivity(
@@ -374,13 +394,14 @@ public sealed record MemberActivity(
     {
         var refutations = log.Events.Where(found => found.Kind == LogEventKind.Refutation)
             .ToLookup(found => found.Author, found => found.At);
+        var end = log.Members.Max(member => member.Last).GetValueOrDefault();
         var numbers = log.Events.Where(found => found.Number is not null)
             .ToLookup(found => (found.Kind, found.Subject), found => (int?)found.Number);
         return
         [
             .. log.Members.Select((member, index) => new MemberActivity(
                 [.. refutations[index]],
-                [.. member.Silences.Where(gap => gap.Duration >= MinGap).OrderByDescending(gap => gap.Duration)],
+                FindGaps(member, end),
                 numbers[(LogEventKind.DeclaredFailed, index)].Max(), numbers[(LogEventKind.HealthScore, index)].Max())
             {
                 RefutationsPerMinute = member.HasLog ? MaxPerMinute([.. refutations[index]]) : null,
@@ -400,5 +421,11 @@ public sealed record MemberActivity(
         }
 
         return most;
+    }
+
+    private static List<LogSilence> FindGaps(LogMember member, TimeSpan end)
+    {
+        var all = member.Last is { } last ? member.Silences.Append(new LogSilence(last, end)) : member.Silences;
+        return [.. all.Where(gap => gap.Duration >= MinGap).OrderByDescending(gap => gap.Duration)];
     }
 }

@@ -51,6 +51,34 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task On_a_phone_a_long_answer_begins_below_the_app_bar()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/diagnose");
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+
+        await files.SetInputFilesAsync(PathOf("sequences/consul-two-start-in-the-same-second"));
+
+        await Expect(visit.Page.Locator(".job[tabindex]")).ToBeFocusedAsync();
+        var bar = await visit.Find("app-bar").BoundingBoxAsync();
+        var answer = await visit.Find("diagnose-answer").BoundingBoxAsync();
+        Assert.True(answer?.Y >= bar?.Height, $"The answer begins at {answer?.Y} px.");
+    }
+
+    [Fact]
+    public async Task The_bar_of_a_failure_that_lasts_reaches_the_end_of_the_timeline()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/diagnose");
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+
+        await files.SetInputFilesAsync(PathOf("sequences/consul-two-receive-nothing-in-turn"));
+
+        var failures = visit.Find("diagnose-timeline").Locator("rect.failed title");
+        await Expect(failures).ToHaveTextAsync(["20:00:05 to 20:00:27", "19:59:05 to 19:59:25"]);
+    }
+
+    [Fact]
     public async Task A_visitor_without_logs_sees_an_example()
     {
         await using var visit = await browser.VisitAsync();

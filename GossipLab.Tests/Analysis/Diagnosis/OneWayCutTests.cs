@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -32,6 +33,14 @@ public sealed class OneWayCutTests
         var ofFirst = diagnosis.Incidents.Where(one => one.Title.StartsWith("c3 ")).Select(diagnosis.Describe);
 
         Assert.Contains("until 19:59:25", Assert.Single(ofFirst));
+    }
+
+    [Fact]
+    public void Logs_at_the_default_level_count_suspicions_but_do_not_tell_how_many_pings_failed()
+    {
+        var table = new AccusationTable(Of(InTurn).Log);
+
+        Assert.Equal(new AccusationTotals(Suspected: 6, Suspects: 5, null, null), table.TotalsOf(0));
     }
 
     [Fact]

@@ -15,6 +15,16 @@ public sealed class UnmissedMemberTests
         Assert.StartsWith("c1 wrote nothing after 20:48:40, and may have ended or given up.", state?.Details);
     }
 
+    [Fact]
+    public void A_log_that_ends_early_has_a_gap_until_the_end()
+    {
+        var diagnosis = Of("consul-client-ends-before-its-join");
+
+        var gap = Assert.Single(diagnosis.Activities[diagnosis.State!.Absent[0].Member].Gaps);
+
+        Assert.Equal(diagnosis.State.At, gap.To);
+    }
+
     // c1 and c3 write "started state syncer" after their failed attempt, and c2 writes it before.
     [Fact]
     public void A_failed_join_counts_whether_the_start_is_reported_before_or_after_it() => Assert.StartsWith(

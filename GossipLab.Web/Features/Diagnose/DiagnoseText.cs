@@ -48,8 +48,9 @@ internal static class DiagnoseText
     public const string Confirmations = "Max peer confirmations";
     public const string HealthScore = "Max health score";
     public const string MembersKey =
-        "Peer confirmations: further members that suspected it when it was declared failed. Health score: 0 is "
-        + "healthy; an agent writes it to its log only after the signal USR1.";
+        "A dash: the logs do not tell. Pings are logged only at level DEBUG. Peer confirmations: further members that "
+        + "suspected it when it was declared failed. Health score: 0 is healthy; an agent "
+        + "writes it to its log only after the signal USR1.";
 
     public const string HasLog = "Log";
     public const string Present = "read";

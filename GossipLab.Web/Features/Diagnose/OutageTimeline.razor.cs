@@ -40,7 +40,8 @@ public sealed partial class OutageTimeline
         new(Diagnosis.Log.Members[member].Name, DiagnoseText.Outages(outages.Length, restarts.Length),
         [
             .. outages.Take(MaxBars).Select(outage => new MemberMark(
-                outage.IsFailed ? MemberMarkKind.Failed : MemberMarkKind.Suspected, outage.From, outage.End)),
+                outage.IsFailed ? MemberMarkKind.Failed : MemberMarkKind.Suspected,
+                outage.From, Diagnosis.ShownEndOf(outage))),
             .. restarts.Take(MaxBars).Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
             .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)),
