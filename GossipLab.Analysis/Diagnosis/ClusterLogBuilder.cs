@@ -183,6 +183,7 @@ internal sealed class ClusterLogBuilder
         log = OwnLines.WithExitsAsStops(log);
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         log = log with { Times = TimeFormat.For(log.Members) };
+        log = LateElections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));

@@ -91,6 +91,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         }
 
         text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
+        text = string.Join(' ', Recoveries.DescribeQuiet(facts, absent).Prepend(text));
         text = string.Join(' ', UnjoinedMembers.DescribeSilent(facts, absent).Prepend(text));
         text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
         text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));

@@ -11,7 +11,8 @@ internal static class FailedSaves
     /// <summary>Returns an effect for each such node that has not ended or restarted since.</summary>
     public static IEnumerable<Interruption> Find(LogFacts facts, EndState state)
     {
-        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
+        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
+            .Concat(LastEvidence.FindRefusing(facts));
         return facts.Log.Saves.GroupBy(found => found.Author).ExceptBy(down, own => own.Key)
             .Select(own => FindFirstLasting(facts, own)).OfType<LogEvent>().Take(MaxListed)
             .Select(failure => Describe(facts, failure));

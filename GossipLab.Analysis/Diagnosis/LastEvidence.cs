@@ -21,7 +21,8 @@ internal static class LastEvidence
         var named = absent.Select(one => one.Member).ToHashSet();
         return
         [
-            .. FindVerdicts(facts, named).Where(outage => !outage.Listers.All(named.Contains))
+            .. FindVerdicts(facts, named)
+                .Where(outage => outage.Listers.Except(named).Any(lister => !HasTakenBack(facts, lister, outage)))
                 .DistinctBy(outage => outage.Member)
                 .Select(outage => new AbsentMember(
                     outage.Member, Absence.ListedAsFailed, Onsets.OfAbsence(facts, outage))),
@@ -346,4 +347,9 @@ internal static class LastEvidence
     {
         public int? Owner { get; init; }
     }
+
+    private static bool HasTakenBack(LogFacts facts, int lister, LogOutage outage) =>
+        facts.About(outage.Member, outage.From, facts.End).LastOf(found => found.Author == lister
+            && !found.IsSecondPool && (found.IsFailure || found is { Kind: LogEventKind.Joined, IsInferred: false }))
+            is { Kind: LogEventKind.Joined };
 }

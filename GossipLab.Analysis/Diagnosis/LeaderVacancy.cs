@@ -187,7 +187,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             later.FirstOf(found => found.Kind == LogEventKind.LeadershipLost && found.Author == won.Author),
             facts.By(won.Author, won.At, TimeSpan.MaxValue)
                 .FirstOf(found => OwnLines.IsStartOrStop(found) && !found.IsLateStart),
-            RaftPort.RefusalsOf(facts, won.Author).FirstOf(found => found.At - won.At > Spreading),
+            RaftPort.RefusalsOf(facts, won.Author)
+                .FirstOf(found => found.At - won.At > Spreading && RaftPort.ShowsEnd(facts, won.Author, found)),
         ];
         return signs.MinBy(sign => sign?.At ?? TimeSpan.MaxValue);
     }

@@ -16,7 +16,7 @@ internal static class MemberReturns
     /// <summary>Takes the members that are back out of an incident that seems to last.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        var returns = Of(cause);
+        var returns = Of(cause).FindAll(outage => !IsWithinSide(facts, cause, outage));
         int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
         int[] rest = [.. cause.Members.Except(back)];
         var isPartition = cause.Kind == FaultKind.Partition;
@@ -43,6 +43,11 @@ internal static class MemberReturns
             Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
         };
     }
+
+    // A member that restarts behind a cut returns only to its own side.
+    private static bool IsWithinSide(LogFacts facts, LikelyCause cause, LogOutage back) =>
+        cause.Kind == FaultKind.Partition && back.Listers.All(cause.Members.Contains)
+        && facts.OutagesOf(back.Member).Any(outage => outage.IsOpen && outage.From < back.From);
 
     // Without probes, nothing is repeated while a cut lasts. Later verdicts can be passed on after a repair.
     private static TimeSpan FindLastSign(LogFacts facts, LikelyCause cut, TimeSpan back)

@@ -261,12 +261,24 @@ internal static class Onsets
             from = last[0].At;
         }
 
+        // So do those by or about a member that the larger side has already missed itself.
+        if (cause.Problems.FirstOf(found => found.At >= from && !IsOfThirdMember(facts, cause, found)) is { } next
+            && own.Exists(outage => next.At <= outage.FirstFailure?.At))
+        {
+            from = next.At;
+        }
+
         // So can a verdict on a member without a log, if it comes before all suspicions.
         var first = cause.Problems.FirstOf(found => found.At >= from && !found.IsSecondPool
             && (!found.IsFailure || facts.Log.Members[found.Subject].HasLog));
         var isAfterVerdict = cause.Problems.Any(found => found.IsFailure && found.At >= from && found.At < first?.At);
         return isAfterVerdict && first is { } sign ? sign.At : from;
     }
+
+    private static bool IsOfThirdMember(LogFacts facts, LikelyCause cut, LogEvent found) =>
+        new[] { found.Author, found.Subject }.Except(cut.Members).SelectMany(facts.OutagesOf).Any(outage =>
+            outage is { IsFailed: true, First.IsSecondPool: false } && outage.From <= found.At + Moment
+            && found.At <= outage.To + Noticing && outage.Accusers.Except(cut.Members).Count() > 1);
 
     private static bool IsRefusedAt(LogFacts facts, int member, TimeSpan at) =>
         RaftPort.RefusalsOf(facts, member).Any(found => found.At == at);

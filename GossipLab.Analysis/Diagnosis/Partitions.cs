@@ -331,6 +331,17 @@ internal static class Partitions
             .Select(found => found.Subject).Where(member => !facts.Log.Members[member].HasLog);
     }
 
+    // A member that an earlier fault still keeps out has verdicts of that time, which tell nothing about its side.
+    private static IEnumerable<int> FindAdrift(LogFacts facts, List<LogEvent> problems)
+    {
+        var suspicions = problems.FindAll(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false });
+        return suspicions is not [var first, ..] ? [] : facts.AllOutages.Except(facts.Outages)
+            .Where(outage => outage is { IsFailed: true, IsOpen: false, First.IsSecondPool: false })
+            .Where(outage => outage.From < first.At - Detection / 3 && outage.End > first.At)
+            .Where(outage => facts.By(outage.Member, outage.From + Lead, first.At).Any())
+            .Select(outage => outage.Member).Except(MembersOf(suspicions));
+    }
+
     // The smaller side cannot have learned of these through the larger one: they join before the two meet again.
     private static int[] FindCompanions(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems)
     {
@@ -389,10 +400,12 @@ internal static class Partitions
     private static LikelyCause Describe(
         LogFacts facts, HashSet<int> lost, FailuresWithinSides gone, TimeSpan from, TimeSpan to)
     {
+        var problems = facts.Problems.FindAll(found => found.At >= from && found.At <= to);
+        var adrift = FindAdrift(facts, problems).Except(lost).ToList();
+        problems.RemoveAll(found => adrift.Exists(found.Concerns));
         int[] side = [.. lost.Order()];
 
         // No line tells the side of a member that was down all the time.
-        var problems = facts.Problems.FindAll(found => found.At >= from && found.At <= to);
         var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
             .Except(MembersOf(problems)).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
@@ -402,7 +415,7 @@ internal static class Partitions
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);
         var inSmaller = smaller.ToHashSet();
         var first = FindLostFirst(facts, problems).Intersect(larger);
-        int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart];
+        int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. adrift];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
             Title = NameSides(facts, smaller, larger, problems, doubted),
@@ -430,55 +443,5 @@ internal static class Partitions
         bool IsFrom(LogEvent found, bool toSmaller) => found.Kind == LogEventKind.Suspicion && found.At >= from
             && found.At <= to && inSmaller.Contains(found.Subject) == toSmaller
             && inSmaller.Contains(found.Author) != toSmaller;
-    }
-}
-
-/// <summary>Divides members into two sides so that most accusations cross between them, in linear time.</summary>
-internal static class PartitionSides
-{
-    // A suspicion comes from a member's own ping. A failure is often learned from others, and can be false.
-    private const int SuspicionWeight = 1_000;
-    private const int Rounds = 5;
-
-    /// <summary>Returns the smaller side. Members that no accusation concerns belong to the other.</summary>
-    public static HashSet<int> Find(int memberCount, List<LogEvent> suspicions, List<LogEvent> failures)
-    {
-        var opponents = suspicions.Concat(failures).Where(found => found.Author != found.Subject)
-            .SelectMany(found => new[] { found, found with { Author = found.Subject, Subject = found.Author } })
-            .ToLookup(found => found.Author,
-                found => (Other: found.Subject, Weight: found.IsFailure ? 1 : SuspicionWeight));
-        var sides = new int[memberCount]; // 1, -1, or 0 if unknown.
-        var order = new List<int>();
-
-        // The member with the strongest evidence is placed next.
-        var waiting = new PriorityQueue<int, (long, int)>();
-        var votes = new long[memberCount];
-        waiting.EnqueueRange(opponents.OrderByDescending(own => own.Sum(one => (long)one.Weight)).ThenBy(own => own.Key)
-            .Take(1).Select(own => (own.Key, (0L, own.Key))));
-        while (waiting.TryDequeue(out var member, out _))
-        {
-            if (sides[member] == 0)
-            {
-                sides[member] = votes[member] >= 0 ? 1 : -1;
-                order.Add(member);
-                foreach (var (other, weight) in opponents[member].Where(one => sides[one.Other] == 0))
-                {
-                    votes[other] -= sides[member] * weight;
-                    waiting.Enqueue(other, (-Math.Abs(votes[other]), other));
-                }
-            }
-        }
-
-        foreach (var member in Enumerable.Repeat(order, Rounds).SelectMany(round => round))
-        {
-            var vote = opponents[member].Sum(one => (long)-sides[one.Other] * one.Weight);
-            if (vote != 0)
-            {
-                sides[member] = Math.Sign(vote);
-            }
-        }
-
-        var smaller = sides.Sum() > 0 ? -1 : 1;
-        return [.. order.Where(member => sides[member] == smaller)];
     }
 }

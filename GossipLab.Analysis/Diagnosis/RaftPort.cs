@@ -29,6 +29,28 @@ internal static class RaftPort
         IEnumerable<string> HostsOf(int one) => facts.Log.Members[one].Addresses.Select(LogAddress.Host);
     }
 
+    /// <summary>
+    /// Returns whether a refusal shows that a member had ended. A firewall can refuse too, but then the member writes
+    /// on, or goes on to answer the probes.
+    /// </summary>
+    public static bool ShowsEnd(LogFacts facts, int member, LogEvent refusal)
+    {
+        var log = facts.Log.Members[member];
+        if (log.Last > refusal.At)
+        {
+            var start = facts.Next(member, LogEventKind.Started, refusal.At)?.At;
+            var nextLine = log.FindSilenceBefore(refusal.At) is { } gap && gap.To >= refusal.At ? gap.To : refusal.At;
+            return start - nextLine <= StoppedProcesses.Ending;
+        }
+
+        // The witness would have missed it, unless it has not listed it since its own start, or its log is too short.
+        var witness = facts.Log.Members[refusal.Author];
+        var wouldMiss = witness.First <= refusal.At - MaxDelay && witness.Last > refusal.At + MaxPause
+            && !facts.Restarts.Any(start => start.Author == refusal.Author && start.At > log.Last);
+        return facts.Log.IsFiltered || !wouldMiss
+            || facts.OutagesOf(member).Any(outage => outage.IsOpen || outage.End >= refusal.At);
+    }
+
     /// <summary>Returns the refusals of a member that is missed, from the end of its log on.</summary>
     public static IEnumerable<LogEvent> During(LogFacts facts, LogOutage outage) => AfterLog(facts, outage.Member)
         .Where(found => found.At >= outage.From - MaxPause && (outage.IsOpen || found.At <= outage.End));

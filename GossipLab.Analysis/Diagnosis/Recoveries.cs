@@ -71,6 +71,25 @@ internal static class Recoveries
         ];
     }
 
+    /// <summary>Returns whether no recent line shows that a node which was back still runs.</summary>
+    public static bool IsQuiet(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last > Spreading
+        && !facts.About(member, facts.End - Spreading, facts.End).Any(found => found.Kind == LogEventKind.Joined);
+
+    /// <summary>Says which of the nodes that are still flagged can have failed again unnoticed.</summary>
+    public static IEnumerable<string> DescribeQuiet(LogFacts facts, List<AbsentMember> absent)
+    {
+        int[] quiet =
+        [
+            .. absent.Where(one => one.Kind == Absence.StillFlagged && IsQuiet(facts, one.Member))
+                .Select(one => one.Member),
+        ];
+        if (quiet.Length > 0)
+        {
+            yield return $"{facts.NamesOf(quiet)} ran{LastLines.AsOf(facts, quiet)}. A node that fails again while it "
+                + "is flagged leaves no line: ask it with PING.";
+        }
+    }
+
     /// <summary>Says why nodes refuse commands at the end; null unless each of them only has to wait.</summary>
     public static string? DescribeWait(LogFacts facts, IReadOnlyList<int> refusing, IReadOnlyList<AbsentMember> absent)
     {

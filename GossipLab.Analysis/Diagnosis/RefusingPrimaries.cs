@@ -10,6 +10,9 @@ internal static class RefusingPrimaries
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
+    // With the default timeout of 15 s, a node that has ended is flagged within this time.
+    private static readonly TimeSpan MaxUntilFlag = TimeSpan.FromSeconds(26);
+
     /// <summary>Returns the attempts that the address of a member refused after the end of its log.</summary>
     public static List<LogEvent> FindRefusals(LogFacts facts, int member)
     {
@@ -64,6 +67,21 @@ internal static class RefusingPrimaries
         var wasAway = facts.Log.Members[first.Author].First > missedAt
             || facts.Next(first.Author, LogEventKind.Started, missedAt - MaxPause)?.At < first.At;
         return wasAway && !wasConnected ? null : first;
+    }
+
+    /// <summary>Says that a flag came too long after the first refusal for the default timeout; or null.</summary>
+    public static string? DescribeLateFlag(LogFacts facts, ProcessEnd end)
+    {
+        if (facts.Log.Program.ReportsProbes || end.Outage is not { FirstFailure: { } flag } outage
+            || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed || flag.At - closed <= MaxUntilFlag
+            || facts.Within(closed, flag.At - Moment).Any(MajorityLosses.IsRefusal))
+        {
+            return null;
+        }
+
+        return $"It was flagged only {LogFacts.Duration(flag.At - closed)} after the first refusal. Unless "
+            + "cluster-node-timeout is about that long, a firewall refused the connections, and the node failed later, "
+            + "perhaps by a hang or a cut.";
     }
 
     /// <summary>Returns an incident for each primary that is missed without a verdict, and still refuses.</summary>

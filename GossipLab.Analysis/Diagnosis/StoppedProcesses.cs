@@ -6,9 +6,6 @@ internal static class StoppedProcesses
     public const string Advice = "Find out why the process ended: look at the last lines of its log, at its exit code, "
         + "and for a kill by the operating system when memory ran out.";
 
-    private const string SharedStart =
-        "They were missed only when the majority was lost, and may have failed at different times.";
-
     public const string LateLog =
         "A log that begins with the restart, or just before, does not tell whether a crash or a shutdown came first.";
 
@@ -57,29 +54,7 @@ internal static class StoppedProcesses
             Rivals = isStated ? [] : [FaultKind.Partition],
             Against = isStated ? [.. FindReservations(facts, ends)] : [DescribeDoubt(facts, ends)],
         };
-        if (ends.TrueForAll(end => end is { MayHang: true, Outage: { } one } && LoneRefusals.MayBeRemovals(facts, one)))
-        {
-            cause = cause with { Title = $"{cause.Title} {LoneRefusals.Reservation}" };
-        }
-
-        if (ends is [{ Kind: EndKind.Stopped } late]
-            && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
-        {
-            var hang = $"It was missed before its port refused at {facts.TimeOf(refusal.At)}, and may have hung first.";
-            cause = cause with { Title = $"{cause.Title} {hang}" };
-        }
-
-        if (ends is [{ Kind: EndKind.Restarted, Restart: { } again }]
-            && UnjoinedMembers.DescribeUnnoticedEnd(facts, again) is { } unnoticed)
-        {
-            cause = cause with { Title = $"{cause.Title} {unnoticed}" };
-        }
-
-        if (members.Length > 1 && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }))
-        {
-            cause = cause with { Title = $"{cause.Title} {SharedStart}" };
-        }
-
+        cause = cause with { Title = string.Join(' ', EndRemarks.Find(facts, ends).Prepend(cause.Title)) };
         if (ends is [{ Until: null, Outage: { } only }] && LoneVerdicts.FindRefusalBehindCut(facts, only) is { } last)
         {
             cause = cause with { Period = cause.Period with { LastSeen = last.At } };
@@ -336,7 +311,7 @@ internal static class StoppedProcesses
         var isRefusing = outage.IsRefusing || lost.IsIdentified(outage) || RaftPort.During(facts, outage).Any()
             || RefusingPrimaries.FindRefusals(facts, outage.Member).Count > 0;
         var isClosed = isRefusing || endedAt is not null;
-        if (!isClosed && MayRunInSilence(facts, outage))
+        if ((!isClosed && MayRunInSilence(facts, outage)) || HasRefutedUnseen(facts, outage))
         {
             return null;
         }
@@ -352,6 +327,13 @@ internal static class StoppedProcesses
             MayHang = !isClosed && (!showsHangs || IsSomebodyListening(facts, outage)),
         };
     }
+
+    // Only its own log has the refutation of a member that was started again in time. The others reach no verdict.
+    private static bool HasRefutedUnseen(LogFacts facts, LogOutage outage) =>
+        outage is { IsFailed: false, ReturnedAt: null } && facts.Log.Program.ReportsProbes
+        && !facts.Log.Members[outage.Member].HasFile
+        && (!SilentMembers.MayBeSuspected(facts, outage)
+            || facts.Log.Updates.Any(found => found.Subject == outage.Member && found.At > outage.From));
 
     // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added,
     // or one that the others do not reach at its new address.

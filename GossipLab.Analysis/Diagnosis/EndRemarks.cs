@@ -1,0 +1,41 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>The reservations that belong to the title of an incident in which processes ended.</summary>
+internal static class EndRemarks
+{
+    private const string SharedStart =
+        "They were missed only when the majority was lost, and may have failed at different times.";
+
+    /// <summary>Returns them as sentences.</summary>
+    public static IEnumerable<string> Find(LogFacts facts, List<ProcessEnd> ends)
+    {
+        if (ends.TrueForAll(end => end is { MayHang: true, Outage: { } one } && LoneRefusals.MayBeRemovals(facts, one)))
+        {
+            yield return LoneRefusals.Reservation;
+        }
+
+        if (ends is [{ Kind: EndKind.Stopped } late]
+            && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
+        {
+            yield return $"It was missed before its port refused at {facts.TimeOf(refusal.At)}, and may have hung "
+                + "first.";
+        }
+
+        if (ends is [{ Kind: EndKind.Stopped } early] && RefusingPrimaries.DescribeLateFlag(facts, early) is { } flag)
+        {
+            yield return flag;
+        }
+
+        if (ends is [{ Kind: EndKind.Restarted, Restart: { } again }]
+            && UnjoinedMembers.DescribeUnnoticedEnd(facts, again) is { } unnoticed)
+        {
+            yield return unnoticed;
+        }
+
+        if (ends.DistinctBy(end => end.Member).Count() > 1
+            && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }))
+        {
+            yield return SharedStart;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Divides members into two sides so that most accusations cross between them, in linear time.</summary>
+internal static class PartitionSides
+{
+    // A suspicion comes from a member's own ping. A failure is often learned from others, and can be false.
+    private const int SuspicionWeight = 1_000;
+    private const int Rounds = 5;
+
+    /// <summary>Returns the smaller side. Members that no accusation concerns belong to the other.</summary>
+    public static HashSet<int> Find(int memberCount, List<LogEvent> suspicions, List<LogEvent> failures)
+    {
+        var opponents = suspicions.Concat(failures).Where(found => found.Author != found.Subject)
+            .SelectMany(found => new[] { found, found with { Author = found.Subject, Subject = found.Author } })
+            .ToLookup(found => found.Author,
+                found => (Other: found.Subject, Weight: found.IsFailure ? 1 : SuspicionWeight));
+        var sides = new int[memberCount]; // 1, -1, or 0 if unknown.
+        var order = new List<int>();
+
+        // The member with the strongest evidence is placed next.
+        var waiting = new PriorityQueue<int, (long, int)>();
+        var votes = new long[memberCount];
+        waiting.EnqueueRange(opponents.OrderByDescending(own => own.Sum(one => (long)one.Weight)).ThenBy(own => own.Key)
+            .Take(1).Select(own => (own.Key, (0L, own.Key))));
+        while (waiting.TryDequeue(out var member, out _))
+        {
+            if (sides[member] == 0)
+            {
+                sides[member] = votes[member] >= 0 ? 1 : -1;
+                order.Add(member);
+                foreach (var (other, weight) in opponents[member].Where(one => sides[one.Other] == 0))
+                {
+                    votes[other] -= sides[member] * weight;
+                    waiting.Enqueue(other, (-Math.Abs(votes[other]), other));
+                }
+            }
+        }
+
+        foreach (var member in Enumerable.Repeat(order, Rounds).SelectMany(round => round))
+        {
+            var vote = opponents[member].Sum(one => (long)-sides[one.Other] * one.Weight);
+            if (vote != 0)
+            {
+                sides[member] = Math.Sign(vote);
+            }
+        }
+
+        var smaller = sides.Sum() > 0 ? -1 : 1;
+        return [.. order.Where(member => sides[member] == smaller)];
+    }
+}

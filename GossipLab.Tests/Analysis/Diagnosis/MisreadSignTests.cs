@@ -1,0 +1,64 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Usual signs of an end or a return that are none. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class MisreadSignTests
+{
+    private const string CutThenKill = "consul-cut-begins-before-a-client-is-back";
+
+    [Fact]
+    public void A_leader_that_writes_on_has_not_ended_although_a_firewall_refuses_its_port()
+    {
+        var effects = Of("consul-follower-rejects-the-port-of-raft").Interruptions.Select(one => one.Text);
+
+        Assert.StartsWith("The cluster had no leader for at least 12.6 s: s1, the leader, stepped down at 23:02:53",
+            Assert.Single(effects, text => text.Contains("the leader")));
+    }
+
+    [Fact]
+    public void A_flag_that_comes_long_after_the_first_refusal_points_to_a_firewall() => Assert.Contains(
+        "flagged only 38.1 s after the first refusal",
+        Assert.Single(Of("redis-port-is-rejected-before-a-freeze").Causes).Title);
+
+    [Fact]
+    public void A_refusal_that_no_verdict_follows_is_no_lasting_end() =>
+        Assert.Empty(Of("consul-quick-restart-without-its-log").State!.Absent);
+
+    [Fact]
+    public void A_late_report_of_a_leader_that_has_ended_is_no_election() => Assert.Contains(
+        Of(CutThenKill).Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("s1, the leader, had ended by 23:03:37, and no election follows"));
+
+    [Fact]
+    public void The_verdicts_of_an_earlier_cut_put_a_member_on_no_side() => Assert.Contains(Of(CutThenKill).Causes,
+        cause => cause.Title.EndsWith("s1 and s3 on the other. No known line tells the side of c2."));
+
+    [Fact]
+    public void A_node_that_is_quiet_after_its_restart_is_not_said_to_run()
+    {
+        var diagnosis = Of("valkey-primary-freezes-after-its-restart");
+
+        Assert.Contains("r6 was back, but is still flagged", diagnosis.State?.Headline);
+        Assert.Contains("r6 ran as of its last line at 23:00:15.", diagnosis.State?.Details);
+    }
+
+    [Fact]
+    public void A_node_that_refuses_connections_is_not_told_to_save() => Assert.DoesNotContain(
+        Of("valkey-primary-freezes-after-its-restart").Interruptions, one => one.Text.Contains("BGSAVE"));
+
+    [Fact]
+    public void A_return_to_the_own_side_is_no_repair() => Assert.Empty(Assert.Single(
+        Of("consul-three-starts-behind-a-cut").Causes, cause => cause.Kind == FaultKind.Partition).Returned);
+
+    [Fact]
+    public void A_cut_does_not_begin_with_the_earlier_fault_of_a_third_member()
+    {
+        var diagnosis = Of("consul-cut-follows-a-mute-member");
+
+        var cut = Assert.Single(diagnosis.Causes, cause => cause.Title.StartsWith("n4 "));
+
+        Assert.StartsWith("noticed at 22:55:40", diagnosis.Describe(cut));
+    }
+}
