@@ -21,8 +21,12 @@ internal static class EndedLogs
         // Without probes, a verdict takes a whole timeout. So a member that writes after it has run on.
         var ending = facts.Log.Program.ReportsProbes ? Ending : TimeSpan.Zero;
         var isHearsay = facts.Log.Program.ReportsProbes && (outage.Accusers.Count == 0 || outage.First.IsFailure);
+
+        // A member that runs behind a cut can write nothing for some seconds too.
+        var isEmpty = facts.Log.Program.ReportsProbes && member.Last is null && outage.Listers.Any(lister =>
+            facts.OutagesOf(lister).Any(other => other.IsOpen && other.From <= outage.From));
         return outage is { IsOpen: true, IsListening: false } && member.HasFile && last <= outage.From + ending
-            && !((last > outage.From || isHearsay) && facts.End - last < Ending)
+            && !((last > outage.From || isHearsay || isEmpty) && facts.End - last < Ending)
             && !outage.First.IsSecondPool
             && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
@@ -64,7 +68,13 @@ internal static class EndedLogs
     private static bool IsListedByMissing(LogFacts facts, LogOutage outage) => outage.Listers.Count <= ManyMembers
         && outage.Listers.All(lister => facts.AllOutages.Any(other => other.Member == lister && other.IsOpen
             && other.From < outage.FirstFailure?.At && !other.First.IsSecondPool
-            && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count)));
+            && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count
+                || IsOfEarlierSide(facts, outage, other))));
+
+    // Tails can lack most verdicts on a side that is cut off. Its members have run on since they were missed.
+    private static bool IsOfEarlierSide(LogFacts facts, LogOutage outage, LogOutage ofLister) =>
+        facts.Log.Program.ReportsProbes && 2 * outage.Listers.Count < facts.Authors.Count
+        && outage.From - ofLister.From > Together && !outage.Listers.Overlaps(ofLister.Listers);
 
     // A member that misses one whom nobody else misses has a fault of its own, which is no end.
     private static bool IsOfOwnFault(LogFacts facts, LogEvent found, TimeSpan missedAt) => found.Kind switch

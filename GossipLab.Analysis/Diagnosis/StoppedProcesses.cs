@@ -331,8 +331,7 @@ internal static class StoppedProcesses
     // Only its own log has the refutation of a member that was started again in time. The others reach no verdict.
     private static bool HasRefutedUnseen(LogFacts facts, LogOutage outage) =>
         outage is { IsFailed: false, ReturnedAt: null } && facts.Log.Program.ReportsProbes
-        && !facts.Log.Members[outage.Member].HasFile
-        && (!SilentMembers.MayBeSuspected(facts, outage)
+        && (!(facts.Log.Members[outage.Member].HasFile || SilentMembers.MayBeSuspected(facts, outage))
             || facts.Log.Updates.Any(found => found.Subject == outage.Member && found.At > outage.From));
 
     // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added,

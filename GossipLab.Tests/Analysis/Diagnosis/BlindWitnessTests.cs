@@ -60,6 +60,13 @@ public sealed class BlindWitnessTests
     public void A_candidate_that_starts_no_more_elections_may_be_down_although_nobody_misses_it() => Assert.Contains(
         "n3 has written nothing since 22:36:20, and may be down", Of("consul-last-of-its-side-freezes").State?.Text);
 
+    [Theory]
+    [InlineData("consul-tails-in-which-the-smaller-side-accuses")]
+    [InlineData("consul-four-seconds-with-an-empty-log")]
+    [InlineData("consul-copied-before-a-quick-restart")]
+    public void A_short_log_alone_shows_no_end_of_its_process(string recording) =>
+        Assert.DoesNotContain(Of(recording).Causes, cause => cause.Kind == FaultKind.StoppedProcess);
+
     [Fact]
     public void A_node_of_Redis_can_start_unseen_behind_a_cut() => Assert.Contains(
         Of("redis-copied-before-a-start-behind-a-cut").Notes, note => note.StartsWith("A new start of n2 behind"));
