@@ -275,8 +275,7 @@ public sealed record ClusterDiagnosis
     private static List<string> FindRest(LogFacts facts, List<LikelyCause> incidents, string summary, bool isQuiet)
     {
         var notes = FailedStarts.FindNotes(facts, incidents).ToList();
-        if (incidents.TrueForAll(one => one.Period.Until is not null)
-            && RepeatedWarnings.Describe(facts, incidents.Max(one => one.Period.Until)) is { } warning
+        if (RepeatedWarnings.DescribeBeside(facts, incidents) is { } warning
             && !summary.Contains(warning, StringComparison.Ordinal))
         {
             notes.Add(warning);

@@ -1,42 +1,87 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds reports of an election that arrive after the end of its winner. Gossip keeps such reports for members that
-/// were cut off, and these then write "New leader elected" although there is none.
+/// Finds reports of an election that arrive when its winner no longer leads. Gossip keeps such reports for members that
+/// were cut off, and these then write "New leader elected" although there may be none.
 /// </summary>
-internal static class LateElections
+internal sealed class LateElections
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
+
+    // A server without a leader writes more often than this.
+    private static readonly TimeSpan MaxQuiet = TimeSpan.FromSeconds(30);
     private static readonly char[] Separators = [' ', '=', '"', '}'];
+
+    private readonly ClusterLog _log;
+    private readonly Dictionary<string, int> _authors;
+    private readonly EventIndex _terms;
+
+    private LateElections(ClusterLog log)
+    {
+        _log = log;
+        _authors = log.Members.Index().Where(one => one.Item.HasLog).DistinctBy(one => one.Item.Name)
+            .ToDictionary(one => one.Item.Name, one => one.Index);
+        _terms = new EventIndex(log with { Events = log.Elections }, found => found.Author,
+            found => found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost);
+    }
+
+    private EventIndex Turns => field ??= new(_log, found => found.Author, OwnLines.IsStartOrStop);
+
+    private EventIndex Listings => field ??= new(_log, found => found.Subject,
+        found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined));
 
     /// <summary>Returns the log without these reports.</summary>
     public static ClusterLog Remove(ClusterLog log)
     {
-        var end = log.Members.Max(member => member.Last);
-        var ended = log.Members.Index().Where(one => end - one.Item.Last > Ending).DistinctBy(one => one.Item.Name)
-            .ToDictionary(one => one.Item.Name, one => one.Index);
-        if (ended.Count == 0 || log.Elections.Count == 0)
+        if (log.Elections.Count == 0)
         {
             return log;
         }
 
-        return log with { Elections = [.. log.Elections.Where(found => !IsLate(log, found, ended))] };
+        var search = new LateElections(log);
+        return log with { Elections = [.. log.Elections.Where(found => !search.IsLate(found))] };
     }
 
-    // The line ends with the name of the winner.
-    private static bool IsLate(ClusterLog log, LogEvent report, Dictionary<string, int> ended)
+    private bool IsLate(LogEvent report)
     {
-        if (report is not { Kind: LogEventKind.LeaderElected, Line: >= 0 }
-            || log.Texts[report.Line].Split(Separators, StringSplitOptions.RemoveEmptyEntries) is not [.., var name]
-            || !ended.TryGetValue(name, out var winner) || log.Members[winner].Last is not { } last)
+        if (FindWinner(report) is not { } winner)
         {
             return false;
         }
 
-        // If its log was only copied early, the others still list it.
-        var since = EventIndex.Within(EventIndex.AsArray(log.Events), last, report.At)
-            .Where(found => found.Subject == winner && !found.IsSecondPool);
-        return report.At - last > Ending
-            && since.LastOf(found => found.IsFailure || found.Kind == LogEventKind.Joined) is { IsFailure: true };
+        var term = _terms.Of(winner, TimeSpan.MinValue, report.At + Moment).LastOf(_ => true);
+        if (term is { Kind: LogEventKind.LeadershipAcquired } won && report.At - won.At <= Ending)
+        {
+            return false;
+        }
+
+        return HasGivenUp(winner, term, report.At) || IsGone(winner, report.At);
+    }
+
+    // The line ends with the name of the winner.
+    private int? FindWinner(LogEvent report) => report is { Kind: LogEventKind.LeaderElected, Line: >= 0 }
+        && _log.Texts[report.Line].Split(Separators, StringSplitOptions.RemoveEmptyEntries) is [.., var name]
+        && _authors.TryGetValue(name, out var winner) ? winner : null;
+
+    // Its own log has the end of its term, and goes on for long enough to have a new one.
+    private bool HasGivenUp(int winner, LogEvent? term, TimeSpan at)
+    {
+        if (term is not { } last || !(_log.Members[winner].Last > at - MaxQuiet))
+        {
+            return false;
+        }
+
+        return last.Kind == LogEventKind.LeadershipLost
+            ? last.At < at - Moment : Turns.Of(winner, last.At + Ending, at - Moment).Any();
+    }
+
+    // If its log was only copied early, the others still list it.
+    private bool IsGone(int winner, TimeSpan at)
+    {
+        var member = _log.Members[winner];
+        var since = member.FindSilenceBefore(at) is { } gap && gap.To > at ? gap.From : member.Last;
+        return since is { } last && at - last > Ending
+            && Listings.Of(winner, last, at).LastOf(_ => true) is { IsFailure: true };
     }
 }

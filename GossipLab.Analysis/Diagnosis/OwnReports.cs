@@ -58,6 +58,8 @@ internal static class OwnReports
         var kill = facts.By(member, lines[^1].At, facts.End).Where(found => found != lines[^1])
             .TakeWhile(found => found.Kind is not (LogEventKind.SlowScript or LogEventKind.Started))
             .FirstOf(found => found.Kind == LogEventKind.ScriptKilled);
+        var turn = facts.By(member, lines[^1].At, facts.End)
+            .FirstOf(found => OwnLines.IsStartOrStop(found) || IsCrash(found));
         var end = kill is { } killed
             ? $"It answered its clients with BUSY until a script was killed at {facts.TimeOf(killed.At)}."
             : "It answers its clients with BUSY until a script ends, which can be long after this time.";
@@ -67,7 +69,11 @@ internal static class OwnReports
             Advice = "If it still answers BUSY, run SCRIPT KILL or FUNCTION KILL. A script that has written can only "
                 + "be ended with SHUTDOWN NOSAVE. The quoted line names the script.",
             IsStated = true,
-            Period = new IncidentPeriod(lines[0].At, kill?.At ?? lines[^1].At),
+            Period = new IncidentPeriod(lines[0].At, (kill ?? turn)?.At)
+            {
+                LastSeen = lines[^1].At,
+                MayEndEarlier = kill is null,
+            },
             For = [facts.Cite("It says so itself.", lines.ToHashSet().Contains)],
         };
         return new Explanation(cause, lines.ToHashSet().Contains);
@@ -82,7 +88,7 @@ internal static class OwnReports
                 .Where(cause => !facts.By(cause.Members[0], cause.To, facts.End)
                     .Any(found => OwnLines.IsStartOrStop(found) || IsCrash(found)
                         || found.Kind == LogEventKind.ScriptKilled))
-                .Select(cause => cause.Members[0]).Distinct().Order(),
+                .Select(cause => cause.Members[0]).Except(LastEvidence.FindRefusing(facts)).Order(),
         ];
         return blocked.Length == 0 ? null
             : $"A script may still block {facts.NamesOf(blocked)}: a script that ends by itself leaves no line.";

@@ -20,6 +20,7 @@ internal sealed class RepeatedWarnings
     private const int MaxLength = 300;
     private const int LettersOfMessage = 40;
     private const int UsualPauses = 3;
+    private const int Frequent = 10;
     private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Voting = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
@@ -37,22 +38,29 @@ internal sealed class RepeatedWarnings
     public IEnumerable<RepeatedWarning> All => _byMessage.Values.Where(one => one.Count > 1);
 
     /// <summary>Describes the latest warning that still goes on at the end; null if there is none.</summary>
-    /// <param name="facts">The log.</param>
-    /// <param name="explainedUntil">End of the last incident. A warning that ends before is its result.</param>
-    public static string? Describe(LogFacts facts, TimeSpan? explainedUntil = null)
+    public static string? Describe(LogFacts facts) => Describe(facts, facts.Authors, _ => true);
+
+    /// <summary>Describes the latest such warning that none of the incidents can explain; null for none.</summary>
+    /// <remarks>A fault of a server makes all members warn, and a fault of a client only that one.</remarks>
+    public static string? DescribeBeside(LogFacts facts, List<LikelyCause> incidents)
     {
-        var lasting = facts.Authors
-            .SelectMany(author => facts.Log.Members[author].Warnings.Select(warning => (author, warning)))
-            .Where(one => !(one.warning.Last <= explainedUntil) && IsLasting(facts, one.author, one.warning))
-            .OrderByDescending(one => one.warning.Last).ThenBy(one => one.warning.Text, StringComparer.Ordinal);
-        if (lasting.ToList() is not [var (member, latest), ..])
+        var lasting = incidents.FindAll(one => one.Period.Until is null);
+        if (!lasting.TrueForAll(one => IsOfClients(facts, one)))
         {
             return null;
         }
 
-        return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
-            + $"last at {facts.TimeOf(latest.Last)}, and no incident explains it. "
-            + $"The first of these lines: \"{latest.Text}\".";
+        // A warning that ends before the last incident does is its result. So can a rare one be while another lasts.
+        var until = incidents.Max(one => one.Period.Until);
+        var authors = facts.Authors.Except(lasting.SelectMany(one => one.Members)).ToList();
+        if (lasting.Count == 0)
+        {
+            return Describe(facts, authors, warning => !(warning.Last <= until));
+        }
+
+        // Servers write errors about a client that fails. Other clients do not.
+        return Describe(facts, authors, warning => !(warning.Last <= until) && warning.Count >= Frequent)
+            ?? UnexplainedLines.DescribeLatestErrors(facts, [.. authors.Except(facts.Servers)], until);
     }
 
     /// <summary>Counts a line if it is a warning or an error.</summary>
@@ -92,6 +100,26 @@ internal sealed class RepeatedWarnings
         }
 
         later._byMessage.Clear();
+    }
+
+    private static bool IsOfClients(LogFacts facts, LikelyCause incident) => facts.AreAllServersKnown
+        && incident.Members.Count > 0 && incident.Members.All(member => member < facts.MemberCount)
+        && !incident.Members.Any(facts.Servers.Contains);
+
+    private static string? Describe(LogFacts facts, IEnumerable<int> authors, Func<RepeatedWarning, bool> which)
+    {
+        var lasting = authors
+            .SelectMany(author => facts.Log.Members[author].Warnings.Select(warning => (author, warning)))
+            .Where(one => which(one.warning) && IsLasting(facts, one.author, one.warning))
+            .OrderByDescending(one => one.warning.Last).ThenBy(one => one.warning.Text, StringComparer.Ordinal);
+        if (lasting.ToList() is not [var (member, latest), ..])
+        {
+            return null;
+        }
+
+        return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
+            + $"last at {facts.TimeOf(latest.Last)}, and no incident explains it. "
+            + $"The first of these lines: \"{latest.Text}\".";
     }
 
     private static bool IsLasting(LogFacts facts, int author, RepeatedWarning warning)

@@ -17,6 +17,7 @@ internal sealed class UnexplainedLines
     private const int MaxLength = 300;
     private const int MaxKept = 32;
     private const int MaxQuoted = 3;
+    private const int MinErrors = 3;
     private const int MaxShutdowns = 200;
     private static readonly TimeSpan Leaving = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(20);
@@ -52,6 +53,23 @@ internal sealed class UnexplainedLines
 
         return "The gossip shows no fault, but the logs have errors or warnings that the diagnosis cannot explain. "
             + $"{string.Join(' ', quotes)} Look whether such lines still appear.";
+    }
+
+    /// <summary>Quotes one of some members with several errors near the end, well after a time; or null.</summary>
+    public static string? DescribeLatestErrors(LogFacts facts, List<int> authors, TimeSpan? after)
+    {
+        foreach (var author in authors)
+        {
+            var errors = facts.Log.Members[author].Unexplained.Where(line => line.IsError)
+                .Where(line => IsRecent(facts, author, line) && !(line.At <= after + Settling)).ToList();
+            if (errors.Count >= MinErrors && errors[^1].At - errors[0].At >= Leaving)
+            {
+                return $"{facts.NameOf(author)} has written errors that no incident explains. The last of these lines: "
+                    + $"\"{errors[^1].Text}\".";
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Returns whether a warning is about closed connections, at most one for each planned shutdown.</summary>

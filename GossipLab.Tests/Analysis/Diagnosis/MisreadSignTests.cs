@@ -31,6 +31,22 @@ public sealed class MisreadSignTests
         Of(CutThenKill).Interruptions,
         one => one.IsOngoing && one.Text.StartsWith("s1, the leader, had ended by 23:03:37, and no election follows"));
 
+    [Theory]
+    [InlineData("consul-old-election-arrives-after-a-repair", "stepped down at 23:26:02, and no election follows")]
+    [InlineData("consul-woken-server-hears-of-a-dead-leader", "had ended by 23:21:20, and s3 was elected at 23:22:05")]
+    public void A_report_of_a_term_that_is_over_does_not_end_the_time_without_a_leader(string recording, string text) =>
+        Assert.Contains(Of(recording).Interruptions, one => one.Text.Contains(text));
+
+    [Theory]
+    [InlineData("consul-port-of-the-leader-is-blocked-beside-a-leave", "s2 has written a warning 31 times")]
+    [InlineData("consul-client-is-rejected-beside-other-faults", "c1 has written errors that no incident explains")]
+    public void The_fault_of_a_client_does_not_explain_the_errors_of_other_members(string recording, string text) =>
+        Assert.Contains(Of(recording).Notes, note => note.StartsWith(text));
+
+    [Fact]
+    public void A_slow_script_is_not_over_before_a_line_shows_that() => Assert.Equal(
+        IncidentStatus.Unknown, Assert.Single(Of("valkey-slow-script").Causes).Period.Status);
+
     [Fact]
     public void The_verdicts_of_an_earlier_cut_put_a_member_on_no_side() => Assert.Contains(Of(CutThenKill).Causes,
         cause => cause.Title.EndsWith("s1 and s3 on the other. No known line tells the side of c2."));

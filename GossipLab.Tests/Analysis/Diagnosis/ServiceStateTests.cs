@@ -52,12 +52,15 @@ public sealed class ServiceStateTests
     public void A_quorum_is_not_lost_while_most_servers_run(string log) =>
         Assert.False(Diagnose(Read($"sequences/{log}")).State!.HasLostQuorum);
 
-    [Fact]
-    public void A_later_election_shows_that_there_is_a_quorum()
+    // s1 has stepped down before, and its own log has no new term. There is no log of s4.
+    [Theory]
+    [InlineData("s4", false)]
+    [InlineData("s1", true)]
+    public void A_later_election_shows_a_quorum_unless_its_winner_does_not_lead(string winner, bool hasLostQuorum)
     {
-        const string Election = "==> c9 <==\n2026-12-30T05:27:52.000Z [INFO]  agent: New leader elected: payload=s1\n";
+        var election = $"==> c9 <==\n2026-12-30T05:27:52.000Z [INFO]  agent: New leader elected: payload={winner}\n";
 
-        Assert.False(Diagnose(Read(NoQuorum), Election).State!.HasLostQuorum);
+        Assert.Equal(hasLostQuorum, Diagnose(Read(NoQuorum), election).State!.HasLostQuorum);
     }
 
     [Fact]
