@@ -39,12 +39,12 @@ public sealed class AccusationTable
     public AccusationTotals TotalsOf(int member)
     {
         var own = _log.Members[member];
-        var others = _log.Members.Where((one, index) => index != member && one.HasLog);
+        var others = _log.Members.Where((one, index) => index != member && one.HasLog).ToList();
         var hasProbes = _log.Program.ReportsProbes;
         return new AccusationTotals(
-            Known(_received[member].Suspicions, hasProbes && others.Any()),
+            Known(_received[member].Suspicions, hasProbes && others.Count > 0),
             Known(_made[member].Suspicions, hasProbes && own.HasLog),
-            Known(_received[member].FailedPings, hasProbes && others.Any(other => other.IsVerbose)),
+            Known(_received[member].FailedPings, hasProbes && others.Exists(other => other.IsVerbose)),
             Known(_made[member].FailedPings, hasProbes && own.IsVerbose));
 
         static int? Known(int count, bool isLogged) => count > 0 || isLogged ? count : null;
