@@ -63,7 +63,7 @@ internal sealed class LostConnections(LogFacts facts)
             { Shutdown: not null } => null,
             { Restart: not null, Outage: { } outage } when FindRefusalOfSuccessor(outage) is { } refusal =>
                 FindLossBeforeRefusal(facts, refusal.At) ?? refusal,
-            { Restart: { } restart } => FindLossBeforeRestart(facts, restart),
+            { Restart: { } restart } => FindLossBeforeRestart(facts, restart) ?? FindNamedLoss(end.Outage),
             { EndedAt: { } at } => FindLossBeforeRefusal(facts, at) ?? FindEarlierRefusal(end.Member, at),
             _ => null,
         };
@@ -83,6 +83,11 @@ internal sealed class LostConnections(LogFacts facts)
         IsBefore(loss, outage) && !(facts.Log.Members[outage.Member].Last > loss.At)
         && (loss.Kind == LogEventKind.PrimaryRefused || facts.Log.Members[loss.Author].First < loss.At)
         && ReplicationPeers.Names(facts, loss, outage.Member));
+
+    // As a lasting end has it, so that the start of an incident stays the same once its member is back.
+    private LogEvent? FindNamedLoss(LogOutage? outage) => outage is null ? null : Losses.LastOf(loss =>
+        loss.Kind == LogEventKind.ReplicaLost && IsBefore(loss, outage) && IsSilentSince(loss, outage)
+        && facts.Log.Members[loss.Author].First < loss.At && ReplicationPeers.Names(facts, loss, outage.Member));
 
     // After a cut, the old connection is closed only when a packet is sent again. A new one is refused at once.
     private LogEvent? FindEarlierRefusal(int member, TimeSpan closed) =>

@@ -61,6 +61,14 @@ public sealed class MisreadSignTests
     }
 
     [Fact]
+    public void The_end_of_a_replica_keeps_its_time_once_the_replica_is_back()
+    {
+        var diagnosis = Of("valkey-primary-freezes-after-its-restart");
+
+        Assert.StartsWith("since 22:58:34 at the latest", diagnosis.Describe(diagnosis.Incidents[0]));
+    }
+
+    [Fact]
     public void A_node_that_refuses_connections_is_not_told_to_save() => Assert.DoesNotContain(
         Of("valkey-primary-freezes-after-its-restart").Interruptions, one => one.Text.Contains("BGSAVE"));
 
