@@ -111,6 +111,13 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             return isRecent && !hasEnded ? lasting : unknown;
         }
 
+        // While its member is away, a fault leaves no line although it lasts.
+        if (!isRecent && FindAbsenceAfter(facts, cause) is { } away)
+        {
+            var isShown = !away.IsOpen && facts.End - away.End > MaxPauseOf(facts, cause);
+            return isShown ? new IncidentPeriod(cause.From, away.End) { MayEndEarlier = true } : unknown;
+        }
+
         // The accusations that follow refused or lost packets go on after the repair.
         var mayEndEarlier = cause.Kind switch
         {
@@ -120,6 +127,12 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         };
         return isRecent ? unknown : new IncidentPeriod(cause.From, cause.To) { MayEndEarlier = mayEndEarlier };
     }
+
+    private static LogOutage? FindAbsenceAfter(LogFacts facts, LikelyCause cause) =>
+        cause.Members is not [var member] ? null : facts.OutagesOf(member)
+            .Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
+            .Where(outage => (outage.From - cause.To).Duration() <= Aftermath)
+            .FirstOrDefault(outage => outage.IsOpen || outage.End > cause.To);
 
     // Returns the time at which the last member was back; null if one is not.
     private TimeSpan? FindRecovery(LogFacts facts, LikelyCause cause, List<LogOutage> outages)

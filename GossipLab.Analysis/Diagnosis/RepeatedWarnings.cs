@@ -53,14 +53,20 @@ internal sealed class RepeatedWarnings
         // A warning that ends before the last incident does is its result. So can a rare one be while another lasts.
         var until = incidents.Max(one => one.Period.Until);
         var authors = facts.Authors.Except(lasting.SelectMany(one => one.Members)).ToList();
-        if (lasting.Count == 0)
+        var frequent = Describe(facts, authors, warning => !(warning.Last <= until) && warning.Count >= Frequent);
+        if (frequent is not null)
         {
-            return Describe(facts, authors, warning => !(warning.Last <= until));
+            return frequent;
         }
 
         // Servers write errors about a client that fails. Other clients do not.
-        return Describe(facts, authors, warning => !(warning.Last <= until) && warning.Count >= Frequent)
-            ?? UnexplainedLines.DescribeLatestErrors(facts, [.. authors.Except(facts.Servers)], until);
+        if (incidents.Count > 0
+            && UnexplainedLines.DescribeLatestErrors(facts, [.. authors.Except(facts.Servers)], until) is { } errors)
+        {
+            return errors;
+        }
+
+        return lasting.Count == 0 ? Describe(facts, authors, warning => !(warning.Last <= until)) : null;
     }
 
     /// <summary>Counts a line if it is a warning or an error.</summary>

@@ -62,7 +62,7 @@ internal sealed class UnexplainedLines
         {
             var errors = facts.Log.Members[author].Unexplained.Where(line => line.IsError)
                 .Where(line => IsRecent(facts, author, line) && !(line.At <= after + Settling)).ToList();
-            if (errors.Count >= MinErrors && errors[^1].At - errors[0].At >= Leaving)
+            if (errors.Count >= MinErrors)
             {
                 return $"{facts.NameOf(author)} has written errors that no incident explains. The last of these lines: "
                     + $"\"{errors[^1].Text}\".";

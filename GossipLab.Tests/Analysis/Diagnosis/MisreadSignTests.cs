@@ -44,6 +44,21 @@ public sealed class MisreadSignTests
         Assert.Contains(Of(recording).Notes, note => note.StartsWith(text));
 
     [Fact]
+    public void Incidents_that_are_over_do_not_hide_requests_that_fail_now() => Assert.Contains(
+        Of("consul-requests-fail-after-three-restarts").Notes,
+        note => note.StartsWith("c2 has written errors") && note.Contains("23:46:37"));
+
+    [Fact]
+    public void A_block_does_not_end_when_its_member_is_killed()
+    {
+        var diagnosis = Of("consul-killed-while-its-udp-is-blocked");
+
+        var block = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.BlockedUdp);
+
+        Assert.Contains("until 23:48:00 at the latest", diagnosis.Describe(block));
+    }
+
+    [Fact]
     public void A_slow_script_is_not_over_before_a_line_shows_that() => Assert.Equal(
         IncidentStatus.Unknown, Assert.Single(Of("valkey-slow-script").Causes).Period.Status);
 
