@@ -8,7 +8,7 @@ internal static class Consistency
 
     /// <summary>Returns the causes without those that another one rules out, or leaves without a witness.</summary>
     public static List<LikelyCause> WithoutContradictions(List<LikelyCause> causes) =>
-        causes.FindAll(cause => !causes.Exists(other => Contradicts(other, cause) || Blinds(other, cause)));
+        causes.FindAll(cause => !causes.Exists(other => Contradicts(other, cause) || IsSeenOnlyAcross(other, cause)));
 
     /// <summary>Returns what the causes leave open about the end of the logs; null if there is nothing.</summary>
     public static string? FindGap(LogFacts facts, EndState state, List<LikelyCause> causes)
@@ -129,7 +129,7 @@ internal static class Consistency
     };
 
     // Those on the other side of a cut miss a member whether it runs or not.
-    private static bool Blinds(LikelyCause cut, LikelyCause end) =>
+    private static bool IsSeenOnlyAcross(LikelyCause cut, LikelyCause end) =>
         cut is { Kind: FaultKind.Partition, Period.Until: null } && IsEnd(end)
         && end is { IsStated: false, Outages.Count: > 0 } && end.Outages.All(outage => outage.From >= cut.From
             && outage.Accusers.Concat(outage.Listers)

@@ -90,14 +90,18 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             text = $"{text} {Forgetting}.";
         }
 
-        text = string.Join(' ', DescribeSilence(facts, causes, absent).Prepend(text));
-        text = string.Join(' ', Recoveries.DescribeQuiet(facts, absent).Prepend(text));
-        text = string.Join(' ', UnjoinedMembers.DescribeSilent(facts, absent).Prepend(text));
-        text = string.Join(' ', SilentMembers.DescribeEndedLogs(facts, causes, absent).Prepend(text));
-        text = string.Join(' ', DividedViews.Describe(facts, absent).Prepend(text));
-        text = string.Join(' ', AbsenceSentences.DescribeRunning(facts, absent).Prepend(text));
-        text = string.Join(' ', LastLines.DescribeReturns(facts, absent).Prepend(text));
-        text = string.Join(' ', LastEvidence.DescribeDoubts(facts, absent, listed).Prepend(text));
+        string[] details =
+        [
+            .. DescribeSilence(facts, causes, absent),
+            .. Recoveries.DescribeQuiet(facts, absent),
+            .. UnjoinedMembers.DescribeSilent(facts, absent),
+            .. SilentMembers.DescribeEndedLogs(facts, causes, absent),
+            .. DividedViews.Describe(facts, absent),
+            .. AbsenceSentences.DescribeRunning(facts, absent),
+            .. LastLines.DescribeReturns(facts, absent),
+            .. LastEvidence.DescribeDoubts(facts, absent, listed),
+        ];
+        text = string.Join(' ', details.Prepend(text));
         if (awake.Length > 0)
         {
             text = $"{text} {HeldFlags.DescribeAwake(facts, awake)}";

@@ -25,6 +25,9 @@ internal static class EventSearch
     public static LogEvent? LastOf(this IEnumerable<LogEvent> events, Func<LogEvent, bool> which) =>
         events.LatestFirst().FirstOf(which);
 
+    /// <summary>Returns the last event; null if there is none.</summary>
+    public static LogEvent? LastOrNull(this IEnumerable<LogEvent> events) => events.LastOf(_ => true);
+
     /// <summary>Returns events in reverse order, without a copy if they are a list.</summary>
     public static IEnumerable<LogEvent> LatestFirst(this IEnumerable<LogEvent> events)
     {

@@ -22,7 +22,7 @@ internal static class FailedSaves
     {
         var start = facts.By(own.Key).LastOf(found => found.Kind == LogEventKind.Started)?.At ?? TimeSpan.MinValue;
         return own.Reverse().TakeWhile(found => found.Kind == LogEventKind.SaveFailed && found.At >= start)
-            .LastOf(_ => true);
+            .LastOrNull();
     }
 
     private static Interruption Describe(LogFacts facts, LogEvent failure) =>

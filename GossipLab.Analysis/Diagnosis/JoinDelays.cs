@@ -28,8 +28,8 @@ internal static class JoinDelays
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes) =>
         from delay in Find(facts)
         where delay is { HasRunningContact: false, MetAt: not null } && !IsExplained(delay, causes)
-        group delay.Last.Author by DescribeAttempts(facts, delay) into same
-        select $"{facts.NamesOf([.. same])} {same.Key} That is normal if the contacts started later.";
+        group facts.AuthorOf(delay.Last) by DescribeAttempts(facts, delay) into same
+        select $"{LogFacts.List([.. same])} {same.Key} That is normal if the contacts started later.";
 
     /// <summary>Returns why logs without other problems are not those of a healthy cluster; null if they are.</summary>
     public static string? FindDoubt(LogFacts facts) => Find(facts).Find(delay => delay.HasRunningContact) is { } first
@@ -43,7 +43,8 @@ internal static class JoinDelays
     {
         var contacts = delay.Attempts.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal);
         var end = delay.MetAt is { } at
-            ? $"Another member was first met at {facts.TimeOf(at)}." : "No known line reports a later success.";
+            ? $"The first contact with another member was at {facts.TimeOf(at)}."
+            : "No known line reports a later success.";
         return $"could not join {LogFacts.List([.. contacts])}. The last error, at "
             + $"{facts.TimeOf(delay.Last.At)}: {FailedJoins.Reason(delay.Last.Kind)}. {end}";
     }

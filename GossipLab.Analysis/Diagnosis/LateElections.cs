@@ -9,6 +9,9 @@ internal sealed class LateElections
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
 
+    // If the clocks differ, a report can seem to come before its election.
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(3);
+
     // A server without a leader writes more often than this.
     private static readonly TimeSpan MaxQuiet = TimeSpan.FromSeconds(30);
     private static readonly char[] Separators = [' ', '=', '"', '}'];
@@ -26,7 +29,7 @@ internal sealed class LateElections
             found => found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost);
     }
 
-    private EventIndex Turns => field ??= new(_log, found => found.Author, OwnLines.IsStartOrStop);
+    private EventIndex StartsAndStops => field ??= new(_log, found => found.Author, OwnLines.IsStartOrStop);
 
     private EventIndex Listings => field ??= new(_log, found => found.Subject,
         found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined));
@@ -50,13 +53,13 @@ internal sealed class LateElections
             return false;
         }
 
-        var term = _terms.Of(winner, TimeSpan.MinValue, report.At + Moment).LastOf(_ => true);
+        var term = _terms.Of(winner, TimeSpan.MinValue, report.At + MaxSkew).LastOrNull();
         if (term is { Kind: LogEventKind.LeadershipAcquired } won && report.At - won.At <= Ending)
         {
             return false;
         }
 
-        return HasGivenUp(winner, term, report.At) || IsGone(winner, report.At);
+        return HasTermEnded(winner, term, report.At) || IsSilentAndFailed(winner, report.At);
     }
 
     // The line ends with the name of the winner.
@@ -65,7 +68,7 @@ internal sealed class LateElections
         && _authors.TryGetValue(name, out var winner) ? winner : null;
 
     // Its own log has the end of its term, and goes on for long enough to have a new one.
-    private bool HasGivenUp(int winner, LogEvent? term, TimeSpan at)
+    private bool HasTermEnded(int winner, LogEvent? term, TimeSpan at)
     {
         if (term is not { } last || !(_log.Members[winner].Last > at - MaxQuiet))
         {
@@ -73,15 +76,15 @@ internal sealed class LateElections
         }
 
         return last.Kind == LogEventKind.LeadershipLost
-            ? last.At < at - Moment : Turns.Of(winner, last.At + Ending, at - Moment).Any();
+            ? last.At < at - Moment : StartsAndStops.Of(winner, last.At + Ending, at - Moment).Any();
     }
 
     // If its log was only copied early, the others still list it.
-    private bool IsGone(int winner, TimeSpan at)
+    private bool IsSilentAndFailed(int winner, TimeSpan at)
     {
         var member = _log.Members[winner];
         var since = member.FindSilenceBefore(at) is { } gap && gap.To > at ? gap.From : member.Last;
         return since is { } last && at - last > Ending
-            && Listings.Of(winner, last, at).LastOf(_ => true) is { IsFailure: true };
+            && Listings.Of(winner, last, at).LastOrNull() is { IsFailure: true };
     }
 }

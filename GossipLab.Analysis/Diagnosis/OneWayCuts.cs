@@ -62,7 +62,7 @@ internal static class OneWayCuts
         var name = facts.NameOf(member);
         var from = outage.From - Lead;
         var to = EndOf(facts, outage) + Lead;
-        int[] hearers = [.. refutations.Select(found => found.Author).Distinct().Order()];
+        int[] refuters = [.. refutations.Select(found => found.Author).Distinct().Order()];
         var cause = new LikelyCause(FaultKind.Partition, [member])
         {
             Title = $"{name} was cut off in one direction: its messages arrived, but it received none.",
@@ -73,7 +73,7 @@ internal static class OneWayCuts
             [
                 facts.Cite($"{name} and the others got no answer from each other.", found =>
                     found.Kind == LogEventKind.Suspicion && IsOfCut(found)),
-                facts.Cite($"{facts.NamesOf(hearers)} refuted its accusations at once, the last at "
+                facts.Cite($"{facts.NamesOf(refuters)} refuted its accusations at once, the last at "
                     + $"{facts.TimeOf(refutations[^1].At)}. It refuted none of theirs in that time.",
                     refutations.Contains),
             ],

@@ -332,7 +332,7 @@ internal static class Partitions
     }
 
     // A member that an earlier fault still keeps out has verdicts of that time, which tell nothing about its side.
-    private static IEnumerable<int> FindAdrift(LogFacts facts, List<LogEvent> problems)
+    private static IEnumerable<int> FindStillFailed(LogFacts facts, List<LogEvent> problems)
     {
         var suspicions = problems.FindAll(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false });
         return suspicions is not [var first, ..] ? [] : facts.AllOutages.Except(facts.Outages)
@@ -401,8 +401,8 @@ internal static class Partitions
         LogFacts facts, HashSet<int> lost, FailuresWithinSides gone, TimeSpan from, TimeSpan to)
     {
         var problems = facts.Problems.FindAll(found => found.At >= from && found.At <= to);
-        var adrift = FindAdrift(facts, problems).Except(lost).ToList();
-        problems.RemoveAll(found => adrift.Exists(found.Concerns));
+        var stillFailed = FindStillFailed(facts, problems).Except(lost).ToList();
+        problems.RemoveAll(found => stillFailed.Exists(found.Concerns));
         int[] side = [.. lost.Order()];
 
         // No line tells the side of a member that was down all the time.
@@ -415,7 +415,7 @@ internal static class Partitions
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);
         var inSmaller = smaller.ToHashSet();
         var first = FindLostFirst(facts, problems).Intersect(larger);
-        int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. adrift];
+        int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. stillFailed];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
             Title = NameSides(facts, smaller, larger, problems, doubted),

@@ -63,6 +63,26 @@ public sealed class MisreadSignTests
         IncidentStatus.Unknown, Assert.Single(Of("valkey-slow-script").Causes).Period.Status);
 
     [Fact]
+    public void A_report_counts_although_the_clock_of_its_author_is_two_seconds_behind()
+    {
+        var diagnosis = Diagnose("""
+            ==> s1 <==
+            2026-12-30T10:00:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: c1 10.0.0.4
+            2026-12-30T10:00:01.000Z [INFO]  agent.server: cluster leadership acquired
+            2026-12-30T10:01:00.000Z [INFO]  agent.server: cluster leadership lost
+            2026-12-30T10:01:22.000Z [INFO]  agent.server: cluster leadership acquired
+            ==> c1 <==
+            2026-12-30T10:00:00.000Z [INFO]  agent.client.serf.lan: serf: EventMemberJoin: s1 10.0.0.1
+            2026-12-30T10:01:05.000Z [ERROR] agent: Coordinate update error: error="No cluster leader"
+            2026-12-30T10:01:15.000Z [ERROR] agent: Coordinate update error: error="No cluster leader"
+            2026-12-30T10:01:20.000Z [INFO]  agent.client: New leader elected: payload=s1
+            """);
+
+        Assert.Contains(diagnosis.Log.Elections, found => found.Kind == LogEventKind.LeaderElected);
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
+    }
+
+    [Fact]
     public void The_verdicts_of_an_earlier_cut_put_a_member_on_no_side() => Assert.Contains(Of(CutThenKill).Causes,
         cause => cause.Title.EndsWith("s1 and s3 on the other. No known line tells the side of c2."));
 
