@@ -3,6 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Puts the members that take no part at the end of the logs into words.</summary>
 internal static class AbsenceSentences
 {
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
+
     /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="some">The members to describe.</param>
@@ -26,7 +28,8 @@ internal static class AbsenceSentences
     /// <summary>Returns whether a log can be that of a node that has only an id, which this log never names.</summary>
     public static bool CanBeSame(LogFacts facts, AbsentMember log, int id) => !facts.Log.Program.ReportsProbes
         && (facts.Log.Members[log.Member].IsAnonymous || log.Kind == Absence.NotRejoined)
-        && !facts.Log.Members[id].HasFile && facts.By(log.Member).All(found => found.Subject != id);
+        && !facts.Log.Members[id].HasFile && facts.By(log.Member).All(found => found.Subject != id)
+        && !HasOtherAddress(facts, log, id);
 
     /// <summary>Returns the words that tie a name to other names that the same node can have; empty if none.</summary>
     public static string DescribeSame(LogFacts facts, IEnumerable<AbsentMember> others)
@@ -160,5 +163,14 @@ internal static class AbsenceSentences
         }
 
         return $"{absent.Since.Write(facts.Log.Times)}; missed already at {facts.TimeOf(missed)}, and not back since";
+    }
+
+    // A node that comes back elsewhere has a new address, but its old id is then missed within a timeout.
+    private static bool HasOtherAddress(LogFacts facts, AbsentMember log, int id)
+    {
+        var latest = log.Since.At + MaxDetection;
+        var mayHaveMoved = log.Kind == Absence.NotRejoined && facts.About(id, TimeSpan.MinValue, latest).Any();
+        return !mayHaveMoved && facts.AddressOfNode(id) is { } address
+            && ReplicationPeers.HasOtherHost(facts.Log, facts.By(log.Member), address);
     }
 }

@@ -118,7 +118,8 @@ public sealed record ClusterDiagnosis
         unexplained.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. unexplained]));
         unexplained.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. unexplained]));
         state = WithRemarks(facts, causes, state);
-        var interruptions = InterruptionSearch.Find(facts, state).FindAll(one => !(log.IsFiltered && one.IsOngoing));
+        var interruptions = InterruptionSearch.Find(facts, causes, state);
+        interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
         question ??= UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
@@ -167,26 +168,6 @@ public sealed record ClusterDiagnosis
         var whom = lasting.Count == incident.Members.Count
             ? "" : $" for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
         return $"{period}{whom} as of the last line at {Log.Times.Write(state.At)}";
-    }
-
-    /// <summary>Returns the time until which the logs show an outage. One that lasts does so until their end.</summary>
-    /// <param name="outage">One of the outages.</param>
-    public TimeSpan ShownEndOf(LogOutage outage)
-    {
-        ArgumentNullException.ThrowIfNull(outage);
-        var absent = State?.Absent.FirstOrDefault(one => one.Member == outage.Member);
-        if (!outage.IsOpen || State is null || absent is null)
-        {
-            return outage.End;
-        }
-
-        var until = absent.Kind switch
-        {
-            Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Disputed or Absence.StillFlagged
-                or Absence.FailedInSecondPool or Absence.Removed => absent.AsOf ?? State.At,
-            _ => outage.End,
-        };
-        return until > outage.End ? until : outage.End;
     }
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
@@ -268,7 +249,7 @@ public sealed record ClusterDiagnosis
             .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one, state))),
         .. JoinDelays.FindIncidents(facts, causes),
         .. UnreachedVoters.FindOthers(facts, causes),
-        .. RequestTimeouts.Find(facts, causes),
+        .. FailedRequests.Find(facts, causes).Select(one => one.ToIncident(facts)),
     ];
 
     // Incidents that are over must not read as if all were well now.

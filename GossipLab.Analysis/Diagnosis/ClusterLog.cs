@@ -34,8 +34,8 @@ public sealed record ClusterLog
     /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
 
-    /// <summary>The requests that got no connection to a server in time. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> RequestTimeouts { get; init; } = [];
+    /// <summary>The requests that got no connection to a server, or no answer. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> FailedRequests { get; init; } = [];
 
     /// <summary>The lines in which servers say that they are not among the voters of Raft.</summary>
     internal IReadOnlyList<LogEvent> RaftExclusions { get; init; } = [];

@@ -184,6 +184,7 @@ internal sealed class ClusterLogBuilder
         log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateElections.Remove(log);
+        log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
         log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
@@ -201,7 +202,7 @@ internal sealed class ClusterLogBuilder
             ServerRemovals = [.. side.Where(found => found.Kind == LogEventKind.ServerRemoved)],
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
-            RequestTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RequestTimeout)],
+            FailedRequests = [.. side.Where(found => FailedRequests.IsSign(found.Kind))],
             RaftExclusions = [.. side.Where(found => found.Kind == LogEventKind.RaftExcluded)],
             OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
             PrimaryReplies = [.. side.Where(found => found.Kind == LogEventKind.PrimaryReplied)],
@@ -220,7 +221,7 @@ internal sealed class ClusterLogBuilder
         static bool IsOfLeader(LogEvent found) =>
             found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
 
-        static bool IsSideEvent(LogEvent found) => IsOfLeader(found) || found.Kind == LogEventKind.RequestTimeout
+        static bool IsSideEvent(LogEvent found) => IsOfLeader(found) || FailedRequests.IsSign(found.Kind)
             || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected or LogEventKind.Rejoining
             || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost

@@ -290,7 +290,7 @@ public sealed class ClusterLogReader
 
         source.IsVerbose = source.IsVerbose || Debug.IsIn(line);
         var isExplained = _messages.Add(line, isKnown);
-        var isUnread = isKnown ? message.Kind is LogEventKind.RaftExcluded or LogEventKind.RequestTimeout
+        var isUnread = isKnown ? message.Kind == LogEventKind.RaftExcluded || FailedRequests.IsSign(message.Kind)
             : !isExplained;
         if (isUnread && time is { } written)
         {

@@ -1,6 +1,6 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds replicas that copied an empty primary. Their own lines show that, whatever the cause was.</summary>
+/// <summary>Finds replicas that copied an empty primary, or took over without its data.</summary>
 internal static class DataLosses
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
@@ -15,12 +15,18 @@ internal static class DataLosses
     public static IEnumerable<string> Describe(LogFacts facts)
     {
         var loads = Find(facts).ToList();
-        string[] losses = [.. loads.Select(load => $"{facts.NameOf(load.Author)} at {facts.TimeOf(load.At)}")];
-        if (losses.Length > 0)
+        if (loads.Count > 0)
         {
-            yield return $"Data is lost, unless the shard was empty before: {LogFacts.List(losses)} dropped all keys "
-                + "and copied a primary that had none, so the primary has lost them too."
+            yield return $"Data is lost, unless the shard was empty before: {ListWithTimes(facts, loads)} dropped all "
+                + "keys and copied a primary that had none, so the primary has lost them too."
                 + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
+        }
+
+        var restarted = facts.Authors.Except(loads.Select(load => load.Author))
+            .SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1));
+        foreach (var same in restarted.GroupBy(turn => turn.Kind))
+        {
+            yield return DescribeAfterRestarts(facts, [.. same]);
         }
 
         var unsure = facts.Authors.Except(loads.Select(load => load.Author))
@@ -34,6 +40,56 @@ internal static class DataLosses
                 + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
         }
     }
+
+    // A replica that restarts has only what it had saved, until it has copied a primary that ran on.
+    private static IEnumerable<LogEvent> FindAfterRestarts(LogFacts facts, int member)
+    {
+        var isRestarted = false;
+        var isReplica = false;
+        foreach (var found in facts.Log.Program.ReportsProbes ? [] : facts.By(member))
+        {
+            switch (found.Kind)
+            {
+                case LogEventKind.Started or LogEventKind.Synchronized:
+                    isRestarted = false;
+                    isReplica = false;
+                    break;
+                case LogEventKind.Resumed:
+                    isRestarted = true;
+                    break;
+                case LogEventKind.Following:
+                    isReplica = isRestarted;
+                    break;
+                case LogEventKind.Promoted when isReplica:
+                case LogEventKind.LoadedNothing when isReplica && IsFromEmptyRestart(facts, found):
+                    isRestarted = false;
+                    isReplica = false;
+                    yield return found;
+                    break;
+            }
+        }
+    }
+
+    private static bool IsFromEmptyRestart(LogFacts facts, LogEvent load) =>
+        FindSources(facts, load).ToList() is [_, ..] sources && sources.TrueForAll(served =>
+            facts.By(served.Author, TimeSpan.MinValue, served.At).LastOf(IsChangeOfData) is { } start
+            && facts.Restarts.Contains(start));
+
+    private static string DescribeAfterRestarts(LogFacts facts, List<LogEvent> turns)
+    {
+        var who = ListWithTimes(facts, turns);
+        return turns[0].Kind == LogEventKind.Promoted
+            ? $"Data may be lost: {who} took over after a restart, without having copied the primary since. Such a "
+                + "replica has only what was on its disk. Check DBSIZE and recent keys."
+            : $"Data is lost, unless the shard was empty before: {who} copied a primary that had no keys, "
+                + "after both had restarted. Check DBSIZE, and keep backups from being overwritten.";
+    }
+
+    private static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
+        LogFacts.List(lines.ConvertAll(line => $"{facts.NameOf(line.Author)} at {facts.TimeOf(line.At)}"));
+
+    private static bool IsChangeOfData(LogEvent found) =>
+        found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized;
 
     private static LogEvent? FindCopyAtStart(LogFacts facts, int member)
     {
@@ -105,9 +161,7 @@ internal static class DataLosses
         .LastOf(found => found.Kind == LogEventKind.Following)?.At ?? load.At;
 
     private static bool HasStartedEmpty(LogFacts facts, LogEvent served) => facts
-        .By(served.Author, served.At - MaxReconnect, served.At)
-        .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized)
-        ?.Kind == LogEventKind.Started;
+        .By(served.Author, served.At - MaxReconnect, served.At).LastOf(IsChangeOfData)?.Kind == LogEventKind.Started;
 
     // A process that starts has nothing to lose until it has loaded keys, or has replicated or been replicated.
     private static IEnumerable<LogEvent> FindCopies(LogFacts facts, int member)

@@ -23,8 +23,17 @@ internal static class InterruptionSearch
 
     /// <summary>Returns the interruptions that last, then the others, by start; of very many, the longest.</summary>
     /// <param name="facts">The log.</param>
+    /// <param name="causes">Its causes.</param>
     /// <param name="state">Who is missing at its end.</param>
-    public static List<Interruption> Find(LogFacts facts, EndState state)
+    public static List<Interruption> Find(LogFacts facts, IEnumerable<LikelyCause> causes, EndState state) =>
+    [
+        .. FindReported(facts, state)
+            .Concat(FailedRequests.Find(facts, causes).Select(one => one.ToInterruption(facts)))
+            .OrderByDescending(one => one.IsOngoing).ThenBy(one => one.From),
+    ];
+
+    /// <summary>Returns the interruptions that members report as such, in any order.</summary>
+    public static IEnumerable<Interruption> FindReported(LogFacts facts, EndState state)
     {
         var ended = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
             .ToHashSet();
@@ -50,7 +59,7 @@ internal static class InterruptionSearch
             Text = DescribeRefusal(facts, same, silent),
             Basis = TimeBasis.Exact,
         });
-        var all = RefusalPeriods.Merge(facts, described)
+        return RefusalPeriods.Merge(facts, described)
             .Concat(FindLastRefusals(facts, doubted))
             .Concat(RefusalPeriods.FindEarlier(facts))
             .Concat(RefusalPeriods.FindBeforeRestarts(facts))
@@ -61,7 +70,6 @@ internal static class InterruptionSearch
             .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
-        return [.. all.OrderByDescending(one => one.IsOngoing).ThenBy(one => one.From)];
 
         // A process that has ended reports no end, so its last state tells nothing.
         bool IsTelling(Report report) => report.Until is not null || !ended.Contains(report.First.Author);
@@ -187,7 +195,7 @@ internal static class InterruptionSearch
             ? gap with { Until = known.At, IsOngoing = false } : gap;
     }
 
-    // The news of an election is gossip, which a member can miss although it follows the new leader.
+    // The report of an election is gossip, which a member can miss although it follows the new leader.
     private static Report WithLaterElection(LogFacts facts, Report gap)
     {
         if (gap is not { IsOngoing: true, First: { Kind: LogEventKind.LeaderMissing, Author: var member } })
@@ -197,12 +205,12 @@ internal static class InterruptionSearch
 
         var last = facts.Log.Members[member].Last;
         var election = facts.Log.Elections.FirstOf(found => found.IsElection && found.At > gap.Last);
-        if (election is not { } news || last < news.At - Moment || MayBeApart(facts, member, news.Author))
+        if (election is not { } later || last < later.At - Moment || MayBeApart(facts, member, later.Author))
         {
             return gap;
         }
 
-        return gap with { IsOngoing = false, LaterElection = news };
+        return gap with { IsOngoing = false, LaterElection = later };
     }
 
     private static bool MayBeApart(LogFacts facts, int member, int other) =>
@@ -441,8 +449,8 @@ internal static class InterruptionSearch
             { Until: { } until } => $", then learned of a new one by {facts.TimeOf(until)}.",
             { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
-            _ when same[^1].LaterElection is { } news => $". {facts.NameOf(news.Author)} knew a new one at "
-                + $"{facts.TimeOf(news.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
+            _ when same[^1].LaterElection is { } later => $". {facts.NameOf(later.Author)} knew a new one at "
+                + $"{facts.TimeOf(later.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
             _ => ". No known line tells when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)

@@ -12,6 +12,9 @@ internal static class LastEvidence
     // A replica that is refused tries again every second.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
 
+    // One and a half times the default timeout.
+    private static readonly TimeSpan UsualDetection = TimeSpan.FromSeconds(22.5);
+
     // With a majority, a suspicion that lasts becomes a verdict within this time.
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(60);
 
@@ -191,6 +194,8 @@ internal static class LastEvidence
             ? facts.NameOf(named.Member) : NameOf(facts, refusal));
         var what = (Lasts(facts, same[0]), same.Count) switch
         {
+            (true, 1) when IsUnflagged(facts, same[0]) =>
+                "refuses connections, but is not flagged as failed: a firewall may reject them, or it is down",
             (true, 1) => "seems to be down: it refuses connections",
             (true, _) => "seem to be down: each refuses connections",
             (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(facts, same)}",
@@ -198,6 +203,13 @@ internal static class LastEvidence
         };
         return $"{LogFacts.List(names)} {what} ({SinceOf(facts, same)})";
     }
+
+    // With the default timeout, a primary that has ended is flagged by now, or the majority is lost.
+    private static bool IsUnflagged(LogFacts facts, Refusal refusal) => refusal.Last - refusal.First.At > UsualDetection
+        && !facts.Within(refusal.First.At, facts.End).Any(found => found.IsFailure || MajorityLosses.IsRefusal(found)
+            || found.Kind == LogEventKind.PossiblyFailing)
+        && !facts.AllOutages.Any(outage => outage.IsOpen)
+        && !MajorityLosses.WasUnavailable(facts.By(refusal.First.Author), TimeSpan.MaxValue);
 
     private static string SinceOf(LogFacts facts, List<Refusal> same) =>
         new StatedTime(same.Max(one => one.First.At), TimeBasis.Latest).Write(facts.Log.Times);

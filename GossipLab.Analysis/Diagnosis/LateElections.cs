@@ -17,13 +17,13 @@ internal sealed class LateElections
     private static readonly char[] Separators = [' ', '=', '"', '}'];
 
     private readonly ClusterLog _log;
-    private readonly Dictionary<string, int> _authors;
+    private readonly Dictionary<string, int> _members;
     private readonly EventIndex _terms;
 
     private LateElections(ClusterLog log)
     {
         _log = log;
-        _authors = log.Members.Index().Where(one => one.Item.HasLog).DistinctBy(one => one.Item.Name)
+        _members = log.Members.Index().DistinctBy(one => one.Item.Name)
             .ToDictionary(one => one.Item.Name, one => one.Index);
         _terms = new EventIndex(log with { Events = log.Elections }, found => found.Author,
             found => found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost);
@@ -59,13 +59,14 @@ internal sealed class LateElections
             return false;
         }
 
-        return HasTermEnded(winner, term, report.At) || IsSilentAndFailed(winner, report.At);
+        return HasTermEnded(winner, term, report.At) || IsSilentAndFailed(winner, report.At)
+            || StaysFailedForAuthor(winner, report);
     }
 
     // The line ends with the name of the winner.
     private int? FindWinner(LogEvent report) => report is { Kind: LogEventKind.LeaderElected, Line: >= 0 }
         && _log.Texts[report.Line].Split(Separators, StringSplitOptions.RemoveEmptyEntries) is [.., var name]
-        && _authors.TryGetValue(name, out var winner) ? winner : null;
+        && _members.TryGetValue(name, out var winner) ? winner : null;
 
     // Its own log has the end of its term, and goes on for long enough to have a new one.
     private bool HasTermEnded(int winner, LogEvent? term, TimeSpan at)
@@ -87,4 +88,9 @@ internal sealed class LateElections
         return since is { } last && at - last > Ending
             && Listings.Of(winner, last, at).LastOrNull() is { IsFailure: true };
     }
+
+    // A member that returns learns of the members that run together with the reports that it has missed.
+    private bool StaysFailedForAuthor(int winner, LogEvent report) => !(_log.Members[winner].Last > report.At)
+        && Listings.Of(winner, TimeSpan.MinValue, report.At + Ending)
+            .LastOf(found => found.Author == report.Author) is { IsFailure: true } failure && failure.At < report.At;
 }

@@ -12,7 +12,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     private const int MaxTerms = 100;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
-    // The news of an election reaches all members within this time.
+    // The report of an election reaches all members within this time.
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(3);
 
     /// <summary>Time from which the leader was missed and silent until its end; null if it was not.</summary>

@@ -58,6 +58,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the author cannot load its saved data.</summary>
     internal bool IsLoadFailure => Kind is LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable;
 
+    /// <summary>Whether the author reports that its process ends with an error while it runs.</summary>
+    internal bool IsCrash => Kind is LogEventKind.Crashed or LogEventKind.WriteFailed;
+
     /// <summary>Whether the author has learned of a new leader, or has become it.</summary>
     internal bool IsElection => Kind is LogEventKind.LeaderElected or LogEventKind.LeadershipAcquired;
 
@@ -305,6 +308,9 @@ public enum LogEventKind
     /// <summary>The author's process ends with a crash report.</summary>
     Crashed,
 
+    /// <summary>The author's process ends by itself, because it cannot write a file that it needs.</summary>
+    WriteFailed,
+
     /// <summary>A child process of the author ends with a crash report. The author can run on.</summary>
     ChildCrashed,
 
@@ -334,6 +340,12 @@ public enum LogEventKind
 
     /// <summary>A request of the author got no connection to the subject, a server, in time.</summary>
     RequestTimeout,
+
+    /// <summary>The machine of the subject, a server, refused the connection for a request of the author.</summary>
+    RequestRefused,
+
+    /// <summary>A request of the author got no answer on a connection that was open.</summary>
+    RequestStalled,
 
     /// <summary>The author's process has completed a shutdown.</summary>
     Exited,

@@ -299,7 +299,7 @@ internal sealed class LogFacts
             or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost or LogEventKind.PrimaryUnreachable
             or LogEventKind.ReplicationRefused => true,
         LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable => true,
-        LogEventKind.Crashed or LogEventKind.SlowScript => true,
+        LogEventKind.Crashed or LogEventKind.WriteFailed or LogEventKind.SlowScript => true,
         LogEventKind.AddressChanged => SwappedAddresses.IsLasting(this, found),
         LogEventKind.Paused => !Starts.IsStarting(found),
         LogEventKind.Started => Starts.IsAfterCrash(found),

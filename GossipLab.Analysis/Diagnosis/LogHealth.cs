@@ -68,7 +68,7 @@ internal static class LogHealth
             return $"These logs cannot show whether the cluster is healthy. {log.Program.QuietLevel}";
         }
 
-        if (!log.Program.ReportsProbes && (ReplicaCauses.FindDoubt(facts) ?? FindTooFew(facts)) is { } doubt)
+        if (!log.Program.ReportsProbes && FindDoubtOfReplicas(facts) is { } doubt)
         {
             return doubt;
         }
@@ -206,7 +206,7 @@ internal static class LogHealth
             return "The gossip shows no fault, but a peer of Raft is not reached.";
         }
 
-        if (RequestTimeouts.Find(facts, []).Any())
+        if (FailedRequests.Find(facts, []).Count > 0)
         {
             return "The gossip shows no fault, but requests got no connection to a server.";
         }
@@ -229,6 +229,9 @@ internal static class LogHealth
         return facts.Log.Listed.Any(row => row.Trouble is not null)
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
     }
+
+    private static string? FindDoubtOfReplicas(LogFacts facts) =>
+        ReplicaCauses.FindDoubt(facts) ?? ReplicationPeers.DescribeRepaired(facts) ?? FindTooFew(facts);
 
     private static string DescribeQuiet(LogFacts facts) =>
         GossipTrouble.HasAccusation(facts) ? "Nobody was declared failed" : "No known line shows a suspicion";

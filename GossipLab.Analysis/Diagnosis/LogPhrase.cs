@@ -168,6 +168,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         LogEventKind.SendRefused => Refusals.IsIn(text) ? Kind : null,
         LogEventKind.RaftRefused when Refused.IsIn(text) => Kind,
         LogEventKind.RaftRefused => Dialing.IsIn(text) && TimedOut.IsIn(text) ? LogEventKind.RaftTimeout : null,
+        LogEventKind.RequestTimeout when Refused.IsIn(text) => LogEventKind.RequestRefused,
         LogEventKind.RequestTimeout => TimedOut.IsIn(text) ? Kind : null,
         LogEventKind.HttpRequest => IsHttpMethod(text) ? Kind : null,
         _ => Kind,

@@ -27,14 +27,18 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var servers = facts.Servers;
         var gone = state.Absent
             .Where(one => one.Kind is Absence.Down or Absence.Left && servers.Contains(one.Member)).ToList();
-        if (servers.Count < RaftServers.UsualMinimum || 2 * gone.Count < servers.Count)
+        var away = state.Absent.Where(one => one.Kind == Absence.Removed).Select(one => one.Member).Intersect(servers)
+            .ToList();
+        int[] removed = [.. RaftPort.FindNonVoters(facts).Union(away).Except(gone.Select(one => one.Member)).Order()];
+        var voters = servers.Count - removed.Length;
+        if (servers.Count < RaftServers.UsualMinimum || gone.Count == 0 || 2 * gone.Count < voters)
         {
             return null;
         }
 
         var rest = servers.Except(gone.Select(one => one.Member)).ToList();
-        var witnesses = rest.Count > 0 ? rest : facts.Authors.Except(servers);
-        if (rest.Exists(server => Leads(facts, server)) || FindLastMiss(facts, witnesses) is not { } miss
+        var witnesses = rest.Count > 0 ? rest.Except(away) : facts.Authors.Except(servers);
+        if (rest.Exists(server => RaftServers.Leads(facts, server)) || FindLastMiss(facts, witnesses) is not { } miss
             || gone.Exists(one => one.Since.At > miss.At))
         {
             return null;
@@ -42,7 +46,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
         // Servers that count as down only because their logs end can run behind a cut, and have a leader there.
         var inferred = servers.FindAll(SilentMembers.FindInferredEnds(causes).Contains);
-        var isCertain = 2 * inferred.Count <= servers.Count;
+        var isCertain = 2 * inferred.Count <= voters;
         var who = (isCertain, inferred.Count) switch
         {
             (false, _) => "Unless they are only cut off, the servers have",
@@ -51,17 +55,14 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         };
         var condition = facts.AreAllServersKnown ? "" : $", if there are only these {servers.Count}";
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
+        var missing = gone.Count == 1 ? "1 is missing" : $"{gone.Count} are missing";
+        var returned = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had been removed";
         return new LostQuorum(
             $"{who} lost their quorum{condition}: writes fail.",
-            $"Of the servers {facts.NamesOf(servers)}, {gone.Count} are missing, and {facts.NameOf(miss.Author)} still "
+            $"Of the servers {facts.NamesOf(servers)}, {missing}{returned}, and {facts.NameOf(miss.Author)} still "
             + $"found no {missed} at {facts.TimeOf(miss.At)}.",
             isCertain);
     }
-
-    private static bool Leads(LogFacts facts, int server) =>
-        facts.Log.Elections.LastOf(found => found.Author == server && RaftServers.IsOfLeader(found))
-            is { Kind: LogEventKind.LeadershipAcquired } won
-        && facts.Next(server, LogEventKind.Started, won.At) is null;
 
     // An election that any member reports outdates all earlier misses.
     private static LogEvent? FindLastMiss(LogFacts facts, IEnumerable<int> witnesses)

@@ -10,7 +10,7 @@ internal static class LostService
     public static List<LikelyCause> Amend(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         if (!facts.Log.Program.ReportsProbes || !causes.Exists(cause => cause.Kind == FaultKind.Shutdown)
-            || InterruptionSearch.Find(facts, state).TrueForAll(one => one.Until is not null))
+            || InterruptionSearch.FindReported(facts, state).All(one => one.Until is not null))
         {
             return causes;
         }

@@ -38,8 +38,8 @@ internal static class MajorityLosses
                 or LogEventKind.Joined))
         .Select(found => found.IsFailure || found.Kind == LogEventKind.LateVerdict).LastOrDefault();
 
-    /// <summary>Returns whether a node has started under a new id, and has not been added to the cluster.</summary>
-    public static bool IsOutside(LogMember member, IEnumerable<LogEvent> written) => member.IsRenamed && written
+    /// <summary>Returns whether a node has started with a new id, and has not been added to the cluster.</summary>
+    public static bool IsOutside(IEnumerable<LogEvent> written) => written
         .LastOrDefault(found => found.Kind is LogEventKind.Identified or LogEventKind.Available).Kind
         == LogEventKind.Identified;
 

@@ -340,7 +340,7 @@ internal static class Onsets
         if (found.Kind != LogEventKind.Stopped || !facts.Log.Program.ReportsProbes)
         {
             // A primary that shuts down can wait for its replicas for seconds before its last line.
-            return found is { Kind: LogEventKind.Crashed or LogEventKind.Stopped, IsInferred: false };
+            return found.IsCrash || found is { Kind: LogEventKind.Stopped, IsInferred: false };
         }
 
         var before = facts.By(found.Author, found.At - MaxLeave, found.At);

@@ -3,6 +3,12 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds faults that a node reports itself: a crash, and a script that blocks it.</summary>
 internal static class OwnReports
 {
+    private const string CrashAdvice = "Read the report from that line on, and keep it. It has a stack trace, and "
+        + "names the process that sent the signal if there was one.";
+
+    private const string DiskAdvice = "Check its data folder before you start it again: free space, permissions, and "
+        + "whether the volume is still mounted. The error is in the quoted line or the one before.";
+
     // A verdict that was under way can still arrive after the restart.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(10);
@@ -10,7 +16,7 @@ internal static class OwnReports
     /// <summary>Returns the first crash report, with the failure and the restart that followed.</summary>
     public static Explanation? Crash(LogFacts facts)
     {
-        if (facts.Problems.FirstOf(IsCrash) is not { Author: var member } crash)
+        if (facts.Problems.FirstOf(found => found.IsCrash) is not { Author: var member } crash)
         {
             return null;
         }
@@ -19,11 +25,13 @@ internal static class OwnReports
         var until = restart?.At ?? facts.End;
         var verdict = facts.About(member, crash.At, until).FirstOf(found => found.IsFailure);
         var end = restart is null ? "" : $", and was started again at {facts.TimeOf(until)}";
+        var name = facts.NameOf(member);
+        var isOfDisk = crash.Kind == LogEventKind.WriteFailed;
         var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} crashed at {facts.TimeOf(crash.At)}{end}. Its log has a crash report.",
-            Advice = "Read the report from that line on, and keep it. It has a stack trace, and names the process "
-                + "that sent the signal if there was one.",
+            Title = isOfDisk ? $"{name} ended at {facts.TimeOf(crash.At)}{end}. It could not write to its disk."
+                : $"{name} crashed at {facts.TimeOf(crash.At)}{end}. Its log has a crash report.",
+            Advice = isOfDisk ? DiskAdvice : CrashAdvice,
             IsStated = true,
             Period = new IncidentPeriod(crash.At, restart?.At),
             Downtimes = [(member, crash.At, restart?.At)],
@@ -34,14 +42,15 @@ internal static class OwnReports
             ],
         };
         return new Explanation(cause, found => found == restart || (found.Subject == member && found.At >= crash.At
-            && ((IsCrash(found) && found.At <= until) || (found.IsFailure && found.At <= until + Moment))));
+            && ((found.IsCrash && found.At <= until) || (found.IsFailure && found.At <= until + Moment))));
     }
 
     /// <summary>Returns the crash reports of a member in a period as an observation; empty if there is none.</summary>
     public static IEnumerable<LogEvidence> CiteCrashes(LogFacts facts, int member, TimeSpan from, TimeSpan to)
     {
-        var lines = facts.By(member, from, to).Where(IsCrash).ToHashSet();
-        return lines.Count == 0 ? [] : [facts.Cite("It reports a crash itself.", lines.Contains)];
+        var lines = facts.By(member, from, to).Where(found => found.IsCrash).ToHashSet();
+        var what = lines.Any(found => found.Kind == LogEventKind.Crashed) ? "a crash" : "a fatal error";
+        return lines.Count == 0 ? [] : [facts.Cite($"It reports {what} itself.", lines.Contains)];
     }
 
     /// <summary>Returns the first node that reports slow scripts.</summary>
@@ -59,7 +68,7 @@ internal static class OwnReports
             .TakeWhile(found => found.Kind is not (LogEventKind.SlowScript or LogEventKind.Started))
             .FirstOf(found => found.Kind == LogEventKind.ScriptKilled);
         var turn = facts.By(member, lines[^1].At, facts.End)
-            .FirstOf(found => OwnLines.IsStartOrStop(found) || IsCrash(found));
+            .FirstOf(found => OwnLines.IsStartOrStop(found) || found.IsCrash);
         var end = kill is { } killed
             ? $"It answered its clients with BUSY until a script was killed at {facts.TimeOf(killed.At)}."
             : "It answers its clients with BUSY until a script ends, which can be long after this time.";
@@ -86,13 +95,11 @@ internal static class OwnReports
         [
             .. causes.Where(cause => cause.Kind == FaultKind.SlowScript)
                 .Where(cause => !facts.By(cause.Members[0], cause.To, facts.End)
-                    .Any(found => OwnLines.IsStartOrStop(found) || IsCrash(found)
+                    .Any(found => OwnLines.IsStartOrStop(found) || found.IsCrash
                         || found.Kind == LogEventKind.ScriptKilled))
                 .Select(cause => cause.Members[0]).Except(LastEvidence.FindRefusing(facts)).Order(),
         ];
         return blocked.Length == 0 ? null
             : $"A script may still block {facts.NamesOf(blocked)}: a script that ends by itself leaves no line.";
     }
-
-    private static bool IsCrash(LogEvent found) => found.Kind == LogEventKind.Crashed;
 }

@@ -10,6 +10,9 @@ internal static class RaftPort
     // A leader tries a server again after 10 s at the latest.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
 
+    // A server waits for up to 10 s until it starts an election.
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(12);
+
     // From the start of a block until its first timeout.
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
@@ -156,9 +159,7 @@ internal static class RaftPort
     /// <summary>Returns what the lines of Raft show beside the causes.</summary>
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
     {
-        var exclusions = facts.Log.RaftExclusions.Reverse().DistinctBy(found => found.Author)
-            .Where(found => OwnLines.FindFinalShutdown(facts, found.Author) is null && LacksLeaderSince(facts, found));
-        foreach (var found in exclusions.Take(MaxCited))
+        foreach (var found in FindExclusions(facts).Take(MaxCited))
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. A leader removes a failed server, and only a leader can add it again. So "
@@ -189,6 +190,15 @@ internal static class RaftPort
         }
     }
 
+    /// <summary>Returns the servers that were removed from the voters, and have returned without a leader.</summary>
+    /// <remarks>A removal can have failed. Then the return is followed by an election.</remarks>
+    public static IEnumerable<int> FindNonVoters(LogFacts facts)
+    {
+        var removed = FindRemovedVoters(facts).Select(found => found.Subject).Where(server =>
+            !facts.About(server, facts.End - MaxElection, facts.End).Any(found => found.Kind == LogEventKind.Joined));
+        return FindExclusions(facts).Select(found => found.Author).Union(removed).Intersect(facts.Servers);
+    }
+
     /// <summary>Returns a sentence for each block that is seen until the end. Its servers stay in the gossip.</summary>
     public static IEnumerable<string> DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
         from cause in causes
@@ -200,6 +210,10 @@ internal static class RaftPort
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
         LinesOf(facts, refusals));
+
+    private static IEnumerable<LogEvent> FindExclusions(LogFacts facts) => facts.Log.RaftExclusions.Reverse()
+        .DistinctBy(found => found.Author)
+        .Where(found => OwnLines.FindFinalShutdown(facts, found.Author) is null && LacksLeaderSince(facts, found));
 
     // A server that was down during its removal does not know of it, and so does not report it.
     private static IEnumerable<LogEvent> FindRemovedVoters(LogFacts facts)

@@ -27,6 +27,12 @@ internal static class RaftServers
         && facts.By(member, start.At, facts.End).Where(found => found.IsSecondPool && found.Kind == LogEventKind.Joined)
             .DistinctBy(found => found.Subject).Count() >= UsualMinimum);
 
+    /// <summary>Returns whether the log of a server ends with it as the leader.</summary>
+    public static bool Leads(LogFacts facts, int server) =>
+        facts.Log.Elections.LastOf(found => found.Author == server && IsOfLeader(found))
+            is { Kind: LogEventKind.LeadershipAcquired } won
+        && facts.Next(server, LogEventKind.Started, won.At) is null;
+
     /// <summary>Returns whether the author of a line becomes the leader or ceases to be it.</summary>
     public static bool IsOfLeader(LogEvent found) =>
         found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost;

@@ -236,7 +236,7 @@ internal static class Recoveries
     private static TimeSpan? FindSignOfLife(LogFacts facts, LogOutage outage)
     {
         var last = facts.By(outage.Member, outage.To, facts.End).LastOf(found => found.Kind
-            is LogEventKind.Resumed or LogEventKind.LostMajority or LogEventKind.Stopped or LogEventKind.Crashed
+            is LogEventKind.Resumed or LogEventKind.LostMajority or LogEventKind.Stopped || found.IsCrash
             || (found is { Kind: LogEventKind.Joined, IsInferred: false } && facts.End - found.At <= Spreading));
         return last switch
         {

@@ -83,6 +83,20 @@ internal static class ReplicationPeers
             + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
             + "primary runs, check the network between the two.");
 
+    /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>
+    /// <remarks>The start of a process explains it.</remarks>
+    public static string? DescribeRepaired(LogFacts facts)
+    {
+        var failures = facts.Authors.SelectMany(member => LogFacts.Split(facts.By(member)
+            .Where(found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable), MaxAttempt));
+        var last = failures.Where(same => same[^1].At - same[0].At >= MaxAttempt)
+            .Where(same => !facts.Within(same[0].At - MaxAttempt, same[^1].At + MaxAttempt).Any(OwnLines.IsStartOrStop))
+            .MaxBy(same => same[^1].At);
+        return last is null ? null : $"Nobody was flagged as failed, but {facts.NameOf(last[0].Author)} could not "
+            + $"connect to its primary {facts.Between(last[0].At, last[^1].At)}, and did not replicate meanwhile. No "
+            + "known line shows a restart: check the firewalls, and add the log of that primary if it is missing.";
+    }
+
     // Two silent logs can be matched with two failed ids in either way. The address belongs to the id.
     private static bool MayBeSwapped(LogFacts facts, int member)
     {

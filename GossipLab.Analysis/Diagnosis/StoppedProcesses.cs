@@ -337,7 +337,7 @@ internal static class StoppedProcesses
     // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added,
     // or one that the others do not reach at its new address.
     private static bool MayRunInSilence(LogFacts facts, LogOutage outage) =>
-        MajorityLosses.IsOutside(facts.Log.Members[outage.Member], facts.By(outage.Member))
+        facts.Log.Members[outage.Member].IsRenamed && MajorityLosses.IsOutside(facts.By(outage.Member))
         || facts.UnconfirmedAddresses.Exists(change => change.Subject == outage.Member)
         || facts.By(outage.Member).LastOrDefault(found =>
             found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found)).Kind == LogEventKind.LostMajority;

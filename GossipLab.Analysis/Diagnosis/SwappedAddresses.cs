@@ -81,7 +81,7 @@ internal static class SwappedAddresses
     private static bool HasReachedItself(LogFacts facts, LogEvent change) => change.Subject == change.Author
         && StartOf(facts, change) is not null
         && facts.By(change.Author, change.At, facts.End).LastOf(found => found.Kind is LogEventKind.Resumed
-            or LogEventKind.Identified or LogEventKind.Stopped or LogEventKind.Crashed)?.Kind
+            or LogEventKind.Identified or LogEventKind.Stopped || found.IsCrash)?.Kind
             is null or LogEventKind.Resumed;
 
     private static LogEvent? StartOf(LogFacts facts, LogEvent change) =>

@@ -145,7 +145,7 @@ internal sealed class UnheardNodes(ClusterLog log)
 
         // A process that has reported its end is back only with its next start.
         var last = _written.Of(member, TimeSpan.MinValue, back.At)
-            .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Stopped or LogEventKind.Crashed);
+            .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Stopped || found.IsCrash);
         if (last is { Kind: not LogEventKind.Started })
         {
             return _written.Of(member, back.At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Started);
@@ -200,7 +200,7 @@ internal sealed class UnheardNodes(ClusterLog log)
         && !LogCoverage.BeginsAfter(log.Members[member], at) && !IsRefusedAt(member, at + 2 * Moment)
         && !_outages[member].Any(outage => outage.Contains(at))
         && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)
-        && !IsOutside(log.Members[member], _written.Of(member, TimeSpan.MinValue, at))
+        && !IsOutside(_written.Of(member, TimeSpan.MinValue, at))
         && !WasUnavailable(Written(member, TimeSpan.MinValue, at), at - Moment)
         && !Written(member, at - Moment, at + Together).Any(IsRefusal)
         && !_written.Of(member, at - Moment, at + Moment).Any(found => found.IsFailure)

@@ -69,6 +69,7 @@ internal sealed class SequenceJudge
         }
 
         wrong.AddRange(new LastingCutJudge(Diagnosis, _faults, MemberOf).FindWrong(_end - _notice));
+        wrong.AddRange(new TimelineJudge(Diagnosis, _faults, MemberOf, _notice).FindWrong());
         var lasting = Noticeable.Where(fault => fault is { Until: null, Step.IsCut: false }).ToList();
         if (Diagnosis.State?.MayLackMembers != true)
         {

@@ -74,8 +74,24 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
 
         await files.SetInputFilesAsync(PathOf("sequences/consul-two-receive-nothing-in-turn"));
 
-        var failures = visit.Find("diagnose-timeline").Locator("rect.failed title");
-        await Expect(failures).ToHaveTextAsync(["20:00:05 to 20:00:27", "19:59:05 to 19:59:25"]);
+        var bars = visit.Find("diagnose-timeline").Locator("rect.cut-off title");
+        await Expect(bars).ToContainTextAsync(["20:00:05 to 20:00:27 missed by", "19:59:05 to 19:59:25 missed by"]);
+        await Expect(bars).ToHaveCountAsync(2);
+    }
+
+    [Fact]
+    public async Task The_timeline_of_a_partition_marks_only_the_smaller_side_and_the_member_that_froze()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/diagnose");
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+
+        await files.SetInputFilesAsync(PathOf("sequences/consul-server-freezes-seconds-after-a-cut"));
+
+        var timeline = visit.Find("diagnose-timeline");
+        await Expect(timeline.Locator("tr:has(rect.cut-off) th")).ToHaveTextAsync(["n2", "n5"]);
+        await Expect(timeline.Locator("tr:has(rect.failed) th")).ToHaveTextAsync(["n1"]);
+        await Expect(timeline.Locator("tr:has(rect.missed-by-impaired) th")).ToHaveTextAsync(["n1", "n3", "n4", "n6"]);
     }
 
     [Fact]

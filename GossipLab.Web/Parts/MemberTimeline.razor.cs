@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using GossipLab.Analysis.Diagnosis;
 using Microsoft.AspNetCore.Components;
 
@@ -41,13 +42,15 @@ public sealed partial class MemberTimeline
 
     private TimeSpan Duration => TimeSpan.FromSeconds(Math.Max(1, (End - Start).TotalSeconds));
 
-    private static string ClassOf(MemberMarkKind kind) => kind.ToString().ToLowerInvariant();
+    private static string ClassOf(MemberMarkKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 
     private static bool IsMoment(MemberMarkKind kind) => kind is MemberMarkKind.Restart or MemberMarkKind.Refutation;
 
     private static (int Top, int Height) ShapeOf(MemberMarkKind kind) => kind switch
     {
         MemberMarkKind.Suspected => (8, 12),
+        MemberMarkKind.CutOff => (1, 18),
+        MemberMarkKind.SecondPool => (9, 10),
         MemberMarkKind.Gap => (9, 2),
         MemberMarkKind.Refutation => (0, 8),
         _ => (0, 20),
@@ -55,8 +58,11 @@ public sealed partial class MemberTimeline
 
     private static string Number(double value) => value.ToString("0.#", CultureInfo.InvariantCulture);
 
-    private string TitleOf(MemberMark mark) => mark.From == mark.To
-        ? $"{Times.Write(mark.From)} {mark.Text}".TrimEnd() : $"{Times.Write(mark.From)} to {Times.Write(mark.To)}";
+    private string TitleOf(MemberMark mark)
+    {
+        var until = mark.From == mark.To ? "" : $" to {Times.Write(mark.To)}";
+        return $"{Times.Write(mark.From)}{until} {mark.Text}".TrimEnd();
+    }
 
     private string LeftOf(MemberMark mark) => Number(Math.Min(Width - MinWidth, PlaceOf(mark.From)));
 
@@ -72,6 +78,9 @@ public enum MemberMarkKind
 {
     Suspected,
     Failed,
+    CutOff,
+    MissedByImpaired,
+    SecondPool,
     Restart,
     Refutation,
     Gap,
@@ -83,5 +92,5 @@ public enum MemberMarkKind
 /// <param name="Marks">The periods and moments.</param>
 public sealed record MemberTimelineRow(string Name, string Text, IReadOnlyList<MemberMark> Marks);
 
-/// <summary>A period, or a moment with an optional text.</summary>
+/// <summary>A period or a moment, with an optional text.</summary>
 public sealed record MemberMark(MemberMarkKind Kind, TimeSpan From, TimeSpan To, string Text = "");

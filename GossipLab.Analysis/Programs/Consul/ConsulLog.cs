@@ -59,6 +59,9 @@ internal static class ConsulLog
 
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
+            OfAuthor("rpc error making call: EOF", LogEventKind.RequestStalled),
+            OfAuthor("error getting server health", LogEventKind.RequestStalled)
+                with { Condition = text => text.Contains("deadline exceeded", StringComparison.Ordinal) },
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),
             OfAuthor("Syncing node info failed", LogEventKind.NameTaken)
                 with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },

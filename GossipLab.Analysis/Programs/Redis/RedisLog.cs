@@ -107,6 +107,8 @@ internal static class RedisLog
             OfAuthor("DB saved on disk", LogEventKind.Saved),
             OfAuthor(" is now ready to exit", LogEventKind.Exited),
             .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with { Read = ReadCrash }),
+            OfAuthor("Fatal: can't update cluster config file", LogEventKind.WriteFailed),
+            OfAuthor(" when the AOF fsync policy is 'always'", LogEventKind.WriteFailed),
             OfAuthor("Slow script detected: ", LogEventKind.SlowScript),
             OfAuthor("script killed by user", LogEventKind.ScriptKilled),
             OfAuthor("Failed listening on port", LogEventKind.StartFailed),

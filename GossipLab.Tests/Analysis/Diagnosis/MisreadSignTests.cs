@@ -39,7 +39,7 @@ public sealed class MisreadSignTests
 
     [Theory]
     [InlineData("consul-port-of-the-leader-is-blocked-beside-a-leave", "s2 has written a warning 31 times")]
-    [InlineData("consul-client-is-rejected-beside-other-faults", "c1 has written errors that no incident explains")]
+    [InlineData("consul-client-loses-its-connection-after-restarts", "c2 has written errors that no incident")]
     public void The_fault_of_a_client_does_not_explain_the_errors_of_other_members(string recording, string text) =>
         Assert.Contains(Of(recording).Notes, note => note.StartsWith(text));
 
@@ -119,5 +119,14 @@ public sealed class MisreadSignTests
         var cut = Assert.Single(diagnosis.Causes, cause => cause.Title.StartsWith("n4 "));
 
         Assert.StartsWith("noticed at 22:55:40", diagnosis.Describe(cut));
+    }
+
+    [Fact]
+    public void A_node_that_has_not_joined_since_it_was_wiped_is_not_the_one_that_took_the_majority()
+    {
+        var diagnosis = Of("valkey-tails-with-a-wiped-replica");
+
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.StartsWith("r5 was missing"));
+        Assert.Contains("0b027d0c (10.43.0.12:6379) was called", diagnosis.State!.Text);
     }
 }

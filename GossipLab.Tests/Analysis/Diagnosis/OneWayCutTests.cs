@@ -46,4 +46,15 @@ public sealed class OneWayCutTests
     [Fact]
     public void One_side_of_a_partition_is_not_told_member_by_member() =>
         Assert.DoesNotContain(Diagnose(Read("partition")).Incidents, one => one.Title.EndsWith(OneWay));
+
+    [Theory]
+    [InlineData(InTurn)]
+    [InlineData("consul-inbound-blocked")]
+    public void It_is_not_simulated_as_a_complete_cut(string recording)
+    {
+        var diagnosis = Of(recording);
+        var cut = diagnosis.Causes.First(cause => cause.Kind == FaultKind.Partition);
+
+        Assert.Null(LogReplay.Build(diagnosis, cut, delay: TimeSpan.Zero));
+    }
 }

@@ -44,8 +44,20 @@ public sealed class ServiceStateTests
         Assert.Contains("lost their quorum, if there are only these 3", Diagnose(TextOf(late)).State?.Headline);
     }
 
+    // s1 had begun to remove s2 from the voters. s2 is back at 05:27:54, and no election follows until 05:28:13.
     [Theory]
-    [InlineData("consul-one-of-two-servers-back")]
+    [InlineData("2026-12-30T05:28:03", false)]
+    [InlineData("2026-12-30T05:28:14", true)]
+    public void A_removed_server_that_returns_counts_as_a_voter_only_while_an_election_can_follow(
+        string end, bool isLost)
+    {
+        var lines = LinesOf("sequences/consul-one-of-two-servers-back")
+            .Where(line => string.CompareOrdinal(line.Text.Trim(), end) < 0);
+
+        Assert.Equal(isLost, Diagnose(TextOf(lines)).State!.HasLostQuorum);
+    }
+
+    [Theory]
     [InlineData("consul-server-killed")]
     [InlineData("consul-server-starts-cut-off")]
     [InlineData("consul-rolling-restart")]

@@ -57,6 +57,9 @@ internal static class DiagnoseText
     public const string Missing = "missing";
     public const string Suspected = "suspected";
     public const string Failed = "listed as failed";
+    public const string CutOff = "cut off";
+    public const string MissedByImpaired = "missed only by cut-off or faulty members";
+    public const string SecondPool = "missed in the WAN pool";
     public const string Restarted = "restart";
     public const string Refuted = "refutation";
     public const string Gap = "gap in its log (10 s or more)";
@@ -80,6 +83,8 @@ internal static class DiagnoseText
     public const string Canceled = "Canceled.";
     public const string Broken =
         "The file could not be read. Is it complete, below 200 MB, and no longer written to? Try a copy of it.";
+
+    private const int MaxWitnesses = 6;
 
     public static readonly (string Program, string Command)[] Commands =
     [
@@ -125,8 +130,17 @@ internal static class DiagnoseText
         _ => "This is not a log that GossipLab reads",
     };
 
-    public static string Outages(int outages, int restarts) => string.Create(
-        CultureInfo.InvariantCulture, $"suspected or failed {outages:N0} times, restarted {restarts:N0} times");
+    public static string Outages(int outages, int byImpaired, int restarts)
+    {
+        var text = string.Create(CultureInfo.InvariantCulture,
+            $"suspected, failed or cut off {outages:N0} times, restarted {restarts:N0} times");
+        return byImpaired == 0
+            ? text : string.Create(CultureInfo.InvariantCulture, $"{text}, {MissedByImpaired} {byImpaired:N0} times");
+    }
+
+    public static string MissedBy(IReadOnlyList<string> witnesses) =>
+        $"missed by {string.Join(", ", witnesses.Take(MaxWitnesses))}"
+            + (witnesses.Count > MaxWitnesses ? " and others" : "");
 
     public static string NodeNames(IEnumerable<(string Member, NodeId Node)> names) =>
         $"In the lab, {string.Join(", ", names.Select(name => $"{name.Member} is node {name.Node}"))}.";

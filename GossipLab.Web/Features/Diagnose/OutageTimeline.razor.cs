@@ -10,14 +10,17 @@ public sealed partial class OutageTimeline
     private const int MaxMembers = 40;
     private const int MaxBars = 300;
 
-    private static readonly (MemberMarkKind, string)[] Legend =
+    private static readonly (MemberMarkKind Kind, string Text)[] Meanings =
     [
-        (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.Failed, DiagnoseText.Failed),
+        (MemberMarkKind.Failed, DiagnoseText.Failed), (MemberMarkKind.CutOff, DiagnoseText.CutOff),
+        (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
+        (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
         (MemberMarkKind.Restart, DiagnoseText.Restarted), (MemberMarkKind.Refutation, DiagnoseText.Refuted),
         (MemberMarkKind.Gap, DiagnoseText.Gap),
     ];
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
+    private IReadOnlyList<(MemberMarkKind, string)> _legend = [];
 
     /// <summary>The diagnosis with its outages.</summary>
     [Parameter, EditorRequired]
@@ -25,27 +28,47 @@ public sealed partial class OutageTimeline
 
     protected override void OnParametersSet()
     {
-        var outages = Diagnosis.Outages.ToLookup(outage => outage.Member);
-        var restarts = Diagnosis.Restarts.ToLookup(found => found.Author);
+        var bars = OutageBar.Of(Diagnosis).ToLookup(bar => bar.Member);
+        var restarts = Diagnosis.Restarts.ToLookup(found => found.Author, found => found.At);
         _rows =
         [
             .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
-                .OrderByDescending(member => outages[member].Count() + restarts[member].Count())
+                .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
+                .ThenByDescending(member => bars[member].Count())
                 .Take(MaxMembers).Order()
-                .Select(member => RowOf(member, [.. outages[member]], [.. restarts[member].Select(found => found.At)])),
+                .Select(member => RowOf(member, [.. bars[member]], [.. restarts[member]])),
         ];
+        var shown = _rows.SelectMany(row => row.Marks).Select(mark => mark.Kind).ToHashSet();
+        _legend = [.. Meanings.Where(meaning => shown.Contains(meaning.Kind))];
     }
 
-    private MemberTimelineRow RowOf(int member, LogOutage[] outages, TimeSpan[] restarts) =>
-        new(Diagnosis.Log.Members[member].Name, DiagnoseText.Outages(outages.Length, restarts.Length),
+    private static bool IsOwn(OutageBar bar) => bar.Kind != OutageBarKind.MissedByImpaired;
+
+    private static MemberMarkKind MarkOf(OutageBarKind kind) => kind switch
+    {
+        OutageBarKind.Suspected => MemberMarkKind.Suspected,
+        OutageBarKind.CutOff => MemberMarkKind.CutOff,
+        OutageBarKind.MissedByImpaired => MemberMarkKind.MissedByImpaired,
+        OutageBarKind.SecondPool => MemberMarkKind.SecondPool,
+        _ => MemberMarkKind.Failed,
+    };
+
+    // A later mark covers an earlier one, so the bars that tell least come first.
+    private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
+    {
+        var own = bars.Count(IsOwn);
+        return new(Diagnosis.Log.Members[member].Name, DiagnoseText.Outages(own, bars.Length - own, restarts.Length),
         [
-            .. outages.Take(MaxBars).Select(outage => new MemberMark(
-                outage.IsFailed ? MemberMarkKind.Failed : MemberMarkKind.Suspected,
-                outage.From, Diagnosis.ShownEndOf(outage))),
+            .. bars.Take(MaxBars).OrderBy(IsOwn).ThenBy(bar => bar.Kind == OutageBarKind.Failed)
+                .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
             .. restarts.Take(MaxBars).Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
             .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)),
             .. Diagnosis.Activities[member].Refutations.Take(MaxBars)
                 .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)),
         ]);
+    }
+
+    private string WitnessesOf(OutageBar bar) =>
+        DiagnoseText.MissedBy([.. bar.Witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
 }

@@ -1,0 +1,121 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>A time in which requests of agents got no connection to a server, but the gossip missed neither.</summary>
+/// <param name="Attempts">Two or more connections, all refused or all timed out, in the order of time.</param>
+/// <param name="From">The first sign: a request on a connection that was already open can fail earlier.</param>
+internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
+{
+    private const int MaxAttempts = 200;
+    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(30);
+
+    // One request that fails is reported in several lines.
+    private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(3);
+
+    // An agent sends its coordinates every 15 to 30 s, and a connection takes 10 s to time out.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+
+    // A request on an open connection fails only when its keepalive does, after up to 40 s more.
+    private static readonly TimeSpan MaxStall = TimeSpan.FromSeconds(90);
+
+    private int[] Authors => [.. Attempts.Select(found => found.Author).Distinct().Order()];
+
+    private int[] Servers => [.. Attempts.Select(found => found.Subject).Distinct().Order()];
+
+    /// <summary>Returns whether a kind of line reports a request to a server that has failed.</summary>
+    public static bool IsSign(LogEventKind kind) =>
+        kind is LogEventKind.RequestTimeout or LogEventKind.RequestRefused or LogEventKind.RequestStalled;
+
+    /// <summary>Returns the times with such failures that none of some causes explains.</summary>
+    public static List<FailedRequests> Find(LogFacts facts, IEnumerable<LikelyCause> causes)
+    {
+        var blocked = causes.Where(cause => cause.Kind == FaultKind.BlockedRaft).SelectMany(cause => cause.Members)
+            .ToList();
+        var attempts = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled)
+            .TakeLast(MaxAttempts).Where(found => !blocked.Exists(found.Concerns) && !IsExplained(facts, found));
+        var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall));
+        return [.. parts.Where(AreSeveral).Select(part => Of(facts, part))];
+    }
+
+    /// <summary>Returns it as an incident without a cause.</summary>
+    public LikelyCause ToIncident(LogFacts facts)
+    {
+        int[] members = (Authors, Servers) switch
+        {
+            ([_], [_, _, ..]) => Authors,
+            ([_, _, ..], [_]) => Servers,
+            _ => [.. Authors.Union(Servers).Order()],
+        };
+        var isRefused = Attempts[0].Kind == LogEventKind.RequestRefused;
+        var result = isRefused ? "were refused" : "timed out";
+        var other = isRefused ? " A server that has just ended, or restarts quickly, refuses them too." : "";
+        return new LikelyCause(FaultKind.Unknown, members)
+        {
+            Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {facts.NamesOf(Servers)} "
+                + $"{result}. The gossip missed none of them at that time, so the port for requests may be blocked."
+                + other,
+            Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
+                + "for TCP. Check also that the servers run.",
+            From = From,
+            To = Attempts[^1].At,
+            Period = new IncidentPeriod(From, Until: null) { LastSeen = Attempts[^1].At },
+            For = [new("No connection could be made.", RaftPort.LinesOf(facts, Attempts))],
+        };
+    }
+
+    /// <summary>Returns what it means for the clients. A request that succeeds leaves no line.</summary>
+    public Interruption ToInterruption(LogFacts facts)
+    {
+        var last = Attempts[^1].At;
+        var isOngoing = facts.End - last <= MaxPause;
+        var end = isOngoing ? "A success leaves no line, but that seems to be still going on."
+            : "No known line tells when that ended.";
+        var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];
+        int[] followers = [.. Authors.Intersect(facts.Servers).Except(leader)];
+        var writes = leader is [var only] && followers.Length > 0
+            ? $" {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
+        return new Interruption(Authors, From, Until: null, isOngoing)
+        {
+            Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "
+                + $"{facts.Between(From, last)}. {end}{writes}",
+        };
+    }
+
+    private static bool AreSeveral(List<LogEvent> attempts) => attempts[^1].At - attempts[0].At >= MinSpan
+        || attempts.Exists(found => found.Subject != attempts[0].Subject);
+
+    private static FailedRequests Of(LogFacts facts, List<LogEvent> attempts)
+    {
+        // A firewall that refuses new connections resets the open ones at once.
+        if (attempts[0].Kind == LogEventKind.RequestRefused)
+        {
+            return new FailedRequests(attempts, attempts[0].At);
+        }
+
+        var authors = attempts.Select(found => found.Author).ToHashSet();
+        var from = attempts[0].At;
+        var stalls = facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestStalled
+            && found.At < attempts[0].At && authors.Contains(found.Author));
+        foreach (var stall in stalls.LatestFirst().Take(MaxAttempts))
+        {
+            if (from - stall.At > MaxPause || facts.Servers.Exists(server => WasAway(facts, server, stall.At)))
+            {
+                break;
+            }
+
+            from = stall.At;
+        }
+
+        return new FailedRequests(attempts, from);
+    }
+
+    private static bool IsExplained(LogFacts facts, LogEvent attempt) => GossipTrouble.IsBetween(facts, attempt, Margin)
+        || WasAway(facts, attempt.Author, attempt.At) || WasAway(facts, attempt.Subject, attempt.At);
+
+    // Others miss it, or it starts or ends at about that time.
+    private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>
+        facts.OutagesOf(member).Any(one => one.From <= at + Margin && (one.IsOpen || at <= one.End + Margin))
+        || facts.About(member, at - Margin, at + Margin)
+            .Any(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found))
+        || facts.About(member, TimeSpan.MinValue, at).LastOf(found => !found.IsSecondPool
+            && found.Kind is LogEventKind.Left or LogEventKind.Joined)?.Kind == LogEventKind.Left;
+}

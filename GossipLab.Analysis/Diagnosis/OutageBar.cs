@@ -1,0 +1,104 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What an outage tells about its member.</summary>
+public enum OutageBarKind
+{
+    /// <summary>It was suspected, and not listed as failed.</summary>
+    Suspected,
+
+    /// <summary>It was listed as failed.</summary>
+    Failed,
+
+    /// <summary>It was missed across a partition, on the smaller side or on one of two equal sides.</summary>
+    CutOff,
+
+    /// <summary>Only members that were cut off or had another fault missed it. That tells nothing about it.</summary>
+    MissedByImpaired,
+
+    /// <summary>It was suspected or listed as failed only in the pool between data centers.</summary>
+    SecondPool,
+}
+
+/// <summary>An outage as a timeline shows it.</summary>
+/// <param name="Member">Index of the member.</param>
+/// <param name="Kind">What it tells about the member.</param>
+/// <param name="From">Time of the first accusation, since the start of year 1.</param>
+/// <param name="To">The time until which the logs show it. One that lasts does so until their end.</param>
+/// <param name="Witnesses">Those that suspected it or listed it as failed, by index; of very many, only some.</param>
+public sealed record OutageBar(
+    int Member, OutageBarKind Kind, TimeSpan From, TimeSpan To, IReadOnlyList<int> Witnesses)
+{
+    /// <summary>Returns the bars for the outages of a diagnosis, in the order of their start.</summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    public static IReadOnlyList<OutageBar> Of(ClusterDiagnosis diagnosis)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        if (diagnosis.State is not { } state)
+        {
+            return [];
+        }
+
+        var causes = diagnosis.Causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
+            .ToLookup(one => one.outage, one => one.cause);
+        var absences = state.Absent.ToLookup(one => one.Member);
+        var outages = diagnosis.Outages.ToLookup(outage => outage.Member);
+        var bars = new List<OutageBar>();
+        foreach (var outage in diagnosis.Outages)
+        {
+            var cause = causes[outage].FirstOrDefault();
+            var absent = absences[outage.Member].FirstOrDefault();
+            var kind = KindOf(outage, cause, outages);
+            var to = EndOf(outage, cause, absent, state);
+            int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
+            var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
+            bars.Add(bar);
+            if (cause is not null && HasFailedOnItsSide(outage, cause) && !IsOfMinority(outage, outages))
+            {
+                int[] own = [.. witnesses.Except(cause.Members)];
+                bars.Add(bar with { Kind = OutageBarKind.Failed, To = outage.OwnSideReturn ?? to, Witnesses = own });
+            }
+        }
+
+        return bars;
+    }
+
+    // A member that fails seconds after a cut has one outage for both. Suspicions come from the accusers' own probes.
+    private static bool HasFailedOnItsSide(LogOutage outage, LikelyCause cause) =>
+        cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) && !outage.First.IsSecondPool
+        && outage.Accusers.Except(cause.Members).Any() && outage.Listers.Except(cause.Members).Any();
+
+    private static OutageBarKind KindOf(LogOutage outage, LikelyCause? cause, ILookup<int, LogOutage> outages)
+    {
+        var isOfOthers = cause is { Members.Count: > 0 } && !cause.Members.Contains(outage.Member);
+        return cause switch
+        {
+            _ when outage.First.IsSecondPool => OutageBarKind.SecondPool,
+            { Kind: FaultKind.Partition } when !isOfOthers || cause.HasEqualSides => OutageBarKind.CutOff,
+            _ when isOfOthers => OutageBarKind.MissedByImpaired,
+            null when IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
+            _ => outage.IsFailed ? OutageBarKind.Failed : OutageBarKind.Suspected,
+        };
+    }
+
+    // More members miss each of its witnesses at that time.
+    private static bool IsOfMinority(LogOutage outage, ILookup<int, LogOutage> outages)
+    {
+        var witnesses = outage.Accusers.Union(outage.Listers).ToList();
+        return witnesses.TrueForAll(witness => outages[witness].Any(own =>
+            own is { IsFailed: true, First.IsSecondPool: false } && own.Listers.Count > witnesses.Count
+            && own.From <= outage.To && (own.IsOpen || own.Contains(outage.To))));
+    }
+
+    private static TimeSpan EndOf(LogOutage outage, LikelyCause? cause, AbsentMember? absent, EndState state)
+    {
+        var until = absent?.Kind switch
+        {
+            _ when !outage.IsOpen => outage.End,
+            Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Disputed or Absence.StillFlagged
+                or Absence.FailedInSecondPool or Absence.Removed => absent.AsOf ?? state.At,
+            _ when cause is not null && outage.Listers.Any(cause.Affected.Contains) => state.At,
+            _ => outage.End,
+        };
+        return until > outage.End ? until : outage.End;
+    }
+}

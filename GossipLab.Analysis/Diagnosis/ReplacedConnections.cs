@@ -1,0 +1,95 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Follows the connections of replicas in the log of one primary. A replica can connect again before the primary has
+/// noticed the end of the old connection. The loss that the primary then reports is not that of the replica.
+/// </summary>
+internal sealed class ReplacedConnections
+{
+    // A full synchronization asks twice.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // The next ping, after 10 s at the latest, is answered with a reset. Without that, the timeout is 60 s.
+    private static readonly TimeSpan UntilReset = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan UntilTimeout = TimeSpan.FromSeconds(75);
+
+    private readonly Dictionary<int, TimeSpan> _connectedAt = []; // By the index of the address.
+    private LogEvent? _replacing;
+    private LogEvent? _first; // The log begins too late to tell whether this connection replaces one.
+    private bool _isKnown;
+
+    /// <summary>Returns the log without the losses of connections that had been replaced.</summary>
+    public static ClusterLog Remove(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.ReplicaLost))
+        {
+            return log;
+        }
+
+        var primaries = log.Members.Select(_ => new ReplacedConnections()).ToArray();
+        var events = new List<LogEvent>(log.Events.Count);
+        foreach (var found in log.Events)
+        {
+            var primary = primaries[found.Author];
+            if (!primary.IsReplaced(found))
+            {
+                events.Add(found);
+            }
+
+            primary.Add(found);
+        }
+
+        return log with { Events = events.ToArray() };
+    }
+
+    // After a reset, the line has only the number of the connection.
+    private bool IsReplaced(LogEvent loss)
+    {
+        if (loss.Kind != LogEventKind.ReplicaLost)
+        {
+            return false;
+        }
+
+        return _replacing is { } later
+            ? loss.At - later.At <= UntilTimeout && (loss.Address < 0 || loss.Address == later.Address)
+            : loss.Address < 0 && loss.At - _first?.At <= UntilReset;
+    }
+
+    private void Add(LogEvent found)
+    {
+        switch (found.Kind)
+        {
+            case LogEventKind.ReplicaConnected when found.Address >= 0:
+                Connect(found);
+                break;
+            case LogEventKind.ReplicaLost when IsReplaced(found):
+                _replacing = null;
+                _first = null;
+                break;
+            case LogEventKind.ReplicaLost when found.Address >= 0:
+                _connectedAt.Remove(found.Address);
+                _isKnown = true;
+                break;
+            case LogEventKind.ReplicaLost or LogEventKind.Started or LogEventKind.Following or LogEventKind.Promoted:
+                _connectedAt.Clear();
+                _replacing = null;
+                _first = null;
+                _isKnown = true;
+                break;
+        }
+    }
+
+    private void Connect(LogEvent connection)
+    {
+        if (_connectedAt.TryGetValue(connection.Address, out var earlier) && connection.At - earlier > Moment)
+        {
+            _replacing = connection;
+        }
+        else if (!_isKnown)
+        {
+            _first = connection;
+        }
+
+        _connectedAt[connection.Address] = connection.At;
+    }
+}

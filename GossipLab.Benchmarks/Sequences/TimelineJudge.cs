@@ -1,0 +1,51 @@
+using GossipLab.Analysis.Diagnosis;
+
+namespace GossipLab.Benchmarks.Sequences;
+
+/// <summary>Judges what the bars of the timeline say without the text of the answer, for complete logs.</summary>
+/// <param name="diagnosis">The diagnosis.</param>
+/// <param name="faults">The faults.</param>
+/// <param name="memberOf">Returns the recorded member for an index of the diagnosis.</param>
+/// <param name="notice">The time by which an answer may lag behind.</param>
+internal sealed class TimelineJudge(
+    ClusterDiagnosis diagnosis, List<PlayedFault> faults, Func<int, int> memberOf, TimeSpan notice)
+{
+    /// <summary>Returns the long bars that blame a healthy member, or that excuse one that does not run.</summary>
+    public IEnumerable<string> FindWrong()
+    {
+        var bars = OutageBar.Of(diagnosis);
+        foreach (var bar in bars.Where(one => one.To - one.From > notice))
+        {
+            var name = diagnosis.Log.Members[bar.Member].Name;
+            var period = $"{diagnosis.Log.Times.Write(bar.From)} to {diagnosis.Log.Times.Write(bar.To)}";
+            if (IsBlame(bar) && !HasFault(bar))
+            {
+                yield return $"healthy, but drawn as {bar.Kind}: {name}, {period}";
+            }
+
+            if (bar.Kind == OutageBarKind.MissedByImpaired && faults.Exists(fault => IsHidden(fault, bar, bars)))
+            {
+                yield return $"stopped, but drawn as {bar.Kind}: {name}, {period}";
+            }
+        }
+    }
+
+    private static bool IsBlame(OutageBar bar) => bar.Kind is OutageBarKind.Failed or OutageBarKind.CutOff;
+
+    private bool HasFault(OutageBar bar) => faults.Exists(fault => fault.Overlaps(bar.From - notice, bar.To)
+        && (fault.Step.Members.Contains(memberOf(bar.Member)) || CanCutOffOthers(fault.Step)));
+
+    // Both halves are cut off. Without probes, two primaries are the majority, and all others are cut off from it.
+    private bool CanCutOffOthers(SequenceStep step) => step.IsCut && (diagnosis.Log.Program.ReportsProbes
+        ? 2 * step.Members.Count == SequencePlan.Members : step.Members.Count > 1);
+
+    // A member that leaves is not listed as failed by those that hear of it.
+    private bool IsHidden(PlayedFault fault, OutageBar bar, IReadOnlyList<OutageBar> bars)
+    {
+        var from = fault.Step.At > bar.From ? fault.Step.At : bar.From;
+        var to = fault.Until < bar.To ? fault.Until.Value : bar.To;
+        return fault.Stops(memberOf(bar.Member)) && fault.Step.Kind is FaultAction.Kill or FaultAction.Freeze
+            && to - from > notice
+            && !bars.Any(other => other.Member == bar.Member && IsBlame(other) && other.From < to && other.To > from);
+    }
+}

@@ -1,0 +1,61 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Harm that the list of missing members does not show. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class HiddenEffectTests
+{
+    [Fact]
+    public void A_dropped_port_of_the_leader_is_dated_by_the_first_request_that_got_no_answer()
+    {
+        // The rule was added at 23:27:58.
+        var effect = Of("consul-port-of-the-leader-is-dropped-beside-a-kill").Interruptions[0];
+
+        Assert.True(effect.IsOngoing);
+        Assert.StartsWith("Requests of s1, s2 and s3 to s2 failed between 23:27:59 and 23:29:37.", effect.Text);
+        Assert.EndsWith("s2 is the leader, so writes through s1 and s3 fail.", effect.Text);
+    }
+
+    [Fact]
+    public void A_rejected_port_of_the_leader_is_not_merged_with_an_earlier_block()
+    {
+        // The rule was added at 01:32:08. Until 01:31:19, the servers had dropped the requests of c1.
+        var effect = Of("consul-port-of-the-leader-is-rejected").Interruptions[0];
+
+        Assert.True(effect.IsOngoing);
+        Assert.StartsWith("Requests of c2, s1, s2 and s3 to s1 failed between 01:32:11 and 01:32:47.", effect.Text);
+    }
+
+    [Fact]
+    public void A_client_that_two_running_servers_refuse_has_an_effect_that_lasts() => Assert.Contains(
+        Of("consul-client-is-rejected-beside-other-faults").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("Requests of c1 to s1 and s2 failed"));
+
+    [Theory]
+    [InlineData("consul-leader-is-killed-after-a-removal")]
+    [InlineData("consul-removed-server-returns-without-a-leader")]
+    public void A_server_that_was_removed_does_not_count_toward_the_quorum(string recording) =>
+        Assert.StartsWith("The servers have lost their quorum: writes fail.", Of(recording).State!.Headline);
+
+    [Fact]
+    public void The_report_of_a_leader_that_its_author_lists_as_failed_does_not_end_the_outage() => Assert.Contains(
+        Of("consul-client-hears-of-a-leader-that-it-lists-as-failed").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("c1 found no leader"));
+
+    [Fact]
+    public void A_node_that_cannot_write_its_state_has_ended_for_that_reason()
+    {
+        var diagnosis = Of("valkey-data-folder-is-gone");
+
+        Assert.Contains(diagnosis.Causes, one => one.Title == "r3 ended at 23:00:11. It could not write to its disk.");
+        Assert.Contains(diagnosis.State!.Absent,
+            one => one.Kind == Absence.Down && diagnosis.Log.Members[one.Member].Name == "r3");
+    }
+
+    [Theory]
+    [InlineData("redis-shard-restarts-without-keys", "Data is lost, unless the shard was empty before: r6 at 23:45:59")]
+    [InlineData("redis-forced-failover", "Data may be lost: redis-5 at 22:33:57 took over after a restart")]
+    public void A_replica_that_has_restarted_no_longer_protects_the_data_of_its_shard(string recording, string text) =>
+        Assert.Contains(Of(recording).Notes, note => note.StartsWith(text));
+}

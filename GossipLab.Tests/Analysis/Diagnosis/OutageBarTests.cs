@@ -1,0 +1,62 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What the timeline says without the text of the answer. Recordings of Consul 1.7.3.</summary>
+public sealed class OutageBarTests
+{
+    // n2 and n5 are cut off at 22:42:27. n1 is frozen from 22:42:37 to 22:43:09.
+    private const string CutAndFreeze = "consul-server-freezes-seconds-after-a-cut";
+
+    [Fact]
+    public void Only_the_smaller_side_of_a_partition_is_cut_off() =>
+        Assert.Equal(["n2", "n5"], NamesWith(Of(CutAndFreeze), OutageBarKind.CutOff));
+
+    [Fact]
+    public void Both_halves_of_a_partition_are_cut_off() => Assert.Equal(
+        ["n1", "n2", "n3", "n4", "n5", "n6"], NamesWith(Of("consul-is-divided-into-halves"), OutageBarKind.CutOff));
+
+    [Fact]
+    public void A_member_of_the_larger_side_is_drawn_as_failed_only_while_its_own_side_lists_it_so()
+    {
+        var diagnosis = Of(CutAndFreeze);
+
+        var bar = Assert.Single(OutageBar.Of(diagnosis), one => one.Kind == OutageBarKind.Failed);
+
+        Assert.Equal("n1", diagnosis.Log.Members[bar.Member].Name);
+        Assert.Equal("22:43:09", diagnosis.Log.Times.Write(bar.To));
+    }
+
+    [Fact]
+    public void The_bars_of_the_larger_side_last_as_long_as_the_partition()
+    {
+        var diagnosis = Of(CutAndFreeze);
+
+        var ends = OutageBar.Of(diagnosis).Where(bar => bar.Kind == OutageBarKind.MissedByImpaired)
+            .GroupBy(bar => bar.Member).Select(own => own.Max(bar => bar.To));
+
+        Assert.Equal(Enumerable.Repeat(diagnosis.State!.At, 4), ends);
+    }
+
+    [Fact]
+    public void Without_a_cause_the_verdicts_of_members_that_most_others_miss_are_not_drawn_as_failures()
+    {
+        var diagnosis = Of("consul-cut-off-pair-without-the-start");
+
+        Assert.Empty(diagnosis.Causes);
+        Assert.Equal(["n1", "n4"], NamesWith(diagnosis, OutageBarKind.Failed));
+    }
+
+    [Fact]
+    public void A_fault_of_the_WAN_pool_alone_is_not_drawn_as_a_failure()
+    {
+        var bars = OutageBar.Of(Of("consul-wan-blocked-then-repaired"));
+
+        Assert.Equal([OutageBarKind.SecondPool], bars.Select(bar => bar.Kind).Distinct());
+    }
+
+    private static IEnumerable<string> NamesWith(ClusterDiagnosis diagnosis, OutageBarKind kind) => OutageBar
+        .Of(diagnosis).Where(bar => bar.Kind == kind).Select(bar => diagnosis.Log.Members[bar.Member].Name)
+        .Distinct().Order(StringComparer.Ordinal);
+}
