@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class EndedLogs
 {
     private const int ManyMembers = 3;
+    private const int MaxProbed = 10;
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxQuiet = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Ending = StoppedProcesses.Ending;
@@ -32,6 +33,7 @@ internal static class EndedLogs
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
                 .Any(found => IsOfOwnFault(facts, found, outage.From))
             && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
+            && !IsUnmissedByOthers(facts, outage)
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
     }
@@ -94,4 +96,18 @@ internal static class EndedLogs
         && Enumerable.Range(0, facts.MemberCount).Where(other => facts.Log.Members[other].HasFile)
             .Except(outage.Listers).Any(other => facts.Log.Members[other].Last > outage.To
                 || !facts.About(other).Any(one => one.Kind is LogEventKind.Suspicion or LogEventKind.Stopped));
+
+    // In a small cluster, each member that runs probes all others within seconds, and so misses one that has ended.
+    private static bool IsUnmissedByOthers(LogFacts facts, LogOutage outage)
+    {
+        if (!facts.Log.Program.ReportsProbes || outage.IsWithinSide || facts.MemberCount > MaxProbed
+            || !(outage.FirstFailure?.At - outage.From > MaxProbed * facts.ProbeInterval))
+        {
+            return false;
+        }
+
+        var others = facts.Authors.Except(outage.Accusers).Except(outage.Listers)
+            .Where(other => other != outage.Member && !facts.OutagesOf(other).Any() && !facts.HasLeft(other));
+        return others.Count(other => facts.Log.Members[other].First <= outage.From) >= outage.Accusers.Count;
+    }
 }

@@ -48,7 +48,7 @@ internal static class LogHealth
         var inCompany = log.Events.Where(FailedJoins.IsCompany)
             .SelectMany(found => new[] { found.Author, found.Subject })
             .ToHashSet();
-        int[] alone = [.. facts.Authors.Where(member => !inCompany.Contains(member))];
+        int[] alone = [.. facts.Authors.Where(member => !inCompany.Contains(member) || WasAloneLast(facts, member))];
         var http = log.Events.Where(found => found.Kind == LogEventKind.HttpRequest).Select(found => found.Subject)
             .ToHashSet();
         int[] plain = [.. Subjects(LogEventKind.Unencrypted).Where(sender => !http.Contains(sender))];
@@ -229,6 +229,13 @@ internal static class LogHealth
         return facts.Log.Listed.Any(row => row.Trouble is not null)
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
     }
+
+    // A filter can drop the line of a start, and keep the one in which the new process lists itself.
+    private static bool WasAloneLast(LogFacts facts, int member) =>
+        facts.By(member).LastOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }) is { } last
+        && last.Subject == member && facts.Log.Members[member].Last - last.At > MinSpan
+        && !facts.By(member, last.At - MinWatch, facts.End).Concat(facts.About(member, last.At - MinWatch, facts.End))
+            .Any(FailedJoins.IsCompany);
 
     private static string? FindDoubtOfReplicas(LogFacts facts) =>
         ReplicaCauses.FindDoubt(facts) ?? ReplicationPeers.DescribeRepaired(facts) ?? FindTooFew(facts);

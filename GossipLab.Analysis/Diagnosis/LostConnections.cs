@@ -33,9 +33,10 @@ internal sealed class LostConnections(LogFacts facts)
             return identified.At;
         }
 
-        // One node alone does not take the majority. The loss may be that of a second one, whose log is missing.
-        if (outage.First.Kind == LogEventKind.Unheard
-            && !facts.AllOutages.Any(other => other.Member != outage.Member && other.Contains(outage.From)))
+        // One node alone does not take the majority, nor does one that was replaced before. The loss may be that of a
+        // second one, whose log is missing.
+        if (outage.First.Kind == LogEventKind.Unheard && !facts.AllOutages.Any(other =>
+            other.Member != outage.Member && other.Contains(outage.From) && !WasReplaced(other, outage.From)))
         {
             return null;
         }
@@ -166,9 +167,13 @@ internal sealed class LostConnections(LogFacts facts)
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>
         outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;
 
-    // A process that hung may have been killed later.
+    private bool WasReplaced(LogOutage outage, TimeSpan before) =>
+        facts.Within(outage.From, before).Any(found => found.Kind == LogEventKind.Promoted);
+
+    // A process that hung may have been killed later. Refusals that begin with a log can be of an earlier shutdown.
     private bool MayHaveEndedAt(LogOutage outage, LogEvent loss) => outage.From <= loss.At + Moment
-        && !facts.HasLeft(outage.Member) && !Losses.Exists(earlier => IsBefore(earlier, outage));
+        && (!facts.HasLeft(outage.Member) || loss.At - facts.Log.Members[loss.Author].First <= Moment)
+        && !Losses.Exists(earlier => IsBefore(earlier, outage));
 
     // The process that was started again may be the one that ended then.
     private bool MayHaveCaused(LogEvent restart, LogEvent loss) => restart.At >= loss.At

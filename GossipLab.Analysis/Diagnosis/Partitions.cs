@@ -245,7 +245,7 @@ internal static class Partitions
         && loss.At - suspicions[0].At <= Detection / 2
         && !facts.By(loss.Author, loss.At, facts.End)
             .Any(found => found.Kind == LogEventKind.Joined && found.Subject == loss.Subject)
-        && suspicions.Exists(found => found.Author == loss.Subject && found.At > loss.At + Detection / 2));
+        && suspicions.Exists(found => found.Author == loss.Subject && found.At > loss.At + Lead));
 
     // If only one side cannot connect, both suspect each other all the same, because each answer is a connection.
     private static bool HaveBothTimeouts(List<LogEvent> events, HashSet<int> side) =>

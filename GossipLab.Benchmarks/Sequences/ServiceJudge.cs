@@ -36,10 +36,11 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
             yield break;
         }
 
-        var running = Servers.Where(server => !IsStopped(server, state.At)).ToList();
+        var voters = Servers.Where(server => !IsExcluded(server, state.At)).ToList();
+        var running = voters.FindAll(server => !IsStopped(server, state.At));
         var cuts = _faults.FindAll(fault => fault.Overlaps(state.At, state.At));
         var sides = running.Select(server => running.Count(other => !cuts.Exists(cut => cut.Separates(server, other))));
-        if (sides.Any(size => 2 * size > RecordedProgram.Servers) || HasLeader(state.At))
+        if (sides.Any(size => 2 * size > voters.Count) || HasLeader(state.At))
         {
             yield return $"has a quorum: {state.Headline}";
         }
@@ -79,6 +80,10 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
 
     private bool IsStopped(int member, TimeSpan at) =>
         _faults.Exists(fault => fault.Stops(member) && fault.Overlaps(at, at));
+
+    // It has said that it is no voter, and there has been no leader since that could have added it.
+    private bool IsExcluded(int server, TimeSpan at) => TimesOf(server, "not part of stable configuration")
+        .Any(said => said <= at && !Terms.Exists(term => term.From > said && term.From <= at));
 
     private bool HasLeader(TimeSpan at) =>
         Terms.Exists(term => term.From <= at && at < term.Until && !IsStopped(term.Server, at));

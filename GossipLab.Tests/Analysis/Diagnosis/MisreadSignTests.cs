@@ -129,4 +129,22 @@ public sealed class MisreadSignTests
         Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.StartsWith("r5 was missing"));
         Assert.Contains("0b027d0c (10.43.0.12:6379) was called", diagnosis.State!.Text);
     }
+
+    [Theory]
+    [InlineData("redis-tails-of-a-freeze-beside-a-shutdown", "n4 stopped or hung")]
+    [InlineData("redis-freeze-beside-a-shutdown-without-its-log", "n2 stopped or hung")]
+    public void Refusals_that_the_shutdown_of_another_node_can_explain_show_no_end(string recording, string title) =>
+        Assert.Contains(Of(recording).Causes, cause => cause.Title.StartsWith(title));
+
+    [Fact]
+    public void A_member_that_half_of_the_others_never_miss_has_not_stopped() => Assert.DoesNotContain(
+        Of("consul-two-cut-off-clients-miss-a-quiet-server").Causes, cause => cause.Kind == FaultKind.StoppedProcess);
+
+    [Fact]
+    public void A_member_that_runs_on_is_not_on_the_side_of_one_that_lists_it_as_failed() => Assert.DoesNotContain(
+        Of("consul-clients-and-a-kill-beside-a-cut").Causes, cause => cause.Title.Contains("n5 and n6 on one side"));
+
+    [Fact]
+    public void A_member_that_has_met_nobody_since_its_last_start_rules_out_health() => Assert.Contains(
+        "no known line shows that n5 saw another member", Of("consul-filtered-client-restarts-behind-a-cut").Summary);
 }
