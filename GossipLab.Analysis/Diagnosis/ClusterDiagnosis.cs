@@ -301,7 +301,12 @@ public sealed record ClusterDiagnosis
         }
 
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
-        return LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum) : amended;
+        if (LostQuorum.Find(facts, causes, state) is { } quorum)
+        {
+            return amended.With(quorum);
+        }
+
+        return RaftServers.DescribeMissedLeader(facts, state) is { } leader ? amended.WithHeadline(leader) : amended;
     }
 
     private static ClusterDiagnosis WithoutEvents(ClusterLog log)

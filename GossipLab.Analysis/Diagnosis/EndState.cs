@@ -131,6 +131,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),
     };
 
+    /// <summary>Returns the state with a further sentence at the end of its headline.</summary>
+    internal EndState WithHeadline(string sentence) => this with
+    {
+        Headline = $"{Headline} {sentence}",
+        Text = $"{Headline} {sentence} {Details}".TrimEnd(),
+    };
+
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
     internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
         && facts.Log.Members[outage.Member].IsRenamed

@@ -28,10 +28,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     /// <summary>Returns the times with such failures that none of some causes explains.</summary>
     public static List<FailedRequests> Find(LogFacts facts, IEnumerable<LikelyCause> causes)
     {
-        var blocked = causes.Where(cause => cause.Kind == FaultKind.BlockedRaft).SelectMany(cause => cause.Members)
-            .ToList();
+        var blocks = causes.Where(cause => cause.Kind == FaultKind.BlockedRaft).ToList();
         var attempts = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled)
-            .TakeLast(MaxAttempts).Where(found => !blocked.Exists(found.Concerns) && !IsExplained(facts, found));
+            .TakeLast(MaxAttempts).Where(found => !blocks.Exists(block => IsDuring(found, block)))
+            .Where(found => !IsExplained(facts, found));
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall));
         return [.. parts.Where(AreSeveral).Select(part => Of(facts, part))];
     }
@@ -107,6 +107,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
         return new FailedRequests(attempts, from);
     }
+
+    private static bool IsDuring(LogEvent attempt, LikelyCause block) => block.Members.Any(attempt.Concerns)
+        && attempt.At >= block.From - Margin && attempt.At <= block.To + Margin;
 
     private static bool IsExplained(LogFacts facts, LogEvent attempt) => GossipTrouble.IsBetween(facts, attempt, Margin)
         || WasAway(facts, attempt.Author, attempt.At) || WasAway(facts, attempt.Subject, attempt.At);

@@ -56,7 +56,7 @@ internal static class ImpairedObservers
             Title = $"{name} is cut off in one direction: its own connections work, but nothing else reaches it.",
             Advice = $"Check the inbound firewall of {name}: its gossip port must be open for UDP and TCP.",
             IsStated = true,
-            IsOneWay = true,
+            HasNoReplay = true,
             For =
             [
                 facts.Cite("The others answer it over TCP only.", answers.ToHashSet().Contains),

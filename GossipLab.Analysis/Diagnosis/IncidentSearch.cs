@@ -25,8 +25,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
         SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
-        StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find, Partitions.Find,
-        FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
+        StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find, ManySides.Find,
+        Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
     ];
 
     // These rest on the figures of all that remains.

@@ -151,11 +151,11 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>Whether lines state the cause, so that it does not rest on the figures.</summary>
     internal bool IsStated { get; init; }
 
-    /// <summary>Whether it is a partition whose other side has as many members.</summary>
-    internal bool HasEqualSides { get; init; }
+    /// <summary>Whether it is a partition whose other side is not larger, or lacks most of the servers.</summary>
+    internal bool AreBothSidesCutOff { get; init; }
 
-    /// <summary>Whether it is a partition that some traffic crosses. The simulator has only complete ones.</summary>
-    internal bool IsOneWay { get; init; }
+    /// <summary>Whether a replay would show another fault: its partition has two sides, and cuts both ways.</summary>
+    internal bool HasNoReplay { get; init; }
 
     /// <summary>The problems that it explains.</summary>
     internal IReadOnlyList<LogEvent> Problems { get; init; } = [];

@@ -46,7 +46,7 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
         NodeId[] concerned = [.. cause.Members.Select(member => nodes[member]).OfType<NodeId>()];
         List<TimedCommand> commands = cause switch
         {
-            { IsOneWay: true } => [],
+            { HasNoReplay: true } => [],
             { Members.Count: > 0 } when concerned.Length == 0 => [],
             { Kind: not FaultKind.Partition, Downtimes.Count: > 0 } =>
                 [.. Ends(cause, nodes).OrderBy(command => command.At)],

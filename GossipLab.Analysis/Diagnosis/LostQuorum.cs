@@ -1,11 +1,11 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Too few servers run at the end of the logs to elect a leader. It takes two signs: servers that are gone can have
-/// been removed from the voters, and a member that finds no leader can be cut off.
+/// Too few servers run or reach each other at the end of the logs to elect a leader. One sign is not enough: servers
+/// that are gone can have been removed from the voters, and a member that finds no leader can be cut off.
 /// </summary>
 /// <param name="Headline">The claim, as a short sentence.</param>
-/// <param name="Reason">The two signs, as a sentence.</param>
+/// <param name="Reason">The signs, as a sentence.</param>
 /// <param name="IsCertain">Whether more than the end of their logs shows that most servers are down.</param>
 internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain)
 {
@@ -14,6 +14,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
     // An agent without a leader says so again within this time.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
 
     /// <summary>Returns the loss of the quorum; null unless the logs show it.</summary>
     public static LostQuorum? Find(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
@@ -24,6 +25,40 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return null;
         }
 
+        return FindByMissingServers(facts, causes, state) ?? FindByFailedElections(facts, state);
+    }
+
+    // Servers that run can be cut off from each other. A server without a leader starts an election every 5 to 10 s.
+    private static LostQuorum? FindByFailedElections(LogFacts facts, EndState state)
+    {
+        var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At ?? TimeSpan.MinValue;
+        var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
+        int[] running = [.. facts.Servers.Except(gone)];
+        var misses = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderMissing && found.At > elected)
+            .ToLookup(found => found.Author, found => found.At);
+        if (facts.Servers.Count < RaftServers.UsualMinimum || 2 * running.Length <= facts.Servers.Count
+            || !Array.TrueForAll(running, HasFailedRepeatedly))
+        {
+            return null;
+        }
+
+        var since = facts.TimeOf(running.Max(server => misses[server].First()));
+        return new LostQuorum(
+            $"The servers elect no leader{ConditionOf(facts)}: writes fail.",
+            $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.",
+            IsCertain: true);
+
+        bool HasFailedRepeatedly(int server) => misses.Contains(server)
+            && misses[server].Last() - misses[server].First() > MaxElection
+            && facts.End - misses[server].Last() <= MaxElection
+            && LeaderVacancy.FindKnown(facts, server, misses[server].First()) is null;
+    }
+
+    private static string ConditionOf(LogFacts facts) =>
+        facts.AreAllServersKnown ? "" : $", if there are only these {facts.Servers.Count}";
+
+    private static LostQuorum? FindByMissingServers(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
+    {
         var servers = facts.Servers;
         var gone = state.Absent
             .Where(one => one.Kind is Absence.Down or Absence.Left && servers.Contains(one.Member)).ToList();
@@ -53,12 +88,11 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             (_, > 0) => "The servers seem to have",
             _ => "The servers have",
         };
-        var condition = facts.AreAllServersKnown ? "" : $", if there are only these {servers.Count}";
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
         var missing = gone.Count == 1 ? "1 is missing" : $"{gone.Count} are missing";
         var returned = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had been removed";
         return new LostQuorum(
-            $"{who} lost their quorum{condition}: writes fail.",
+            $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",
             $"Of the servers {facts.NamesOf(servers)}, {missing}{returned}, and {facts.NameOf(miss.Author)} still "
             + $"found no {missed} at {facts.TimeOf(miss.At)}.",
             isCertain);

@@ -69,7 +69,7 @@ internal static class OneWayCuts
             Advice = $"Check the inbound firewall of {name}, and the route to it: its gossip port must be open for UDP "
                 + "and TCP.",
             IsStated = true,
-            IsOneWay = true,
+            HasNoReplay = true,
             For =
             [
                 facts.Cite($"{name} and the others got no answer from each other.", found =>

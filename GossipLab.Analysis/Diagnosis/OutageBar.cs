@@ -9,7 +9,7 @@ public enum OutageBarKind
     /// <summary>It was listed as failed.</summary>
     Failed,
 
-    /// <summary>It was missed across a partition, on the smaller side or on one of two equal sides.</summary>
+    /// <summary>It was missed across a partition, on a side without most members or without most servers.</summary>
     CutOff,
 
     /// <summary>Only members that were cut off or had another fault missed it. That tells nothing about it.</summary>
@@ -73,7 +73,7 @@ public sealed record OutageBar(
         return cause switch
         {
             _ when outage.First.IsSecondPool => OutageBarKind.SecondPool,
-            { Kind: FaultKind.Partition } when !isOfOthers || cause.HasEqualSides => OutageBarKind.CutOff,
+            { Kind: FaultKind.Partition } when !isOfOthers || cause.AreBothSidesCutOff => OutageBarKind.CutOff,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,
             null when IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
             _ => outage.IsFailed ? OutageBarKind.Failed : OutageBarKind.Suspected,

@@ -6,6 +6,8 @@ internal static class RaftServers
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 
+    private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns the members that the lines show as servers. Logs without their start can lack some.</summary>
     /// <remarks>Only servers are in the second pool. Those of other data centers are not in the first.</remarks>
     public static List<int> Find(LogFacts facts)
@@ -27,11 +29,26 @@ internal static class RaftServers
         && facts.By(member, start.At, facts.End).Where(found => found.IsSecondPool && found.Kind == LogEventKind.Joined)
             .DistinctBy(found => found.Subject).Count() >= UsualMinimum);
 
+    /// <summary>Returns whether most of the known servers are among some members.</summary>
+    public static bool HaveMajority(LogFacts facts, IEnumerable<int> members) =>
+        facts.Servers.Count >= UsualMinimum && 2 * facts.Servers.Intersect(members).Count() > facts.Servers.Count;
+
     /// <summary>Returns whether the log of a server ends with it as the leader.</summary>
     public static bool Leads(LogFacts facts, int server) =>
         facts.Log.Elections.LastOf(found => found.Author == server && IsOfLeader(found))
             is { Kind: LogEventKind.LeadershipAcquired } won
         && facts.Next(server, LogEventKind.Started, won.At) is null;
+
+    /// <summary>Says that a server which others miss still leads; null if none does.</summary>
+    /// <remarks>A leader that reaches no majority steps down within seconds.</remarks>
+    public static string? DescribeMissedLeader(LogFacts facts, EndState state) => (
+        from absent in state.Absent
+        where absent.Kind is Absence.Unreached or Absence.ListedAsFailed && !facts.Log.IsFiltered
+        let last = facts.Log.Members[absent.Member].Last.GetValueOrDefault()
+        let election = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired)
+        where election?.Author == absent.Member && Leads(facts, absent.Member) && last - absent.Since.At > MaxLease
+        select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
+            + "side had the quorum.").FirstOrDefault();
 
     /// <summary>Returns whether the author of a line becomes the leader or ceases to be it.</summary>
     public static bool IsOfLeader(LogEvent found) =>

@@ -131,7 +131,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     private static LogOutage? FindAbsenceAfter(LogFacts facts, LikelyCause cause) =>
         cause.Members is not [var member] ? null : facts.OutagesOf(member)
             .Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
-            .Where(outage => (outage.From - cause.To).Duration() <= Aftermath)
+            .Where(outage => (outage.From - cause.To).Duration() <= Aftermath
+                || (outage.IsOpen && outage.From < cause.To && facts.Log.Members[member].Last <= cause.To + Aftermath))
             .FirstOrDefault(outage => outage.IsOpen || outage.End > cause.To);
 
     // Returns the time at which the last member was back; null if one is not.

@@ -19,6 +19,8 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
 
     private static readonly Regex StoodStill = new(@"n(\d), the leader, stood still", RegexOptions.NonBacktracking);
 
+    private static readonly Regex StillLeads = new(@"But (n\d) was the leader", RegexOptions.NonBacktracking);
+
     private readonly List<PlayedFault> _faults = PlayedFault.Of([.. sequence.Steps]);
 
     private static IEnumerable<int> Servers => Enumerable.Range(0, RecordedProgram.Servers);
@@ -27,7 +29,7 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
 
     /// <summary>Returns the claims that are false.</summary>
     public IEnumerable<string> FindWrong() =>
-        JudgeQuorum().Concat(diagnosis.Interruptions.SelectMany(JudgeVacancy)).Concat(JudgeData());
+        [.. JudgeQuorum(), .. JudgeLeader(), .. diagnosis.Interruptions.SelectMany(JudgeVacancy), .. JudgeData()];
 
     private IEnumerable<string> JudgeQuorum()
     {
@@ -40,9 +42,25 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
         var running = voters.FindAll(server => !IsStopped(server, state.At));
         var cuts = _faults.FindAll(fault => fault.Overlaps(state.At, state.At));
         var sides = running.Select(server => running.Count(other => !cuts.Exists(cut => cut.Separates(server, other))));
-        if (sides.Any(size => 2 * size > voters.Count) || HasLeader(state.At))
+        var claimsTooFew = state.Headline.Contains("lost their quorum", StringComparison.Ordinal);
+        if ((claimsTooFew && sides.Any(size => 2 * size > voters.Count)) || HasLeader(state.At))
         {
             yield return $"has a quorum: {state.Headline}";
+        }
+    }
+
+    private IEnumerable<string> JudgeLeader()
+    {
+        if (StillLeads.Match(diagnosis.State?.Headline ?? "") is not { Success: true } claim)
+        {
+            yield break;
+        }
+
+        var name = claim.Groups[1].Value;
+        var at = diagnosis.Log.Members.First(member => member.Name == name).Last.GetValueOrDefault();
+        if (!Terms.Exists(term => SequenceStep.NameOf(term.Server) == name && term.From <= at && at < term.Until))
+        {
+            yield return $"did not lead: {claim}";
         }
     }
 

@@ -35,9 +35,11 @@ internal sealed class TimelineJudge(
     private bool HasFault(OutageBar bar) => faults.Exists(fault => fault.Overlaps(bar.From - notice, bar.To)
         && (fault.Step.Members.Contains(memberOf(bar.Member)) || CanCutOffOthers(fault.Step)));
 
-    // Both halves are cut off. Without probes, two primaries are the majority, and all others are cut off from it.
-    private bool CanCutOffOthers(SequenceStep step) => step.IsCut && (diagnosis.Log.Program.ReportsProbes
-        ? 2 * step.Members.Count == SequencePlan.Members : step.Members.Count > 1);
+    // Both halves are cut off. Two servers or primaries are the majority, and all others are cut off from it.
+    private static bool CanCutOffOthers(SequenceStep step) => step.IsCut
+        && (2 * step.Members.Count == SequencePlan.Members || step.Members.Count(IsServer) > 1);
+
+    private static bool IsServer(int member) => member < RecordedProgram.Servers;
 
     // A member that leaves is not listed as failed by those that hear of it.
     private bool IsHidden(PlayedFault fault, OutageBar bar, IReadOnlyList<OutageBar> bars)

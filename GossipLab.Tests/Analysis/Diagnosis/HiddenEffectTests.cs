@@ -32,6 +32,22 @@ public sealed class HiddenEffectTests
         Of("consul-client-is-rejected-beside-other-faults").Interruptions,
         one => one.IsOngoing && one.Text.StartsWith("Requests of c1 to s1 and s2 failed"));
 
+    [Fact]
+    public void A_block_of_Raft_that_is_over_does_not_explain_later_requests() => Assert.Contains(
+        Of("consul-client-is-rejected-after-a-block-of-raft").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("Requests of c2 to s2 and s3 failed"));
+
+    [Theory]
+    [InlineData("consul-is-divided-into-three-zones")]
+    [InlineData("consul-servers-cut-from-each-other")]
+    public void Servers_that_all_run_and_elect_no_leader_come_first_in_the_answer(string recording) =>
+        Assert.StartsWith("The servers elect no leader: writes fail.", Of(recording).State!.Headline);
+
+    [Fact]
+    public void Servers_that_most_members_miss_can_still_have_the_quorum() => Assert.EndsWith(
+        "But s3 was the leader as of its last line at 01:57:58, so its side had the quorum.",
+        Of("consul-clients-are-cut-off-from-two-servers").State!.Headline);
+
     [Theory]
     [InlineData("consul-leader-is-killed-after-a-removal")]
     [InlineData("consul-removed-server-returns-without-a-leader")]

@@ -147,4 +147,9 @@ public sealed class MisreadSignTests
     [Fact]
     public void A_member_that_has_met_nobody_since_its_last_start_rules_out_health() => Assert.Contains(
         "no known line shows that n5 saw another member", Of("consul-filtered-client-restarts-behind-a-cut").Summary);
+
+    [Fact]
+    public void A_fault_is_not_over_because_the_log_of_its_failed_member_ends() => Assert.Equal(
+        IncidentStatus.Unknown, Assert.Single(Of("consul-tails-of-a-client-that-ends-while-it-cannot-send").Causes,
+            cause => cause.Kind == FaultKind.SendRefused).Period.Status);
 }

@@ -18,6 +18,20 @@ public sealed class OutageBarTests
         ["n1", "n2", "n3", "n4", "n5", "n6"], NamesWith(Of("consul-is-divided-into-halves"), OutageBarKind.CutOff));
 
     [Fact]
+    public void A_larger_side_without_the_servers_is_cut_off_too() => Assert.Equal(
+        ["c1", "c2", "c3", "s1", "s3"],
+        NamesWith(Of("consul-clients-are-cut-off-from-two-servers"), OutageBarKind.CutOff));
+
+    [Fact]
+    public void Three_zones_that_lose_each_other_are_one_partition_and_no_failures()
+    {
+        var diagnosis = Of("consul-is-divided-into-three-zones");
+
+        Assert.Equal("The network was divided into 3 sides: c1 and s1; c2 and s2; c3 and s3.", diagnosis.Summary);
+        Assert.Empty(NamesWith(diagnosis, OutageBarKind.Failed));
+    }
+
+    [Fact]
     public void A_member_of_the_larger_side_is_drawn_as_failed_only_while_its_own_side_lists_it_so()
     {
         var diagnosis = Of(CutAndFreeze);
