@@ -247,6 +247,7 @@ public sealed record ClusterDiagnosis
     [
         .. search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state))
             .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one, state))),
+        .. OwnSideFailures.Find(facts, causes),
         .. JoinDelays.FindIncidents(facts, causes),
         .. UnreachedVoters.FindOthers(facts, causes),
         .. FailedRequests.Find(facts, causes).Select(one => one.ToIncident(facts)),

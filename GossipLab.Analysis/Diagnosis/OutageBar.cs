@@ -52,7 +52,7 @@ public sealed record OutageBar(
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
             bars.Add(bar);
-            if (cause is not null && HasFailedOnItsSide(outage, cause) && !IsOfMinority(outage, outages))
+            if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {
                 int[] own = [.. witnesses.Except(cause.Members)];
                 bars.Add(bar with { Kind = OutageBarKind.Failed, To = outage.OwnSideReturn ?? to, Witnesses = own });
@@ -61,11 +61,6 @@ public sealed record OutageBar(
 
         return bars;
     }
-
-    // A member that fails seconds after a cut has one outage for both. Suspicions come from the accusers' own probes.
-    private static bool HasFailedOnItsSide(LogOutage outage, LikelyCause cause) =>
-        cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) && !outage.First.IsSecondPool
-        && outage.Accusers.Except(cause.Members).Any() && outage.Listers.Except(cause.Members).Any();
 
     private static OutageBarKind KindOf(LogOutage outage, LikelyCause? cause, ILookup<int, LogOutage> outages)
     {

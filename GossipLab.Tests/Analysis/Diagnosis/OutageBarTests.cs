@@ -43,6 +43,15 @@ public sealed class OutageBarTests
     }
 
     [Fact]
+    public void That_bar_has_an_incident_of_its_own()
+    {
+        var incident = Assert.Single(Of(CutAndFreeze).Others);
+
+        Assert.StartsWith("During the partition, n1 was also listed as failed on its own side.", incident.Title);
+        Assert.Equal(IncidentStatus.Over, incident.Period.Status);
+    }
+
+    [Fact]
     public void The_bars_of_the_larger_side_last_as_long_as_the_partition()
     {
         var diagnosis = Of(CutAndFreeze);
