@@ -162,7 +162,11 @@ internal static class AbsenceSentences
             return absent.Since.Write(facts.Log.Times);
         }
 
-        return $"{absent.Since.Write(facts.Log.Times)}; missed already at {facts.TimeOf(missed)}, and not back since";
+        var earlier = DividedViews.LastingOf(facts, absent.Member).Where(outage => outage.From <= missed);
+        var byWhom = DividedViews.ByWhom(facts, [.. earlier]);
+        var since = absent.Since.Write(facts.Log.Times);
+        return byWhom.Length > 0 ? $"{since}; missed since {facts.TimeOf(missed)}{byWhom}"
+            : $"{since}; missed already at {facts.TimeOf(missed)}, and not back since";
     }
 
     // A node that comes back elsewhere has a new address, but its old id is then missed within a timeout.

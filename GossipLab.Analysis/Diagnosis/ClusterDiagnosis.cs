@@ -133,7 +133,8 @@ public sealed record ClusterDiagnosis
             Summary = summary,
             Notes =
             [
-                .. DataLosses.Describe(facts), .. open, .. rest, .. search.Notes(causes), .. DiagnosisNotes.Of(log),
+                .. facts.DataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest, .. search.Notes(causes),
+                .. DiagnosisNotes.Of(log),
                 .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
                 .. OwnLines.DescribeAbortedShutdowns(facts),
                 .. LastLines.FindNotes(facts, causes, state.Absent),
@@ -305,6 +306,11 @@ public sealed record ClusterDiagnosis
         if (LostQuorum.Find(facts, causes, state) is { } quorum)
         {
             return amended.With(quorum);
+        }
+
+        if (facts.DataWarnings.Count > 0)
+        {
+            return amended.WithHeadline("Data may have been lost.");
         }
 
         return RaftServers.DescribeMissedLeader(facts, state) is { } leader ? amended.WithHeadline(leader) : amended;

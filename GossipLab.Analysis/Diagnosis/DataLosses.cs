@@ -11,25 +11,29 @@ internal static class DataLosses
         ? [] : facts.Authors.Select(member => FindCopies(facts, member).FirstOf(load => HasReason(facts, load)))
             .OfType<LogEvent>();
 
-    /// <summary>Returns the warning about lost data; empty if no node has lost any.</summary>
-    public static IEnumerable<string> Describe(LogFacts facts)
+    /// <summary>Returns the warnings about lost data; empty if no lines suggest a loss.</summary>
+    public static List<string> Describe(LogFacts facts)
     {
+        var warnings = new List<string>();
         var loads = Find(facts).ToList();
         if (loads.Count > 0)
         {
-            yield return $"Data is lost, unless the shard was empty before: {ListWithTimes(facts, loads)} dropped all "
+            warnings.Add($"Data is lost, unless the shard was empty before: {ListWithTimes(facts, loads)} dropped all "
                 + "keys and copied a primary that had none, so the primary has lost them too."
-                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
+                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.");
         }
 
-        var restarted = facts.Authors.Except(loads.Select(load => load.Author))
-            .SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1));
-        foreach (var same in restarted.GroupBy(turn => turn.Kind))
-        {
-            yield return DescribeAfterRestarts(facts, [.. same]);
-        }
+        var turns = facts.Authors.Except(loads.Select(load => load.Author))
+            .SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1)).ToList();
+        warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
+        warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
+        return warnings;
+    }
 
-        var unsure = facts.Authors.Except(loads.Select(load => load.Author))
+    /// <summary>Returns a note on empty copies that can be harmless; empty if there are none.</summary>
+    public static IEnumerable<string> DescribeUnsure(LogFacts facts)
+    {
+        var unsure = facts.Authors.Except(Find(facts).Select(load => load.Author))
             .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyAtStart(facts, member))
             .OfType<LogEvent>().ToList();
         if (unsure.Count > 0)
@@ -40,6 +44,10 @@ internal static class DataLosses
                 + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
         }
     }
+
+    /// <summary>Returns the authors of some lines with their times, as a list in a sentence.</summary>
+    public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
+        LogFacts.List(lines.ConvertAll(line => $"{facts.NameOf(line.Author)} at {facts.TimeOf(line.At)}"));
 
     // A replica that restarts has only what it had saved, until it has copied a primary that ran on.
     private static IEnumerable<LogEvent> FindAfterRestarts(LogFacts facts, int member)
@@ -84,9 +92,6 @@ internal static class DataLosses
             : $"Data is lost, unless the shard was empty before: {who} copied a primary that had no keys, "
                 + "after both had restarted. Check DBSIZE, and keep backups from being overwritten.";
     }
-
-    private static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
-        LogFacts.List(lines.ConvertAll(line => $"{facts.NameOf(line.Author)} at {facts.TimeOf(line.At)}"));
 
     private static bool IsChangeOfData(LogEvent found) =>
         found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized;

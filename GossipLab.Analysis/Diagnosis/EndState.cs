@@ -349,6 +349,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var leaves = !facts.HasLeft(member) ? [] : facts.About(member).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined) || found.IsSecondPool)
             .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
+        leaves.RemoveAll(leave => leave.IsSecondPool && facts.About(member, leave.At, facts.End)
+            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: true } && found.Author != member));
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
         {
             [] => Absence.GoneFromSecondPool,

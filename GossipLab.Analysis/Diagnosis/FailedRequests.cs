@@ -108,7 +108,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return new FailedRequests(attempts, from);
     }
 
-    private static bool IsDuring(LogEvent attempt, LikelyCause block) => block.Members.Any(attempt.Concerns)
+    // A port that drops connections refuses none.
+    private static bool IsDuring(LogEvent attempt, LikelyCause block) =>
+        attempt.Kind == LogEventKind.RequestTimeout && block.Members.Any(attempt.Concerns)
         && attempt.At >= block.From - Margin && attempt.At <= block.To + Margin;
 
     private static bool IsExplained(LogFacts facts, LogEvent attempt) => GossipTrouble.IsBetween(facts, attempt, Margin)

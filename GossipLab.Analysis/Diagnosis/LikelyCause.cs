@@ -151,8 +151,8 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>Whether lines state the cause, so that it does not rest on the figures.</summary>
     internal bool IsStated { get; init; }
 
-    /// <summary>Whether it is a partition whose other side is not larger, or lacks most of the servers.</summary>
-    internal bool AreBothSidesCutOff { get; init; }
+    /// <summary>For a partition: which side has most servers, or else most members.</summary>
+    internal PartitionSide Majority { get; init; }
 
     /// <summary>Whether a replay would show another fault: its partition has two sides, and cuts both ways.</summary>
     internal bool HasNoReplay { get; init; }
@@ -162,6 +162,19 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
 
     /// <summary>The outages that it explains.</summary>
     internal IReadOnlyList<LogOutage> Outages { get; init; } = [];
+}
+
+/// <summary>A side of a partition.</summary>
+internal enum PartitionSide
+{
+    /// <summary>The members that the cause does not name.</summary>
+    Other,
+
+    /// <summary>The members of the cause.</summary>
+    Named,
+
+    /// <summary>Neither side has a majority.</summary>
+    Neither,
 }
 
 /// <summary>What the logs tell about an incident at their end.</summary>

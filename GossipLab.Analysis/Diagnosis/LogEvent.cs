@@ -284,6 +284,9 @@ public enum LogEventKind
     /// <summary>The author has loaded a snapshot with keys, from its disk or from its primary.</summary>
     LoadedKeys,
 
+    /// <summary>The author has loaded its append-only file, which has nearly all writes up to its end.</summary>
+    AppendFileLoaded,
+
     /// <summary>The author gives up while it starts, because it cannot load its snapshot.</summary>
     SnapshotUnreadable,
 

@@ -85,6 +85,9 @@ internal sealed class LogFacts
     /// <summary>For each time in which all members were down, the first start of each after it.</summary>
     public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];
 
+    /// <summary>The warnings about lost data.</summary>
+    public List<string> DataWarnings => field ??= DataLosses.Describe(this);
+
     /// <summary>The members that the lines show as servers of Raft.</summary>
     public List<int> Servers => field ??= RaftServers.Find(this);
 

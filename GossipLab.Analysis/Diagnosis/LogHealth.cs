@@ -201,6 +201,11 @@ internal static class LogHealth
             return $"{DescribeQuiet(facts)}, but a node has replaced its data by an empty copy.";
         }
 
+        if (facts.DataWarnings.Count > 0)
+        {
+            return $"{DescribeQuiet(facts)}, but a node may have lost data.";
+        }
+
         if (UnreachedVoters.FindOthers(facts, []).Any())
         {
             return "The gossip shows no fault, but a peer of Raft is not reached.";

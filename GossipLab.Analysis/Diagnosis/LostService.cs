@@ -6,24 +6,37 @@ internal static class LostService
     private const int MaxListed = 3;
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
-    /// <summary>Withdraws the all-clear for shutdowns if the logs end without a leader or a server.</summary>
+    /// <summary>Withdraws the all-clear for shutdowns of servers that last, or after which service is lost.</summary>
     public static List<LikelyCause> Amend(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        if (!facts.Log.Program.ReportsProbes || !causes.Exists(cause => cause.Kind == FaultKind.Shutdown)
-            || InterruptionSearch.FindReported(facts, state).All(one => one.Until is not null))
+        if (!facts.Log.Program.ReportsProbes || !causes.Exists(cause => cause.Kind == FaultKind.Shutdown))
         {
             return causes;
         }
 
-        const string Advice = "Even if you planned the shutdown, members found no leader or no server, and no known "
-            + "line ends that. Check that a majority of the servers runs: writes need it.";
-        return causes.ConvertAll(cause => cause.Kind == FaultKind.Shutdown ? cause with { Advice = Advice } : cause);
+        var isLost = InterruptionSearch.FindReported(facts, state).Any(one => one.Until is null);
+        return causes.ConvertAll(cause => cause with { Advice = AdviceOn(facts, cause, isLost) });
     }
 
     /// <summary>Returns sentences for the primaries that are down, with neither a failover nor a refusal.</summary>
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
         .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
         .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
+
+    private static string AdviceOn(LogFacts facts, LikelyCause cause, bool isLost)
+    {
+        var hasServer = cause.Members.Any(facts.Servers.Contains);
+        return cause switch
+        {
+            { Kind: not FaultKind.Shutdown } => cause.Advice,
+            _ when isLost && (hasServer || !facts.AreAllServersKnown) => "Even if you planned the shutdown, members "
+                + "found no leader or no server, and no known line ends that. Check that a majority of the servers "
+                + "runs: writes need it.",
+            { Period.Until: null } when hasServer => "Even if you planned the shutdown, a server is missing. Start it "
+                + "again and see it join before you stop another: writes need a majority of the servers.",
+            _ => cause.Advice,
+        };
+    }
 
     // A vote for a replica mentions it.
     private static bool HasNoSequel(LogFacts facts, AbsentMember primary) =>

@@ -3,8 +3,6 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what logs show if they do not tell the cause, and what would help to find it.</summary>
 internal static class OpenQuestions
 {
-    // Consul tries to join every 30 s.
-
     public const string LongerLogs = "A longer part of the logs, from before the first problem on, may tell it.";
 
     private const int MinRepeats = 2;
@@ -36,6 +34,12 @@ internal static class OpenQuestions
         if (log is { Configuration: not null, KnownLines: 0, Messages.Count: 0 })
         {
             return (DiagnosisVerdict.NoLog, "This is a configuration. Add the logs of the members to find a cause.");
+        }
+
+        if (DescribeMissingLeader(log) is { } missing)
+        {
+            return (DiagnosisVerdict.Unclear, $"{missing} These lines do not tell why. Use longer parts of the logs, "
+                + "and add those of all servers.");
         }
 
         if (log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0
@@ -93,6 +97,22 @@ internal static class OpenQuestions
     public static string Unencrypted(LogFacts facts, int[] senders) =>
         $"{facts.NamesOf(senders)} is no known member and sends unencrypted data. If it should be a member, give it "
         + "the encryption key. If it is a health check or a scanner, this is harmless.";
+
+    private static string? DescribeMissingLeader(ClusterLog log)
+    {
+        var misses = log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
+            .Where(found => found.Kind == LogEventKind.LeaderMissing).ToList();
+        if (misses.Count < MinRepeats)
+        {
+            return null;
+        }
+
+        string[] names = [.. misses.Select(found => found.Author).Distinct().Order().Select(NameOf)];
+        return $"{LogFacts.List(names)} found no leader {log.Times.Between(misses[^1].At, misses[0].At)}, and no "
+            + "election follows. Writes fail there while that lasts.";
+
+        string NameOf(int member) => log.Members[member].Name;
+    }
 
     private static bool HasRecovered(LogFacts facts, int member) =>
         facts.OutagesOf(member).LastOrDefault() is { IsFailed: true, IsOpen: false };

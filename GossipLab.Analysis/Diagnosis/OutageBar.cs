@@ -9,7 +9,7 @@ public enum OutageBarKind
     /// <summary>It was listed as failed.</summary>
     Failed,
 
-    /// <summary>It was missed across a partition, on a side without most members or without most servers.</summary>
+    /// <summary>It was missed across a partition, and its side lacks the majority.</summary>
     CutOff,
 
     /// <summary>Only members that were cut off or had another fault missed it. That tells nothing about it.</summary>
@@ -17,18 +17,21 @@ public enum OutageBarKind
 
     /// <summary>It was suspected or listed as failed only in the pool between data centers.</summary>
     SecondPool,
+
+    /// <summary>It was down, had left, or had not joined since its start. Nobody need have missed it.</summary>
+    Away,
 }
 
-/// <summary>An outage as a timeline shows it.</summary>
+/// <summary>A time in which a member was missed or away, as a timeline shows it.</summary>
 /// <param name="Member">Index of the member.</param>
 /// <param name="Kind">What it tells about the member.</param>
-/// <param name="From">Time of the first accusation, since the start of year 1.</param>
+/// <param name="From">Time of its first sign, since the start of year 1.</param>
 /// <param name="To">The time until which the logs show it. One that lasts does so until their end.</param>
 /// <param name="Witnesses">Those that suspected it or listed it as failed, by index; of very many, only some.</param>
 public sealed record OutageBar(
     int Member, OutageBarKind Kind, TimeSpan From, TimeSpan To, IReadOnlyList<int> Witnesses)
 {
-    /// <summary>Returns the bars for the outages of a diagnosis, in the order of their start.</summary>
+    /// <summary>Returns the bars of a diagnosis, in the order of their start. They can overlap.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
     public static IReadOnlyList<OutageBar> Of(ClusterDiagnosis diagnosis)
     {
@@ -59,16 +62,53 @@ public sealed record OutageBar(
             }
         }
 
-        return bars;
+        bars.AddRange(FindShutdowns(diagnosis));
+        var failed = bars.Where(bar => bar.Kind == OutageBarKind.Failed).ToLookup(bar => bar.Member);
+        bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
+            .Where(bar => !failed[bar.Member].Any(other => other.From <= bar.From && other.To >= bar.To)));
+        return [.. bars.OrderBy(bar => bar.From)];
+    }
+
+    // From a shutdown to the next start.
+    private static IEnumerable<OutageBar> FindShutdowns(ClusterDiagnosis diagnosis)
+    {
+        var stops = new TimeSpan?[diagnosis.Log.Members.Count];
+        foreach (var found in diagnosis.Log.Events.Where(OwnLines.IsStartOrStop))
+        {
+            if (found.Kind != LogEventKind.Started)
+            {
+                stops[found.Author] ??= found.At;
+            }
+            else if (stops[found.Author] is { } stop)
+            {
+                stops[found.Author] = null;
+                yield return new OutageBar(found.Author, OutageBarKind.Away, stop, found.At, []);
+            }
+        }
+    }
+
+    // The state at the end also names members that nobody accuses.
+    private static OutageBar? FindLasting(AbsentMember absent, EndState state)
+    {
+        OutageBarKind? kind = absent.Kind switch
+        {
+            Absence.Down or Absence.Left or Absence.LeftOrRemoved or Absence.NotRejoined => OutageBarKind.Away,
+            Absence.FailedEarlier or Absence.Removed => OutageBarKind.Failed,
+            _ => null,
+        };
+        return kind is { } known
+            ? new OutageBar(absent.Member, known, absent.Since.At, absent.AsOf ?? state.At, []) : null;
     }
 
     private static OutageBarKind KindOf(LogOutage outage, LikelyCause? cause, ILookup<int, LogOutage> outages)
     {
         var isOfOthers = cause is { Members.Count: > 0 } && !cause.Members.Contains(outage.Member);
+        var side = isOfOthers ? PartitionSide.Other : PartitionSide.Named;
         return cause switch
         {
             _ when outage.First.IsSecondPool => OutageBarKind.SecondPool,
-            { Kind: FaultKind.Partition } when !isOfOthers || cause.AreBothSidesCutOff => OutageBarKind.CutOff,
+            { Kind: FaultKind.Partition } when cause.Majority != side => OutageBarKind.CutOff,
+            { Kind: FaultKind.Partition } => OutageBarKind.MissedByImpaired,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,
             null when IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
             _ => outage.IsFailed ? OutageBarKind.Failed : OutageBarKind.Suspected,

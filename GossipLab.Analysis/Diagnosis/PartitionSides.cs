@@ -7,6 +7,18 @@ internal static class PartitionSides
     private const int SuspicionWeight = 1_000;
     private const int Rounds = 5;
 
+    /// <summary>Returns the side that can go on: that with most servers, or else that with more members.</summary>
+    public static PartitionSide FindMajority(LogFacts facts, int[] smaller, int[] larger)
+    {
+        if (RaftServers.HaveMajority(facts, smaller))
+        {
+            return PartitionSide.Named;
+        }
+
+        return larger.Length > smaller.Length || RaftServers.HaveMajority(facts, larger)
+            ? PartitionSide.Other : PartitionSide.Neither;
+    }
+
     /// <summary>Returns the smaller side. Members that no accusation concerns belong to the other.</summary>
     public static HashSet<int> Find(int memberCount, List<LogEvent> suspicions, List<LogEvent> failures)
     {

@@ -420,7 +420,7 @@ internal static class Partitions
         {
             Title = NameSides(facts, smaller, larger, problems, doubted),
             Advice = Advice,
-            AreBothSidesCutOff = smaller.Length == larger.Length || RaftServers.HaveMajority(facts, smaller),
+            Majority = PartitionSides.FindMajority(facts, smaller, larger),
 
             // TCP connections show whether a machine can be reached. Without them, only the figures can.
             Rivals = facts.Log.Program.Options.UseStreamPing || facts.Log.Program.SendsOverTcp

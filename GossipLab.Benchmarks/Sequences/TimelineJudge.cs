@@ -30,7 +30,8 @@ internal sealed class TimelineJudge(
         }
     }
 
-    private static bool IsBlame(OutageBar bar) => bar.Kind is OutageBarKind.Failed or OutageBarKind.CutOff;
+    private static bool IsBlame(OutageBar bar) =>
+        bar.Kind is OutageBarKind.Failed or OutageBarKind.CutOff or OutageBarKind.Away;
 
     private bool HasFault(OutageBar bar) => faults.Exists(fault => fault.Overlaps(bar.From - notice, bar.To)
         && (fault.Step.Members.Contains(memberOf(bar.Member)) || CanCutOffOthers(fault.Step)));
@@ -41,13 +42,11 @@ internal sealed class TimelineJudge(
 
     private static bool IsServer(int member) => member < RecordedProgram.Servers;
 
-    // A member that leaves is not listed as failed by those that hear of it.
     private bool IsHidden(PlayedFault fault, OutageBar bar, IReadOnlyList<OutageBar> bars)
     {
         var from = fault.Step.At > bar.From ? fault.Step.At : bar.From;
         var to = fault.Until < bar.To ? fault.Until.Value : bar.To;
-        return fault.Stops(memberOf(bar.Member)) && fault.Step.Kind is FaultAction.Kill or FaultAction.Freeze
-            && to - from > notice
+        return fault.Stops(memberOf(bar.Member)) && to - from > notice
             && !bars.Any(other => other.Member == bar.Member && IsBlame(other) && other.From < to && other.To > from);
     }
 }

@@ -79,6 +79,7 @@ public enum MemberMarkKind
     Suspected,
     Failed,
     CutOff,
+    Away,
     MissedByImpaired,
     SecondPool,
     Restart,

@@ -74,4 +74,21 @@ public sealed class HiddenEffectTests
     [InlineData("redis-forced-failover", "Data may be lost: redis-5 at 22:33:57 took over after a restart")]
     public void A_replica_that_has_restarted_no_longer_protects_the_data_of_its_shard(string recording, string text) =>
         Assert.Contains(Of(recording).Notes, note => note.StartsWith(text));
+
+    [Fact]
+    public void A_port_that_drops_connections_between_servers_does_not_explain_refused_clients() => Assert.Contains(
+        Of("consul-clients-are-rejected-beside-a-block-of-raft").Others,
+        incident => incident.Title.StartsWith("Requests of c1, c2 and c3 failed"));
+
+    [Fact]
+    public void Tails_without_a_line_of_the_gossip_still_show_that_there_is_no_leader() => Assert.StartsWith(
+        "s2 and s3 found no leader between 02:15:12 and 02:15:46",
+        Of("consul-tails-with-only-failed-elections").Summary);
+
+    [Theory]
+    [InlineData("s2 was shut down", "Even if you planned the shutdown")]
+    [InlineData("c1 was shut down", "If you planned it, nothing is wrong.")]
+    public void Only_the_shutdown_of_a_server_endangers_the_quorum(string title, string advice) => Assert.StartsWith(
+        advice, Of("consul-leave-wrong-key-and-wrong-configuration").Causes
+            .Single(cause => cause.Title.StartsWith(title)).Advice);
 }

@@ -16,7 +16,7 @@ internal static class LogSamples
     /// <summary>Returns the lines of a recording with the members that wrote them.</summary>
     public static (string Author, string Text)[] LinesOf(string log) =>
     [
-        .. from part in Read(log).Split("==> ", StringSplitOptions.RemoveEmptyEntries)
+        .. from part in Regex.Split(Read(log), @"(?m)^==> (?=\S+ <==$)").Where(part => part.Length > 0)
            let lines = part.Split('\n', StringSplitOptions.RemoveEmptyEntries)
            from line in lines.Skip(1)
            select (lines[0].Split(' ')[0], line),
@@ -24,6 +24,11 @@ internal static class LogSamples
 
     /// <summary>Returns the diagnosis of a recording in the folder "sequences".</summary>
     public static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
+
+    /// <summary>Returns lines as the logs of their authors.</summary>
+    public static string TextOf(IEnumerable<(string Author, string Text)> lines) => string.Concat(lines
+        .GroupBy(line => line.Author, line => line.Text)
+        .Select(own => $"==> {own.Key} <==\n{string.Join('\n', own)}\n"));
 
     public static ClusterDiagnosis Diagnose(params IEnumerable<string> texts) => ClusterDiagnosis.Of(Parse(texts));
 

@@ -152,4 +152,13 @@ public sealed class MisreadSignTests
     public void A_fault_is_not_over_because_the_log_of_its_failed_member_ends() => Assert.Equal(
         IncidentStatus.Unknown, Assert.Single(Of("consul-tails-of-a-client-that-ends-while-it-cannot-send").Causes,
             cause => cause.Kind == FaultKind.SendRefused).Period.Status);
+
+    [Fact]
+    public void A_server_that_has_joined_the_WAN_pool_again_is_in_it() => Assert.DoesNotContain(
+        Of("consul-tails-with-a-return-to-the-wan-pool").State!.Absent, one => one.Kind == Absence.GoneFromSecondPool);
+
+    [Fact]
+    public void An_earlier_miss_by_one_side_is_told_with_its_names() => Assert.Contains(
+        "s3 is down (noticed at 02:17:59; missed since 02:17:13 by c1, c2 and c3)",
+        Of("consul-leader-is-killed-while-the-clients-are-cut-off").State!.Headline);
 }

@@ -14,13 +14,29 @@ public sealed class OutageBarTests
         Assert.Equal(["n2", "n5"], NamesWith(Of(CutAndFreeze), OutageBarKind.CutOff));
 
     [Fact]
-    public void Both_halves_of_a_partition_are_cut_off() => Assert.Equal(
-        ["n1", "n2", "n3", "n4", "n5", "n6"], NamesWith(Of("consul-is-divided-into-halves"), OutageBarKind.CutOff));
+    public void Both_halves_of_a_partition_are_cut_off_if_no_line_shows_the_servers()
+    {
+        var lines = LinesOf("sequences/consul-is-divided-into-halves").Where(line => line.Text.Contains(".lan: "));
+
+        Assert.Equal(["n1", "n2", "n3", "n4", "n5", "n6"], NamesWith(Diagnose(TextOf(lines)), OutageBarKind.CutOff));
+    }
 
     [Fact]
-    public void A_larger_side_without_the_servers_is_cut_off_too() => Assert.Equal(
-        ["c1", "c2", "c3", "s1", "s3"],
-        NamesWith(Of("consul-clients-are-cut-off-from-two-servers"), OutageBarKind.CutOff));
+    public void Members_that_left_or_have_not_rejoined_have_a_bar_although_nobody_accuses_them()
+    {
+        var diagnosis = Of("consul-leave-wrong-key-and-wrong-configuration");
+
+        var lasting = OutageBar.Of(diagnosis)
+            .Where(bar => bar.Kind == OutageBarKind.Away && bar.To == diagnosis.State!.At);
+
+        Assert.Equal(["c1", "c2", "s2"], lasting.Select(bar => diagnosis.Log.Members[bar.Member].Name).Order());
+    }
+
+    [Theory]
+    [InlineData("consul-clients-are-cut-off-from-two-servers")]
+    [InlineData("consul-leader-is-killed-while-the-clients-are-cut-off")]
+    public void The_side_without_most_servers_is_cut_off_however_large_it_is(string recording) =>
+        Assert.Equal(["c1", "c2", "c3"], NamesWith(Of(recording), OutageBarKind.CutOff));
 
     [Fact]
     public void Three_zones_that_lose_each_other_are_one_partition_and_no_failures()

@@ -41,7 +41,8 @@ public sealed class RecoveryTests
 
     [Fact]
     public void A_primary_that_restarts_keeps_its_flag() => Assert.Contains(
-        "n1 runs, but is still flagged as failed (noticed at 18:35:06). n2, n3, n4 and n6 refuse commands. The flag",
+        "n1 runs, but is still flagged as failed (noticed at 18:35:06). Data may have been lost. n2, n3, n4 and n6 "
+            + "refuse commands. The flag",
         Between("redis-flag-outlasts-restart").State?.Text);
 
     [Fact]
@@ -55,8 +56,8 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public void The_restart_of_two_primaries_explains_the_lost_majority() =>
-        Assert.Empty(Between("redis-two-primaries-restart").Notes);
+    public void The_restart_of_two_primaries_explains_the_lost_majority_and_leaves_only_a_note_on_their_data() =>
+        Assert.StartsWith("Data is lost", Assert.Single(Between("redis-two-primaries-restart").Notes));
 
     [Fact]
     public void A_majority_that_is_back_shows_that_a_silent_primary_runs()

@@ -143,8 +143,4 @@ public sealed class ServiceStateTests
 
     private static string LogsOf(string log, Func<string, bool> isKept) =>
         TextOf(LinesOf(log).Where(line => isKept(line.Author)));
-
-    private static string TextOf(IEnumerable<(string Author, string Text)> lines) => string.Concat(lines
-        .GroupBy(line => line.Author, line => line.Text)
-        .Select(own => $"==> {own.Key} <==\n{string.Join('\n', own)}\n"));
 }

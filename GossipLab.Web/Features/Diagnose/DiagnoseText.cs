@@ -57,6 +57,7 @@ internal static class DiagnoseText
     public const string Missing = "missing";
     public const string Suspected = "suspected";
     public const string Failed = "listed as failed";
+    public const string Away = "down, left or not rejoined";
     public const string CutOff = "cut off";
     public const string MissedByImpaired = "missed only by cut-off or faulty members";
     public const string SecondPool = "missed in the WAN pool";
@@ -130,13 +131,10 @@ internal static class DiagnoseText
         _ => "This is not a log that GossipLab reads",
     };
 
-    public static string Outages(int outages, int byImpaired, int restarts)
-    {
-        var text = string.Create(CultureInfo.InvariantCulture,
-            $"suspected, failed or cut off {outages:N0} times, restarted {restarts:N0} times");
-        return byImpaired == 0
-            ? text : string.Create(CultureInfo.InvariantCulture, $"{text}, {MissedByImpaired} {byImpaired:N0} times");
-    }
+    public static string Marks(IEnumerable<(string Meaning, int Count)> marks) => string.Join(", ", marks
+        .Where(one => one.Count > 0)
+        .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Meaning}: {one.Count:N0}"))
+        .DefaultIfEmpty("no marks"));
 
     public static string MissedBy(IReadOnlyList<string> witnesses) =>
         $"missed by {string.Join(", ", witnesses.Take(MaxWitnesses))}"

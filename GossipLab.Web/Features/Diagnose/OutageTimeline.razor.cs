@@ -14,9 +14,16 @@ public sealed partial class OutageTimeline
     [
         (MemberMarkKind.Failed, DiagnoseText.Failed), (MemberMarkKind.CutOff, DiagnoseText.CutOff),
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
-        (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
+        (MemberMarkKind.Away, DiagnoseText.Away), (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
         (MemberMarkKind.Restart, DiagnoseText.Restarted), (MemberMarkKind.Refutation, DiagnoseText.Refuted),
         (MemberMarkKind.Gap, DiagnoseText.Gap),
+    ];
+
+    // A later bar covers an earlier one, so those that tell least come first.
+    private static readonly OutageBarKind[] Layers =
+    [
+        OutageBarKind.MissedByImpaired, OutageBarKind.CutOff, OutageBarKind.Away, OutageBarKind.SecondPool,
+        OutageBarKind.Suspected, OutageBarKind.Failed,
     ];
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
@@ -50,25 +57,26 @@ public sealed partial class OutageTimeline
         OutageBarKind.CutOff => MemberMarkKind.CutOff,
         OutageBarKind.MissedByImpaired => MemberMarkKind.MissedByImpaired,
         OutageBarKind.SecondPool => MemberMarkKind.SecondPool,
+        OutageBarKind.Away => MemberMarkKind.Away,
         _ => MemberMarkKind.Failed,
     };
 
-    // A later mark covers an earlier one, so the bars that tell least come first.
     private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
     {
-        var own = bars.Count(IsOwn);
-        return new(Diagnosis.Log.Members[member].Name, DiagnoseText.Outages(own, bars.Length - own, restarts.Length),
+        MemberMark[] marks =
         [
-            .. bars.Take(MaxBars).OrderBy(IsOwn).ThenBy(bar => bar.Kind == OutageBarKind.Failed)
+            .. bars.Take(MaxBars).OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
                 .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
             .. restarts.Take(MaxBars).Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
             .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)),
             .. Diagnosis.Activities[member].Refutations.Take(MaxBars)
                 .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)),
-        ]);
+        ];
+        var counts = Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind)));
+        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), marks);
     }
 
-    private string WitnessesOf(OutageBar bar) =>
-        DiagnoseText.MissedBy([.. bar.Witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
+    private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""
+        : DiagnoseText.MissedBy([.. bar.Witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
 }

@@ -1,0 +1,120 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds primaries that restart too quickly to be replaced. They have only what they had saved, and their replicas copy
+/// that. Clients write new keys at once, so the copy is seldom empty.
+/// </summary>
+internal static class RestartedPrimaries
+{
+    // A primary that was replaced learns of that at once, and a failover under way ends before the copy begins.
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxCopy = TimeSpan.FromSeconds(20);
+
+    /// <summary>Returns the warnings about such restarts.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="told">The copies and takeovers of which another warning tells.</param>
+    public static IEnumerable<string> Describe(LogFacts facts, List<LogEvent> told)
+    {
+        if (facts.Log.Program.ReportsProbes || facts.Log.IsFiltered)
+        {
+            yield break;
+        }
+
+        var runs = facts.Restarts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
+        var untold = runs.Where(run => !told.Exists(line => IsCopiedAt(run, line.At)) && !MayHaveSavedAll(facts, run))
+            .ToLookup(run => LoadOf(run)?.Kind == LogEventKind.LoadedKeys);
+        if (LastOfEach(untold[false]) is [_, ..] empty)
+        {
+            yield return $"Data is lost, unless the shard was empty before: {DataLosses.ListWithTimes(facts, empty)} "
+                + "restarted as a primary without saved keys, and no replica took over. A replica drops its own keys "
+                + "when it connects. Check DBSIZE, and keep backups from being overwritten.";
+        }
+
+        if (LastOfEach(untold[true]) is [_, ..] outdated)
+        {
+            yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, outdated)} restarted as a primary from "
+                + "a snapshot, and no replica took over. The writes since that snapshot are gone, also on replicas.";
+        }
+
+        var copies = facts.Authors.SelectMany(member => FindCopiesAfterRefusals(facts, member).TakeLast(1))
+            .Where(copy => !facts.Restarts.Any(start => start.At <= copy.At && copy.At - start.At <= MaxCopy)).ToList();
+        if (copies.Count > 0)
+        {
+            yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, copies)} had to copy all data from a "
+                + "primary that had just refused connections. If that one restarted, the shard has only what it had "
+                + "saved. Look at its log.";
+        }
+    }
+
+    private static List<LogEvent> RunOf(LogFacts facts, LogEvent start) =>
+    [
+        .. facts.By(start.Author, start.At, facts.End).SkipWhile(found => found != start)
+            .TakeWhile(found => found == start || found.Kind != LogEventKind.Started),
+    ];
+
+    private static List<LogEvent> LastOfEach(IEnumerable<List<LogEvent>> runs) =>
+        [.. runs.GroupBy(run => run[0].Author).Select(own => own.Last()[0])];
+
+    private static bool IsServing(LogEvent found) =>
+        found.Kind is LogEventKind.Available or LogEventKind.ReplicaConnected;
+
+    // Without a replica that has connected, a later failover can still save the data.
+    private static bool StaysPrimary(LogFacts facts, List<LogEvent> run)
+    {
+        if (!run.Exists(found => found.Kind == LogEventKind.Resumed) || run.FirstOf(IsServing) is not { } serving)
+        {
+            return false;
+        }
+
+        var turn = run.FirstOf(found => found.Kind == LogEventKind.Following)?.At;
+        return run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } copy
+            ? !(turn <= copy.At + Settling)
+            : turn is null && !facts.Within(serving.At - MaxCopy, facts.End).Any(IsPromotion);
+
+        static bool IsPromotion(LogEvent found) => found.Kind == LogEventKind.Promoted;
+    }
+
+    private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
+        run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && (found.At - at).Duration() <= MaxCopy);
+
+    private static LogEvent? LoadOf(List<LogEvent> run) => run.TakeWhile(found => !IsServing(found))
+        .FirstOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing);
+
+    // A shutdown writes a snapshot, unless snapshots are turned off.
+    private static bool MayHaveSavedAll(LogFacts facts, List<LogEvent> run)
+    {
+        var start = run[0];
+        var mayBeOrderly = !facts.Starts.IsAfterCrash(start) || facts.Starts.MayHideShutdown(start);
+        return (mayBeOrderly && LoadOf(run) is not null) || facts.Log.AppendFileLoads
+            .Any(load => load.Author == start.Author && load.At >= start.At && load.At <= run[^1].At);
+    }
+
+    // After an orderly restart of its primary, or a short block, a replica continues where it was.
+    private static IEnumerable<LogEvent> FindCopiesAfterRefusals(LogFacts facts, int member)
+    {
+        var dialed = -1;
+        var hasResumed = false;
+        LogEvent? refusal = null;
+        foreach (var found in facts.By(member))
+        {
+            switch (found.Kind)
+            {
+                case LogEventKind.Following when found.Address != dialed:
+                case LogEventKind.Synchronized or LogEventKind.Started:
+                    dialed = found.Address;
+                    hasResumed = false;
+                    refusal = null;
+                    break;
+                case LogEventKind.PrimaryRefused when dialed >= 0:
+                    refusal = found;
+                    break;
+                case LogEventKind.ReplicationResumed:
+                    hasResumed = true;
+                    break;
+                case LogEventKind.LoadedKeys when hasResumed && found.At - refusal?.At <= MaxCopy:
+                    yield return found;
+                    break;
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A primary that restarts before a failover has only what it had saved. Redis 8.8.0, Valkey 9.1.0.</summary>
+public sealed class RestartedPrimaryTests
+{
+    // DBSIZE fell from 101 to 16. A client wrote twice a second, so the replica copied 8 keys and not 0.
+    private const string Busy = "redis-busy-primary-restarts-at-once";
+    private const string Ready = "13665:M 31 Dec 2026 02:20:30.532 * Server initialized\n";
+
+    [Fact]
+    public void Its_keys_are_lost_although_clients_have_written_new_ones_before_the_replica_copies_it()
+    {
+        var diagnosis = Of(Busy);
+
+        Assert.EndsWith("Data may have been lost.", diagnosis.State!.Headline);
+        Assert.StartsWith("Data is lost, unless the shard was empty before: r2 at 02:20:30", diagnosis.Notes[0]);
+    }
+
+    [Fact]
+    public void The_warning_comes_before_a_frozen_replica_wakes_up_and_drops_the_last_copy() => Assert.Contains(
+        Of("redis-primary-restarts-beside-a-frozen-replica").Notes,
+        note => note.Contains("r1 at 02:17:33") && note.Contains("A replica drops its own keys when it connects."));
+
+    [Fact]
+    public void The_log_of_the_replica_alone_suggests_the_loss() => Assert.Contains(
+        Diagnose(TextOf(LinesOf($"sequences/{Busy}").Where(line => line.Author == "r6"))).Notes,
+        note => note.StartsWith("Data may be lost: r6 at 02:20:36 had to copy all data"));
+
+    [Fact]
+    public void With_a_snapshot_only_the_later_writes_are_lost() => Assert.Contains(
+        "The writes since that snapshot are gone",
+        Assert.Single(WarningsAfter("Done loading RDB, keys loaded: 90, keys expired: 0.")));
+
+    [Fact]
+    public void An_append_only_file_needs_no_warning() =>
+        Assert.Empty(WarningsAfter("DB loaded from append only file: 0.001 seconds"));
+
+    [Fact]
+    public void An_orderly_restart_with_a_snapshot_loses_nothing() =>
+        Assert.DoesNotContain(Of("valkey-empty-primaries-restart-in-turn").Notes, note => note.StartsWith("Data "));
+
+    // Adds a line to the start of r2.
+    private static IEnumerable<string> WarningsAfter(string load)
+    {
+        var text = Read($"sequences/{Busy}").Replace(Ready, Ready + Ready.Replace("Server initialized", load));
+        return Diagnose(text).Notes.Where(note => note.StartsWith("Data "));
+    }
+}
