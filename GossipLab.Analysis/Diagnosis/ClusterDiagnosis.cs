@@ -70,6 +70,9 @@ public sealed record ClusterDiagnosis
     /// <summary>What limits the result: lines that were not used, shifted clocks, risks in the configuration.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Those of the notes that warn of lost data.</summary>
+    public IReadOnlyList<string> DataWarnings { get; init; } = [];
+
     /// <summary>The simulation of the first cause and its rivals; null if there was none.</summary>
     public ReplayCheck? Check { get; init; }
 
@@ -145,6 +148,7 @@ public sealed record ClusterDiagnosis
                     .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
             ],
             Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
+            DataWarnings = facts.DataWarnings,
             Coverage = LogCoverage.Describe(facts),
             State = state,
             Interruptions = interruptions,

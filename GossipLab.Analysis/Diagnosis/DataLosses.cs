@@ -27,6 +27,7 @@ internal static class DataLosses
             .SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1)).ToList();
         warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
+        warnings.AddRange(StaleReplicas.Describe(facts));
         return warnings;
     }
 

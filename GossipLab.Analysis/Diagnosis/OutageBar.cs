@@ -31,6 +31,9 @@ public enum OutageBarKind
 public sealed record OutageBar(
     int Member, OutageBarKind Kind, TimeSpan From, TimeSpan To, IReadOnlyList<int> Witnesses)
 {
+    // A later sign of life does not show that a suspicion has lasted until then.
+    private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(10);
+
     /// <summary>Returns the bars of a diagnosis, in the order of their start. They can overlap.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
     public static IReadOnlyList<OutageBar> Of(ClusterDiagnosis diagnosis)
@@ -128,12 +131,13 @@ public sealed record OutageBar(
     {
         var until = absent?.Kind switch
         {
+            _ when !outage.IsFailed && outage.End - outage.To > MaxSuspicion => outage.To,
             _ when !outage.IsOpen => outage.End,
             Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Disputed or Absence.StillFlagged
                 or Absence.FailedInSecondPool or Absence.Removed => absent.AsOf ?? state.At,
             _ when cause is not null && outage.Listers.Any(cause.Affected.Contains) => state.At,
             _ => outage.End,
         };
-        return until > outage.End ? until : outage.End;
+        return until > outage.To ? until : outage.To;
     }
 }

@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class RestartedPrimaries
 {
+    private const int MaxStarts = 200;
+    private static readonly TimeSpan Greeting = TimeSpan.FromSeconds(0.5);
+
     // A primary that was replaced learns of that at once, and a failover under way ends before the copy begins.
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxCopy = TimeSpan.FromSeconds(20);
@@ -20,7 +23,8 @@ internal static class RestartedPrimaries
             yield break;
         }
 
-        var runs = facts.Restarts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
+        var starts = facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts).ToList();
+        var runs = starts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
         var untold = runs.Where(run => !told.Exists(line => IsCopiedAt(run, line.At)) && !MayHaveSavedAll(facts, run))
             .ToLookup(run => LoadOf(run)?.Kind == LogEventKind.LoadedKeys);
         if (LastOfEach(untold[false]) is [_, ..] empty)
@@ -36,8 +40,11 @@ internal static class RestartedPrimaries
                 + "a snapshot, and no replica took over. The writes since that snapshot are gone, also on replicas.";
         }
 
+        // The log of the primary tells more, unless it begins with the load of a snapshot.
+        var open = runs.Where(run => BeginsLog(facts, run[0]) && LoadOf(run) is not null && !HasAppendFile(facts, run));
+        var known = starts.Except(open.Select(run => run[0])).ToList();
         var copies = facts.Authors.SelectMany(member => FindCopiesAfterRefusals(facts, member).TakeLast(1))
-            .Where(copy => !facts.Restarts.Any(start => start.At <= copy.At && copy.At - start.At <= MaxCopy)).ToList();
+            .Where(copy => !known.Exists(start => start.At <= copy.At && copy.At - start.At <= MaxCopy)).ToList();
         if (copies.Count > 0)
         {
             yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, copies)} had to copy all data from a "
@@ -83,11 +90,16 @@ internal static class RestartedPrimaries
     // A shutdown writes a snapshot, unless snapshots are turned off.
     private static bool MayHaveSavedAll(LogFacts facts, List<LogEvent> run)
     {
-        var start = run[0];
-        var mayBeOrderly = !facts.Starts.IsAfterCrash(start) || facts.Starts.MayHideShutdown(start);
-        return (mayBeOrderly && LoadOf(run) is not null) || facts.Log.AppendFileLoads
-            .Any(load => load.Author == start.Author && load.At >= start.At && load.At <= run[^1].At);
+        var mayBeOrderly = !facts.Starts.IsAfterCrash(run[0]) || BeginsLog(facts, run[0]);
+        return (mayBeOrderly && LoadOf(run) is not null) || HasAppendFile(facts, run);
     }
+
+    // The last line of a shutdown is the one before the next start.
+    private static bool BeginsLog(LogFacts facts, LogEvent start) =>
+        start.At - facts.Log.Members[start.Author].First < Greeting;
+
+    private static bool HasAppendFile(LogFacts facts, List<LogEvent> run) => facts.Log.AppendFileLoads
+        .Any(load => load.Author == run[0].Author && load.At >= run[0].At && load.At <= run[^1].At);
 
     // After an orderly restart of its primary, or a short block, a replica continues where it was.
     private static IEnumerable<LogEvent> FindCopiesAfterRefusals(LogFacts facts, int member)

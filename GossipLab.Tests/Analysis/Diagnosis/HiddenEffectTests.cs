@@ -76,6 +76,15 @@ public sealed class HiddenEffectTests
         Assert.Contains(Of(recording).Notes, note => note.StartsWith(text));
 
     [Fact]
+    public void A_replica_that_takes_over_after_a_timeout_of_its_replication_lacks_writes()
+    {
+        // The port was blocked at 02:40:42. When n3 was killed at 02:41:57, it had 314 keys and n4 had 68.
+        var warning = Assert.Single(Of("redis-replica-takes-over-after-a-blocked-port").DataWarnings);
+
+        Assert.StartsWith("Data may be lost: n4 took over at 02:42:16, but had got nothing from its primary", warning);
+    }
+
+    [Fact]
     public void A_port_that_drops_connections_between_servers_does_not_explain_refused_clients() => Assert.Contains(
         Of("consul-clients-are-rejected-beside-a-block-of-raft").Others,
         incident => incident.Title.StartsWith("Requests of c1, c2 and c3 failed"));

@@ -88,6 +88,17 @@ public sealed class OutageBarTests
     }
 
     [Fact]
+    public void A_suspicion_is_not_drawn_until_a_much_later_join()
+    {
+        // s2 is back from its restart at 02:36:45. The next server lists it at its own start, 18 s later.
+        var suspicions = OutageBar.Of(Of("consul-rolling-restart-with-a-late-suspicion"))
+            .Where(bar => bar.Kind == OutageBarKind.Suspected).ToList();
+
+        Assert.NotEmpty(suspicions);
+        Assert.All(suspicions, bar => Assert.InRange((bar.To - bar.From).TotalSeconds, 0, 10));
+    }
+
+    [Fact]
     public void A_fault_of_the_WAN_pool_alone_is_not_drawn_as_a_failure()
     {
         var bars = OutageBar.Of(Of("consul-wan-blocked-then-repaired"));

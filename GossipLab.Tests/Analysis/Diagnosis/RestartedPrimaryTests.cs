@@ -41,6 +41,12 @@ public sealed class RestartedPrimaryTests
     public void An_orderly_restart_with_a_snapshot_loses_nothing() =>
         Assert.DoesNotContain(Of("valkey-empty-primaries-restart-in-turn").Notes, note => note.StartsWith("Data "));
 
+    [Theory]
+    [InlineData("redis-tails-of-a-restart-from-an-old-snapshot", "Data may be lost: n5 at 02:37:55 restarted")]
+    [InlineData("valkey-tails-that-begin-with-an-empty-restart", "Data is lost, unless the shard was empty before: n2")]
+    public void Tails_that_have_the_start_get_the_warning_too(string recording, string warning) =>
+        Assert.StartsWith(warning, Assert.Single(Of(recording).DataWarnings));
+
     // Adds a line to the start of r2.
     private static IEnumerable<string> WarningsAfter(string load)
     {
