@@ -58,6 +58,9 @@ public sealed record ClusterDiagnosis
     /// <summary>Times in which members were suspected or listed as failed.</summary>
     public IReadOnlyList<LogOutage> Outages { get; init; } = [];
 
+    /// <summary>Times for which the logs show that the servers had no leader. There can be more.</summary>
+    public IReadOnlyList<IncidentPeriod> TimesWithoutLeader { get; init; } = [];
+
     /// <summary>Starts of processes that the logs knew before.</summary>
     public IReadOnlyList<LogEvent> Restarts { get; init; } = [];
 
@@ -152,6 +155,7 @@ public sealed record ClusterDiagnosis
             Coverage = LogCoverage.Describe(facts),
             State = state,
             Interruptions = interruptions,
+            TimesWithoutLeader = [.. LeaderVacancy.FindProved(facts, state)],
             Outages = facts.AllOutages,
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),

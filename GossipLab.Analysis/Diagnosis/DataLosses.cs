@@ -28,6 +28,7 @@ internal static class DataLosses
         warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
         warnings.AddRange(StaleReplicas.Describe(facts));
+        warnings.AddRange(StaleReplicas.DescribeCutOff(facts));
         return warnings;
     }
 

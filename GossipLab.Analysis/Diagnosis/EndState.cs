@@ -55,6 +55,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             other => other.Member != one.Member)));
         absent.AddRange(UnjoinedMembers.Find(facts, absent));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
+        absent.AddRange(TotalOutages.FindUnstarted(facts, absent));
         var flagged = Recoveries.FindStillFlagged(facts, absent);
         absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
         absent.AddRange(flagged);

@@ -66,7 +66,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     public Interruption ToInterruption(LogFacts facts)
     {
         var last = Attempts[^1].At;
-        var isOngoing = facts.End - last <= MaxPause;
+        var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered;
         var end = isOngoing ? "A success leaves no line, but that seems to be still going on."
             : "No known line tells when that ended.";
         var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];

@@ -46,13 +46,13 @@ internal static class InterruptionSearch
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
             .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
         var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
-        var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).Select(WithoutEndedAuthor).ToList();
+        var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).Select(WithDoubt).ToList();
         var vacancies = facts.Vacancies;
         var apart = missing.Where(gap => !vacancies.Exists(vacancy => Covers(vacancy, gap)));
         var gaps = Longest(Group(apart, IsSameGap));
         var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
             .OrderByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
-        var searches = FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling).Select(WithoutEndedAuthor);
+        var searches = FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling).Select(WithDoubt);
         var serverless = Longest(Group(searches, IsSameGap));
         var described = outages.Select(same => Summarize(same) with
         {
@@ -74,9 +74,9 @@ internal static class InterruptionSearch
         // A process that has ended reports no end, so its last state tells nothing.
         bool IsTelling(Report report) => report.Until is not null || !ended.Contains(report.First.Author);
 
-        // A member that is missed, and that has not repeated its report, may have ended.
-        Report WithoutEndedAuthor(Report gap) => doubted.Contains(gap.First.Author)
-            && facts.End - facts.Log.Members[gap.First.Author].Last > FirstElection
+        // A member that is missed, and that has not repeated its report, may have ended. A filter drops elections.
+        Report WithDoubt(Report gap) => facts.Log.IsFiltered || (doubted.Contains(gap.First.Author)
+            && facts.End - facts.Log.Members[gap.First.Author].Last > FirstElection)
             ? gap with { IsOngoing = false } : gap;
 
         static IEnumerable<List<Report>> Longest(List<List<Report>> groups) => groups
@@ -424,7 +424,9 @@ internal static class InterruptionSearch
         var when = facts.TimeOf(until) == facts.TimeOf(from)
             ? $"at {facts.TimeOf(from)}" : $"from {facts.TimeOf(from)} to {facts.TimeOf(until)}";
         var isShared = ended.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);
-        return isShared ? $"for {length}, {when}" : $"for some or all of the {length} {when}";
+        var most = ended.Select(report => report.Last).Order().ElementAt(ended.Count / 2);
+        var early = until - most > SameStart ? $" (most only until {facts.TimeOf(most)})" : "";
+        return isShared ? $"for {length}, {when}" : $"for some or all of the {length} {when}{early}";
     }
 
     private static bool IsCertain(List<Report> same)

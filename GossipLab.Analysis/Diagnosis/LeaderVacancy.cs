@@ -64,6 +64,23 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts));
     }
 
+    /// <summary>Returns the times for which the logs show that no server led. There can be more.</summary>
+    public static IEnumerable<IncidentPeriod> FindProved(LogFacts facts, EndState state)
+    {
+        foreach (var vacancy in facts.Vacancies.Where(one => HasLogsOfAllServers(facts, one.From)))
+        {
+            if (vacancy.Election is { Kind: LogEventKind.LeadershipAcquired } election)
+            {
+                yield return new IncidentPeriod(vacancy.From, election.At);
+            }
+        }
+
+        if (state.HasLostQuorum)
+        {
+            yield return new IncidentPeriod(FindLastingStart(facts), Until: null);
+        }
+    }
+
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>
     public static LogEvent? FindKnown(LogFacts facts, int server, TimeSpan after) =>
         facts.Log.KnownLeaders.FirstOf(found => found.Author == server && found.At > after);
@@ -105,6 +122,19 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             : ", unless a server whose lines are missing led in between";
         return $"The cluster had no leader for at least {LogFacts.Duration(election.At - From)}{condition}: {end}, and "
             + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
+    }
+
+    // A server that is cut off misses the leader earlier than the others, so the one that misses it last counts.
+    private static TimeSpan FindLastingStart(LogFacts facts)
+    {
+        if (facts.Vacancies is [.., { Election: null } last] && HasLogsOfAllServers(facts, last.From))
+        {
+            return last.From;
+        }
+
+        var misses = facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
+            .Where(found => facts.Servers.Contains(found.Author));
+        return misses.GroupBy(found => found.Author).Select(own => own.Last().At).DefaultIfEmpty(facts.End).Max();
     }
 
     private LeaderVacancy WithSilence(LogFacts facts)

@@ -5,6 +5,7 @@ internal static class LostService
 {
     private const int MaxListed = 3;
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
 
     /// <summary>Withdraws the all-clear for shutdowns of servers that last, or after which service is lost.</summary>
     public static List<LikelyCause> Amend(LogFacts facts, List<LikelyCause> causes, EndState state)
@@ -34,8 +35,15 @@ internal static class LostService
                 + "runs: writes need it.",
             { Period.Until: null } when hasServer => "Even if you planned the shutdown, a server is missing. Start it "
                 + "again and see it join before you stop another: writes need a majority of the servers.",
+            _ when hasServer && facts.Vacancies.Exists(vacancy => IsLongDuring(vacancy, cause)) => "Even if you "
+                + "planned the shutdown, the cluster had no leader for long. Check that all other servers run and "
+                + "vote before you stop one.",
             _ => cause.Advice,
         };
+
+        static bool IsLongDuring(LeaderVacancy vacancy, LikelyCause cause) => vacancy.Election is { } election
+            && election.At - vacancy.From > MaxElection && vacancy.From <= cause.Period.Until
+            && election.At >= cause.Period.Until;
     }
 
     // A vote for a replica mentions it.

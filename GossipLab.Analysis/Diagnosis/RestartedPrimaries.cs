@@ -30,14 +30,14 @@ internal static class RestartedPrimaries
         if (LastOfEach(untold[false]) is [_, ..] empty)
         {
             yield return $"Data is lost, unless the shard was empty before: {DataLosses.ListWithTimes(facts, empty)} "
-                + "restarted as a primary without saved keys, and no replica took over. A replica drops its own keys "
+                + "restarted without saved keys, and went on as primary. A replica drops its own keys "
                 + "when it connects. Check DBSIZE, and keep backups from being overwritten.";
         }
 
         if (LastOfEach(untold[true]) is [_, ..] outdated)
         {
-            yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, outdated)} restarted as a primary from "
-                + "a snapshot, and no replica took over. The writes since that snapshot are gone, also on replicas.";
+            yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, outdated)} restarted from a "
+                + "snapshot, and went on as primary. The writes since that snapshot are gone, also on replicas.";
         }
 
         // The log of the primary tells more, unless it begins with the load of a snapshot.
@@ -76,10 +76,14 @@ internal static class RestartedPrimaries
         var turn = run.FirstOf(found => found.Kind == LogEventKind.Following)?.At;
         return run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } copy
             ? !(turn <= copy.At + Settling)
-            : turn is null && !facts.Within(serving.At - MaxCopy, facts.End).Any(IsPromotion);
-
-        static bool IsPromotion(LogEvent found) => found.Kind == LogEventKind.Promoted;
+            : turn is null && !MayBeReplaced(facts, serving);
     }
+
+    // A primary that is cut off or ends again does not learn that it was replaced.
+    private static bool MayBeReplaced(LogFacts facts, LogEvent serving) =>
+        facts.OutagesOf(serving.Author).Any(outage => outage.IsOpen || outage.From > serving.At)
+        && facts.Within(serving.At - MaxCopy, facts.End)
+            .Any(found => found.Kind == LogEventKind.Promoted && found.Author != serving.Author);
 
     private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
         run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && (found.At - at).Duration() <= MaxCopy);

@@ -1,6 +1,6 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds replicas that took over although they had lost their primary long before it failed.</summary>
+/// <summary>Finds replicas that took over without the latest writes, because their primary had run on.</summary>
 internal static class StaleReplicas
 {
     private const int MaxTold = 3;
@@ -15,6 +15,20 @@ internal static class StaleReplicas
     public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
         : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted).Select(won => Describe(facts, won))
             .OfType<string>().TakeLast(MaxTold);
+
+    /// <summary>Returns a warning for the last primaries that were replaced while they ran behind a cut.</summary>
+    public static IEnumerable<string> DescribeCutOff(LogFacts facts) => (
+        from loss in facts.Log.Events
+        where loss is { Kind: LogEventKind.LostMajority, Line: >= 0 } && IsOfPrimary(facts, loss)
+        let near = facts.Within(loss.At - MaxDetection / 2, loss.At + MaxDetection / 2)
+        where near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
+            && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author)
+        select $"Data may be lost: {facts.NameOf(loss.Author)} was a primary and accepted writes until "
+            + $"{facts.TimeOf(loss.At)}, although it was cut off, and a replica took over. If clients reached it, "
+            + "only it has those writes, and it drops them when it rejoins.").TakeLast(MaxTold);
+
+    private static bool IsOfPrimary(LogFacts facts, LogEvent line) =>
+        facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[line.Line]) == false;
 
     private static string? Describe(LogFacts facts, LogEvent won)
     {

@@ -78,6 +78,14 @@ internal static class StoppedProcesses
     {
         const string MayRun =
             "If its log was copied before that time or rotated after it, or if the process hangs, it did not stop.";
+        var requests = facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestRefused
+            && ends.Exists(end => end.Member == found.Subject && found.At >= end.From - Ending)).ToList();
+        if (requests.Count > 0)
+        {
+            return new LogEvidence($"Requests were refused, but a firewall can do that too. {MayRun}",
+                RaftPort.LinesOf(facts, requests));
+        }
+
         var refusals = facts.Within(ends[0].From, ends.Max(end => end.To))
             .Where(found => found.Kind == LogEventKind.PrimaryRefused
                 && ends.Exists(end => ReplicationPeers.CanBeAbout(facts, found, end.Member))).ToHashSet();

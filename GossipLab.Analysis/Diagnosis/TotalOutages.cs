@@ -10,6 +10,7 @@ internal static class TotalOutages
 
     // A process writes some lines before the one that is known as its start.
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns the starts that end such a time: for each, the first start of every member.</summary>
     public static IEnumerable<List<LogEvent>> FindStarts(LogFacts facts)
@@ -27,6 +28,21 @@ internal static class TotalOutages
                 yield return starts;
             }
         }
+    }
+
+    /// <summary>Returns the further members that have written nothing since all crashed, and are not named.</summary>
+    /// <remarks>The others miss them only after a timeout, or never.</remarks>
+    public static List<AbsentMember> FindUnstarted(LogFacts facts, List<AbsentMember> known)
+    {
+        if (facts.StartsAfterTotalOutages is not [.., [var first, ..]] || FindCrashedWith(facts, first).Count == 0
+            || facts.End - first.At > MaxUnnoticed)
+        {
+            return [];
+        }
+
+        var silent = facts.Authors.Except(known.Select(one => one.Member))
+            .Where(member => facts.Log.Members[member].Last < first.At - Starting);
+        return [.. silent.Select(member => SilentMembers.Of(facts, member))];
     }
 
     /// <summary>Returns the latest of these times as effects.</summary>

@@ -29,7 +29,10 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
 
     /// <summary>Returns the claims that are false.</summary>
     public IEnumerable<string> FindWrong() =>
-        [.. JudgeQuorum(), .. JudgeLeader(), .. diagnosis.Interruptions.SelectMany(JudgeVacancy), .. JudgeData()];
+    [
+        .. JudgeQuorum(), .. JudgeLeader(), .. diagnosis.Interruptions.SelectMany(JudgeVacancy), .. JudgeData(),
+        .. diagnosis.TimesWithoutLeader.Where(HadLeader).Select(period => $"drawn without a leader: {period}"),
+    ];
 
     private IEnumerable<string> JudgeQuorum()
     {
@@ -74,8 +77,7 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
         foreach (Match claim in Leaderless.Matches(vacancy.Text))
         {
             var length = TimeSpan.FromSeconds(double.Parse(claim.Groups[1].Value, CultureInfo.InvariantCulture));
-            var ticksWithLeader = Enumerable.Range(1, (int)(length / Tick)).Count(n => HasLeader(until - n * Tick));
-            if (ticksWithLeader * Tick > Lease)
+            if (TimeWithLeader(until, length) > Lease)
             {
                 yield return $"had a leader: {vacancy.Text}";
             }
@@ -102,6 +104,15 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
     // It has said that it is no voter, and there has been no leader since that could have added it.
     private bool IsExcluded(int server, TimeSpan at) => TimesOf(server, "not part of stable configuration")
         .Any(said => said <= at && !Terms.Exists(term => term.From > said && term.From <= at));
+
+    private bool HadLeader(IncidentPeriod period)
+    {
+        var until = period.Until ?? diagnosis.State?.At ?? period.From;
+        return TimeWithLeader(until, until - period.From) > Lease;
+    }
+
+    private TimeSpan TimeWithLeader(TimeSpan until, TimeSpan length) =>
+        Enumerable.Range(1, (int)(length / Tick)).Count(ticks => HasLeader(until - ticks * Tick)) * Tick;
 
     private bool HasLeader(TimeSpan at) =>
         Terms.Exists(term => term.From <= at && at < term.Until && !IsStopped(term.Server, at));

@@ -92,6 +92,7 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
         await Expect(timeline.Locator("tr:has(rect.cut-off) th")).ToHaveTextAsync(["n2", "n5"]);
         await Expect(timeline.Locator("tr:has(rect.failed) th")).ToHaveTextAsync(["n1"]);
         await Expect(timeline.Locator("tr:has(rect.missed-by-impaired) th")).ToHaveTextAsync(["n1", "n3", "n4", "n6"]);
+        await Expect(timeline.Locator("tr:has(rect.no-leader) th")).ToHaveTextAsync(["No leader"]);
     }
 
     [Fact]

@@ -80,6 +80,7 @@ public enum MemberMarkKind
     Failed,
     CutOff,
     Away,
+    NoLeader,
     MissedByImpaired,
     SecondPool,
     Restart,

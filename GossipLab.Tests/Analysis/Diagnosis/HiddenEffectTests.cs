@@ -6,6 +6,8 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>Harm that the list of missing members does not show. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
 public sealed class HiddenEffectTests
 {
+    private const string CutOffPrimary = "redis-primary-takes-writes-behind-a-cut";
+
     [Fact]
     public void A_dropped_port_of_the_leader_is_dated_by_the_first_request_that_got_no_answer()
     {
@@ -100,4 +102,35 @@ public sealed class HiddenEffectTests
     public void Only_the_shutdown_of_a_server_endangers_the_quorum(string title, string advice) => Assert.StartsWith(
         advice, Of("consul-leave-wrong-key-and-wrong-configuration").Causes
             .Single(cause => cause.Title.StartsWith(title)).Advice);
+
+    [Fact]
+    public void A_primary_that_is_replaced_while_it_runs_behind_a_cut_may_have_the_only_copy_of_writes()
+    {
+        // 656 writes were acknowledged, and 544 keys remained.
+        var warning = Assert.Single(Of(CutOffPrimary).DataWarnings);
+
+        Assert.StartsWith("Data may be lost: r3 was a primary and accepted writes until 02:58:11", warning);
+    }
+
+    [Fact]
+    public void One_replica_that_serves_late_does_not_prolong_the_outage_of_all() => Assert.Contains(
+        Of(CutOffPrimary).Interruptions, one => one.Text.Contains("to 02:58:00 (most only until 02:57:39)"));
+
+    [Fact]
+    public void A_tail_that_looks_filtered_still_tells_that_there_was_no_leader() => Assert.Contains(
+        Of("consul-tail-of-the-last-server").Interruptions,
+        one => !one.IsOngoing && one.Text.StartsWith("s2 found no leader at times between 02:57:05 and 02:57:24"));
+
+    [Fact]
+    public void Nodes_that_were_not_started_after_a_crash_of_all_are_named_before_anybody_misses_them()
+    {
+        var diagnosis = Of("valkey-all-are-killed-and-four-start");
+
+        Assert.Equal(["r3", "r4"], diagnosis.State!.Absent.Select(one => diagnosis.Log.Members[one.Member].Name));
+    }
+
+    [Fact]
+    public void A_planned_restart_that_costs_the_quorum_gets_no_all_clear() => Assert.Contains(
+        "the cluster had no leader for long",
+        Of("consul-leader-restarts-beside-a-freeze").Causes.Single(one => one.Kind == FaultKind.Shutdown).Advice);
 }

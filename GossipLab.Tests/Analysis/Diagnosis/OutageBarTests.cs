@@ -98,6 +98,12 @@ public sealed class OutageBarTests
         Assert.All(suspicions, bar => Assert.InRange((bar.To - bar.From).TotalSeconds, 0, 10));
     }
 
+    [Theory]
+    [InlineData("consul-leader-restarts-beside-a-freeze", "noticed at 02:56:27, until 02:56:46, now over")]
+    [InlineData("consul-is-divided-into-three-zones", "noticed at 01:56:35, still going on")]
+    public void The_times_without_a_leader_are_known_apart_from_the_members(string recording, string period) =>
+        Assert.Equal(period, Of(recording).TimesWithoutLeader[^1].ToString());
+
     [Fact]
     public void A_fault_of_the_WAN_pool_alone_is_not_drawn_as_a_failure()
     {

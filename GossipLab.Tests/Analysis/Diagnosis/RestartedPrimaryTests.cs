@@ -47,6 +47,11 @@ public sealed class RestartedPrimaryTests
     public void Tails_that_have_the_start_get_the_warning_too(string recording, string warning) =>
         Assert.StartsWith(warning, Assert.Single(Of(recording).DataWarnings));
 
+    [Fact]
+    public void Its_own_takeover_just_before_does_not_hide_the_loss() => Assert.StartsWith(
+        "Data is lost, unless the shard was empty before: r6 at 02:57:02 restarted without saved keys",
+        Assert.Single(Of("valkey-new-primary-restarts-empty").DataWarnings));
+
     // Adds a line to the start of r2.
     private static IEnumerable<string> WarningsAfter(string load)
     {

@@ -57,6 +57,7 @@ internal static class DiagnoseText
     public const string Missing = "missing";
     public const string Suspected = "suspected";
     public const string Failed = "listed as failed";
+    public const string NoLeader = "No leader";
     public const string Away = "down, left or not rejoined";
     public const string CutOff = "cut off";
     public const string MissedByImpaired = "missed only by cut-off or faulty members";

@@ -39,6 +39,7 @@ public sealed partial class OutageTimeline
         var restarts = Diagnosis.Restarts.ToLookup(found => found.Author, found => found.At);
         _rows =
         [
+            .. Diagnosis.TimesWithoutLeader.Count > 0 ? [RowWithoutLeader()] : Array.Empty<MemberTimelineRow>(),
             .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
                 .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
                 .ThenByDescending(member => bars[member].Count())
@@ -60,6 +61,18 @@ public sealed partial class OutageTimeline
         OutageBarKind.Away => MemberMarkKind.Away,
         _ => MemberMarkKind.Failed,
     };
+
+    private MemberTimelineRow RowWithoutLeader()
+    {
+        var end = Diagnosis.State?.At ?? TimeSpan.Zero;
+        MemberMark[] marks =
+        [
+            .. Diagnosis.TimesWithoutLeader
+                .Select(period => new MemberMark(MemberMarkKind.NoLeader, period.From, period.Until ?? end)),
+        ];
+        var text = DiagnoseText.Marks([(DiagnoseText.NoLeader, marks.Length)]);
+        return new MemberTimelineRow(DiagnoseText.NoLeader, text, marks);
+    }
 
     private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
     {
