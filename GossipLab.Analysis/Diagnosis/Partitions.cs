@@ -115,7 +115,8 @@ internal static class Partitions
         return new Explanation(Describe(facts, side, gone, from, to), found => IsOfItsTime(found) && IsOfItsKind(found)
             && !IsOfOwnSide(found) && !gone.Unplaced.Contains(found.Subject));
 
-        bool IsOfItsTime(LogEvent found) => found.At >= from
+        // A connection takes longer to time out than a probe, so one that fails before all probes has another cause.
+        bool IsOfItsTime(LogEvent found) => found.At >= from && !(found.IsSync && found.At < suspicions[0].At - Lead)
             && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found)));
 
         bool IsOfItsKind(LogEvent found) => !found.IsJoin && found.Concerns(only ?? found.Author)

@@ -161,4 +161,15 @@ public sealed class MisreadSignTests
     public void An_earlier_miss_by_one_side_is_told_with_its_names() => Assert.Contains(
         "s3 is down (noticed at 02:17:59; missed since 02:17:13 by c1, c2 and c3)",
         Of("consul-leader-is-killed-while-the-clients-are-cut-off").State!.Headline);
+
+    // TCP to n1 is blocked from 02:56:27, and the network is divided at 02:57:04.
+    [Fact]
+    public void An_exchange_that_times_out_before_any_probe_does_not_date_a_partition()
+    {
+        var diagnosis = Of("consul-blocked-tcp-before-a-partition");
+
+        var cut = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
+
+        Assert.Equal("02:57:06", diagnosis.Log.Times.Write(cut.Period.From));
+    }
 }
