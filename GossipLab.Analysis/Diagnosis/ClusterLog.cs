@@ -58,8 +58,8 @@ public sealed record ClusterLog
     /// <summary>The results of the attempts to write a snapshot. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Saves { get; init; } = [];
 
-    /// <summary>The lines in which nodes have loaded their append-only file. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> AppendFileLoads { get; init; } = [];
+    /// <summary>The lines in which nodes have loaded their saved data. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> DiskLoads { get; init; } = [];
 
     /// <summary>The lines about new tags of a member. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Updates { get; init; } = [];

@@ -213,7 +213,8 @@ internal sealed class ClusterLogBuilder
                 [.. side.Where(found => found.Kind is LogEventKind.NameTaken or LogEventKind.Registered)],
             AbortedShutdowns = [.. side.Where(found => found.Kind == LogEventKind.ShutdownAborted)],
             Saves = [.. side.Where(found => found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved)],
-            AppendFileLoads = [.. side.Where(found => found.Kind == LogEventKind.AppendFileLoaded)],
+            DiskLoads =
+                [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -228,7 +229,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
             || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved
-            || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.AppendFileLoaded
+            || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved
+            || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted;
     }
 

@@ -284,6 +284,9 @@ public enum LogEventKind
     /// <summary>The author has loaded a snapshot with keys, from its disk or from its primary.</summary>
     LoadedKeys,
 
+    /// <summary>The author has loaded a snapshot at its start. The line does not tell whether that had keys.</summary>
+    SnapshotLoaded,
+
     /// <summary>The author has loaded its append-only file, which has nearly all writes up to its end.</summary>
     AppendFileLoaded,
 

@@ -26,7 +26,7 @@ internal static class RestartedPrimaries
         var starts = facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts).ToList();
         var runs = starts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
         var untold = runs.Where(run => !told.Exists(line => IsCopiedAt(run, line.At)) && !MayHaveSavedAll(facts, run))
-            .ToLookup(run => LoadOf(run)?.Kind == LogEventKind.LoadedKeys);
+            .ToLookup(run => LoadOf(facts, run) is LogEventKind.LoadedKeys or LogEventKind.SnapshotLoaded);
         if (LastOfEach(untold[false]) is [_, ..] empty)
         {
             yield return $"Data is lost, unless the shard was empty before: {DataLosses.ListWithTimes(facts, empty)} "
@@ -41,7 +41,8 @@ internal static class RestartedPrimaries
         }
 
         // The log of the primary tells more, unless it begins with the load of a snapshot.
-        var open = runs.Where(run => BeginsLog(facts, run[0]) && LoadOf(run) is not null && !HasAppendFile(facts, run));
+        var open = runs.Where(run => BeginsLog(facts, run[0]))
+            .Where(run => LoadOf(facts, run) is not (null or LogEventKind.AppendFileLoaded));
         var known = starts.Except(open.Select(run => run[0])).ToList();
         var copies = facts.Authors.SelectMany(member => FindCopiesAfterRefusals(facts, member).TakeLast(1))
             .Where(copy => !known.Exists(start => start.At <= copy.At && copy.At - start.At <= MaxCopy)).ToList();
@@ -88,22 +89,28 @@ internal static class RestartedPrimaries
     private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
         run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && (found.At - at).Duration() <= MaxCopy);
 
-    private static LogEvent? LoadOf(List<LogEvent> run) => run.TakeWhile(found => !IsServing(found))
-        .FirstOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing);
+    // An append-only file begins with a snapshot. Not every log has the line with the number of keys.
+    private static LogEventKind? LoadOf(LogFacts facts, List<LogEvent> run)
+    {
+        var start = run[0];
+        var load = facts.Log.DiskLoads
+            .FirstOf(found => found.Author == start.Author && found.At >= start.At && found.At <= run[^1].At)?.Kind;
+        var counted = run.TakeWhile(found => !IsServing(found))
+            .FirstOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing)?.Kind;
+        return load == LogEventKind.AppendFileLoaded ? load : counted ?? load;
+    }
 
     // A shutdown writes a snapshot, unless snapshots are turned off.
-    private static bool MayHaveSavedAll(LogFacts facts, List<LogEvent> run)
+    private static bool MayHaveSavedAll(LogFacts facts, List<LogEvent> run) => LoadOf(facts, run) switch
     {
-        var mayBeOrderly = !facts.Starts.IsAfterCrash(run[0]) || BeginsLog(facts, run[0]);
-        return (mayBeOrderly && LoadOf(run) is not null) || HasAppendFile(facts, run);
-    }
+        null => false,
+        LogEventKind.AppendFileLoaded => true,
+        _ => !facts.Starts.IsAfterCrash(run[0]) || BeginsLog(facts, run[0]),
+    };
 
     // The last line of a shutdown is the one before the next start.
     private static bool BeginsLog(LogFacts facts, LogEvent start) =>
         start.At - facts.Log.Members[start.Author].First < Greeting;
-
-    private static bool HasAppendFile(LogFacts facts, List<LogEvent> run) => facts.Log.AppendFileLoads
-        .Any(load => load.Author == run[0].Author && load.At >= run[0].At && load.At <= run[^1].At);
 
     // After an orderly restart of its primary, or a short block, a replica continues where it was.
     private static IEnumerable<LogEvent> FindCopiesAfterRefusals(LogFacts facts, int member)

@@ -23,8 +23,8 @@ internal static class StaleReplicas
         let near = facts.Within(loss.At - MaxDetection / 2, loss.At + MaxDetection / 2)
         where near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
             && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author)
-        select $"Data may be lost: {facts.NameOf(loss.Author)} was a primary and accepted writes until "
-            + $"{facts.TimeOf(loss.At)}, although it was cut off, and a replica took over. If clients reached it, "
+        select $"Data may be lost: {facts.NameOf(loss.Author)}, a primary, was cut off before it began to refuse "
+            + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If clients wrote to it meanwhile, "
             + "only it has those writes, and it drops them when it rejoins.").TakeLast(MaxTold);
 
     private static bool IsOfPrimary(LogFacts facts, LogEvent line) =>

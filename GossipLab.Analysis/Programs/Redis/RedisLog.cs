@@ -160,6 +160,7 @@ internal static class RedisLog
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
             OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
+            OfAuthor("DB loaded from disk", LogEventKind.SnapshotLoaded),
             OfAuthor("DB loaded from append only file", LogEventKind.AppendFileLoaded),
             .. SnapshotErrors.Select(text => OfAuthor(text, LogEventKind.SnapshotUnreadable)),
             .. AppendFileErrors.Select(text => OfAuthor(text, LogEventKind.AppendFileUnreadable)),

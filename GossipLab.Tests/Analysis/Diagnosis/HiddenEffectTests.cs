@@ -109,7 +109,8 @@ public sealed class HiddenEffectTests
         // 656 writes were acknowledged, and 544 keys remained.
         var warning = Assert.Single(Of(CutOffPrimary).DataWarnings);
 
-        Assert.StartsWith("Data may be lost: r3 was a primary and accepted writes until 02:58:11", warning);
+        Assert.StartsWith(
+            "Data may be lost: r3, a primary, was cut off before it began to refuse commands at 02:58:11", warning);
     }
 
     [Fact]

@@ -172,4 +172,14 @@ public sealed class MisreadSignTests
 
         Assert.Equal("02:57:06", diagnosis.Log.Times.Write(cut.Period.From));
     }
+
+    [Fact]
+    public void Refused_requests_are_quoted_for_servers_that_probably_stopped()
+    {
+        var ends = Of("consul-all-servers-are-killed-beside-busy-clients").Causes
+            .Where(cause => cause.Kind == FaultKind.StoppedProcess).ToList();
+
+        Assert.NotEmpty(ends);
+        Assert.All(ends, cause => Assert.StartsWith("Requests were refused", cause.Against[0].Text));
+    }
 }

@@ -48,6 +48,15 @@ public sealed class RestartedPrimaryTests
         Assert.StartsWith(warning, Assert.Single(Of(recording).DataWarnings));
 
     [Fact]
+    public void A_log_without_the_number_of_loaded_keys_does_not_show_an_empty_start()
+    {
+        var lines = LinesOf("sequences/valkey-empty-primaries-restart-in-turn")
+            .Where(line => !line.Text.Contains("Done loading RDB"));
+
+        Assert.Empty(Diagnose(TextOf(lines)).DataWarnings);
+    }
+
+    [Fact]
     public void Its_own_takeover_just_before_does_not_hide_the_loss() => Assert.StartsWith(
         "Data is lost, unless the shard was empty before: r6 at 02:57:02 restarted without saved keys",
         Assert.Single(Of("valkey-new-primary-restarts-empty").DataWarnings));

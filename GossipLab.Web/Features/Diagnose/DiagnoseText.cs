@@ -35,7 +35,7 @@ internal static class DiagnoseText
     public const string MatrixCorner = "accuser ↓, accused →";
     public const string Timeline = "Timeline";
     public const string TimelineLead =
-        "Each line is a member. A gap in its log matters if others suspect it then: healthy members write little.";
+        "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little.";
 
     public const string Members = "Members";
     public const string Member = "Member";
