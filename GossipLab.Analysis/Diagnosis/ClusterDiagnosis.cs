@@ -132,6 +132,7 @@ public sealed record ClusterDiagnosis
         string[] open = gap is null || gap == summary ? [] : [gap];
         var rest = FindRest(facts, [.. causes, .. unexplained], summary, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
+        var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state));
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
@@ -141,15 +142,13 @@ public sealed record ClusterDiagnosis
             [
                 .. facts.DataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest, .. search.Notes(causes),
                 .. DiagnosisNotes.Of(log),
+                .. Reservations.DescribeCommonStart(facts, dated),
+                .. Consequences.DescribeUntoldFailovers(facts, [.. causes, .. others]),
                 .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
                 .. OwnLines.DescribeAbortedShutdowns(facts),
                 .. LastLines.FindNotes(facts, causes, state.Absent),
             ],
-            Causes =
-            [
-                .. causes.Select(one => Date(facts, Reservations.Add(facts, one), state))
-                    .Select(one => DiagnosisNotes.WithConfiguration(one, log)),
-            ],
+            Causes = dated.ConvertAll(one => DiagnosisNotes.WithConfiguration(one, log)),
             Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
             DataWarnings = facts.DataWarnings,
             Coverage = LogCoverage.Describe(facts),
@@ -316,12 +315,32 @@ public sealed record ClusterDiagnosis
             return amended.With(quorum);
         }
 
-        if (facts.DataWarnings.Count > 0)
+        return FindUrgent(facts, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
+    }
+
+    // What the clients of the cluster notice belongs in the headline, also if no member is missing.
+    private static IEnumerable<string> FindUrgent(LogFacts facts, EndState state)
+    {
+        if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)
         {
-            return amended.WithHeadline("Data may have been lost.");
+            yield return $"No server has led since {facts.TimeOf(vacancy.From)}, as of {facts.TimeOf(until)}, so "
+                + "writes fail.";
         }
 
-        return RaftServers.DescribeMissedLeader(facts, state) is { } leader ? amended.WithHeadline(leader) : amended;
+        if (FailedSaves.Find(facts, state).SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
+        {
+            yield return $"{facts.NamesOf(unsaved)} cannot save a snapshot, so writes may fail.";
+        }
+
+        if (facts.DataWarnings.Count > 0)
+        {
+            yield return "Data may have been lost.";
+        }
+
+        if (RaftServers.DescribeMissedLeader(facts, state) is { } leader)
+        {
+            yield return leader;
+        }
     }
 
     private static ClusterDiagnosis WithoutEvents(ClusterLog log)

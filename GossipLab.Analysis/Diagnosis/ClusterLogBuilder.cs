@@ -114,11 +114,11 @@ internal sealed class ClusterLogBuilder
     }
 
     /// <summary>Returns the collected events with the members that wrote them.</summary>
-    public ClusterLog Build(IReadOnlyList<LogSource> sources)
+    public ClusterLog Build(IReadOnlyList<LogSource> sources, LogProgram program)
     {
         string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
         JoinRotated(sources);
-        var log = Link(sources, _events, assumptions);
+        var log = Link(sources, _events, assumptions, program);
         return WithoutMixedLogs(log, sources, assumptions) ?? log;
     }
 
@@ -159,17 +159,20 @@ internal sealed class ClusterLogBuilder
             paths.UnionWith(log.Members[author].Paths);
             LogSource[] usable =
                 [.. sources.Select(one => paths.Contains(one.Path) ? new LogSource(one.Index, one.Path) : one)];
-            log = Link(usable, _events.FindAll(found => !paths.Contains(sources[found.Author].Path)), assumptions);
+            var events = _events.FindAll(found => !paths.Contains(sources[found.Author].Path));
+            log = Link(usable, events, assumptions, log.Program);
         }
 
         return log.Events.Count == 0 ? null : log with { SetAside = notes };
     }
 
-    private ClusterLog Link(IReadOnlyList<LogSource> sources, List<LogEvent> events, string[] assumptions)
+    private ClusterLog Link(
+        IReadOnlyList<LogSource> sources, List<LogEvent> events, string[] assumptions, LogProgram program)
     {
         var log = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed).Build();
         log = log with
         {
+            Program = program,
             Listed = Listed,
             Assumptions = [.. assumptions, .. log.Assumptions],
             Texts = _texts,

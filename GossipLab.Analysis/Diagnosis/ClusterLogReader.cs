@@ -123,8 +123,8 @@ public sealed class ClusterLogReader
     public ClusterLog Finish()
     {
         EndFile();
-        var log = _found.Build(_sources);
         var program = _marks.Choose();
+        var log = _found.Build(_sources, program);
         return log with
         {
             Lines = Lines,

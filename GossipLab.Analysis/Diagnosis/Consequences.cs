@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>What an incident meant for a cluster of primaries and replicas.</summary>
 internal static class Consequences
 {
+    private const int MaxTold = 6;
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(10);
@@ -51,6 +52,24 @@ internal static class Consequences
         {
             yield return facts.Cite(LossOf(facts, emptied), found => found == emptied);
         }
+    }
+
+    /// <summary>Returns a note on the replicas that took over, unless an incident quotes them.</summary>
+    public static IEnumerable<string> DescribeUntoldFailovers(LogFacts facts, List<LikelyCause> incidents)
+    {
+        var quoted = incidents.SelectMany(one => one.For).SelectMany(evidence => evidence.Lines).ToList();
+        var untold = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, Line: >= 0 })
+            .TakeLast(MaxTold).Where(won => !IsTold(won)).ToList();
+        if (untold.Count > 0 && incidents.Count > 0)
+        {
+            yield return $"Took over as a primary: {DataLosses.ListWithTimes(facts, untold)}.";
+        }
+
+        bool IsTold(LogEvent won) =>
+            quoted.Exists(line => line.EndsWith(facts.Log.Texts[won.Line], StringComparison.Ordinal))
+            || incidents.Exists(one => one.Kind is FaultKind.PlannedFailover or FaultKind.FailoverBlocked
+                && one.Members.Contains(won.Author) && one.Period.From <= won.At
+                && won.At <= one.Period.Until + Soon);
     }
 
     /// <summary>Returns the line of a replica that copied an empty primary after its restart; null for none.</summary>

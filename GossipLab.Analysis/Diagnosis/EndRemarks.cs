@@ -7,7 +7,7 @@ internal static class EndRemarks
         "They were missed only when the majority was lost, and may have failed at different times.";
 
     /// <summary>Returns them as sentences.</summary>
-    public static IEnumerable<string> Find(LogFacts facts, List<ProcessEnd> ends)
+    public static IEnumerable<string> Find(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
         if (ends.TrueForAll(end => end is { MayHang: true, Outage: { } one } && LoneRefusals.MayBeRemovals(facts, one)))
         {
@@ -33,9 +33,15 @@ internal static class EndRemarks
         }
 
         if (ends.DistinctBy(end => end.Member).Count() > 1
-            && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }))
+            && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }
+                && lost.FindFirstLoss(end) is null))
         {
             yield return SharedStart;
+        }
+        else if (ends.Select(lost.FindFirstLoss).OfType<LogEvent>().Select(loss => loss.At).ToList() is [_, _, ..] times
+            && times.Max() - times.Min() > StoppedProcesses.Ending && !EndGroups.AreInTurn(facts, ends))
+        {
+            yield return $"They ended at different times, {facts.Between(times.Min(), times.Max())}.";
         }
     }
 }

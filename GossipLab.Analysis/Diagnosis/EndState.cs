@@ -97,6 +97,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. Recoveries.DescribeQuiet(facts, absent),
             .. UnjoinedMembers.DescribeSilent(facts, absent),
             .. SilentMembers.DescribeEndedLogs(facts, causes, absent),
+            .. RaftPort.DescribeLostHosts(facts, absent),
             .. DividedViews.Describe(facts, absent),
             .. AbsenceSentences.DescribeRunning(facts, absent),
             .. LastLines.DescribeReturns(facts, absent),

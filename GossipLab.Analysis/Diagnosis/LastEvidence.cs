@@ -194,8 +194,10 @@ internal static class LastEvidence
             ? facts.NameOf(named.Member) : NameOf(facts, refusal));
         var what = (Lasts(facts, same[0]), same.Count) switch
         {
-            (true, 1) when IsUnflagged(facts, same[0]) =>
+            (true, 1) when IsUnflagged(facts, same[0]) && same[0].Last - same[0].First.At > UsualDetection =>
                 "refuses connections, but is not flagged as failed: a firewall may reject them, or it is down",
+            (true, 1) when IsUnflagged(facts, same[0]) && HasFirstRefusal(facts, same[0]) =>
+                "refuses connections, but is not flagged yet: it is down, or a firewall rejects them",
             (true, 1) => "seems to be down: it refuses connections",
             (true, _) => "seem to be down: each refuses connections",
             (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(facts, same)}",
@@ -204,12 +206,16 @@ internal static class LastEvidence
         return $"{LogFacts.List(names)} {what} ({SinceOf(facts, same)})";
     }
 
-    // With the default timeout, a primary that has ended is flagged by now, or the majority is lost.
-    private static bool IsUnflagged(LogFacts facts, Refusal refusal) => refusal.Last - refusal.First.At > UsualDetection
-        && !facts.Within(refusal.First.At, facts.End).Any(found => found.IsFailure || MajorityLosses.IsRefusal(found)
+    // A primary that has ended is flagged after a timeout, or the majority is lost.
+    private static bool IsUnflagged(LogFacts facts, Refusal refusal) =>
+        !facts.Within(refusal.First.At, facts.End).Any(found => found.IsFailure || MajorityLosses.IsRefusal(found)
             || found.Kind == LogEventKind.PossiblyFailing)
         && !facts.AllOutages.Any(outage => outage.IsOpen)
         && !MajorityLosses.WasUnavailable(facts.By(refusal.First.Author), TimeSpan.MaxValue);
+
+    // A log that begins with the refusals can lack an earlier flag.
+    private static bool HasFirstRefusal(LogFacts facts, Refusal refusal) =>
+        facts.Log.Members[refusal.First.Author].First < refusal.First.At - Moment;
 
     private static string SinceOf(LogFacts facts, List<Refusal> same) =>
         new StatedTime(same.Max(one => one.First.At), TimeBasis.Latest).Write(facts.Log.Times);

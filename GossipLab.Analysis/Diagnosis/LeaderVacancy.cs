@@ -15,6 +15,9 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     // The report of an election reaches all members within this time.
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(3);
 
+    // A server waits for up to 10 s until it starts an election.
+    private static readonly TimeSpan UsualElection = TimeSpan.FromSeconds(12);
+
     /// <summary>Time from which the leader was missed and silent until its end; null if it was not.</summary>
     /// <remarks>A leader that is frozen steps down only when it wakes up.</remarks>
     public TimeSpan? SilentSince { get; private init; }
@@ -79,6 +82,24 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         {
             yield return new IncidentPeriod(FindLastingStart(facts), Until: null);
         }
+        else if (FindLasting(facts, state) is { } lasting)
+        {
+            yield return lasting;
+        }
+    }
+
+    /// <summary>Returns the last vacancy, up to where all servers that may run show it; null if it has ended.</summary>
+    public static IncidentPeriod? FindLasting(LogFacts facts, EndState state)
+    {
+        if (facts.Log.IsFiltered || facts.Vacancies is not [.., { Election: null } last]
+            || !HasLogsOfAllServers(facts, last.From))
+        {
+            return null;
+        }
+
+        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
+        var until = facts.Servers.Except(down).Min(server => facts.Log.Members[server].Last);
+        return until - last.From > UsualElection ? new IncidentPeriod(last.From, until) : null;
     }
 
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>

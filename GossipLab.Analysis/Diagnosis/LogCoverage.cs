@@ -171,10 +171,15 @@ internal static class LogCoverage
     {
         var placed = across.Where(found => !WasAccepted(found)).SelectMany(BothOf).ToHashSet();
         placed.ExceptWith(facts.Within(across[0].At - Detection, across[^1].At)
-            .Where(found => found.Kind == LogEventKind.Suspicion && IsWithin(found)).SelectMany(BothOf));
+            .Where(found => found.Kind == LogEventKind.Suspicion && IsWithin(found) && !IsOfLaterFault(found))
+            .SelectMany(BothOf));
         return !facts.Authors.Except(placed).Any(member => BeginsAfter(facts.Log.Members[member], across[0].At));
 
         bool IsWithin(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject);
+
+        // A member that has shown its side, and then falls silent, has a fault of its own.
+        bool IsOfLaterFault(LogEvent suspicion) => facts.Log.Members[suspicion.Subject].Last < suspicion.At
+            && across.Exists(found => found.Author == suspicion.Subject && found.At < suspicion.At - Detection);
 
         bool WasAccepted(LogEvent suspicion) => facts.By(suspicion.Author, suspicion.At - Moment, suspicion.At)
             .Any(found => found.Kind == LogEventKind.ConnectionSilent && found.Subject == suspicion.Subject);

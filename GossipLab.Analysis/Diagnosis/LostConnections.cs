@@ -87,8 +87,8 @@ internal sealed class LostConnections(LogFacts facts)
 
     // As a lasting end has it, so that the start of an incident stays the same once its member is back.
     private LogEvent? FindNamedLoss(LogOutage? outage) => outage is null ? null : Losses.LastOf(loss =>
-        loss.Kind == LogEventKind.ReplicaLost && IsBefore(loss, outage) && IsSilentSince(loss, outage)
-        && facts.Log.Members[loss.Author].First < loss.At && ReplicationPeers.Names(facts, loss, outage.Member));
+        IsBefore(loss, outage) && IsSilentSince(loss, outage) && facts.Log.Members[loss.Author].First < loss.At
+        && ReplicationPeers.NamedThen(facts, loss, outage.Member));
 
     // After a cut, the old connection is closed only when a packet is sent again. A new one is refused at once.
     private LogEvent? FindEarlierRefusal(int member, TimeSpan closed) =>

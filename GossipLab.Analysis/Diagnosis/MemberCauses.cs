@@ -229,7 +229,8 @@ internal static class MemberCauses
             && at <= time.To;
 
         // It begins after the last refusal, others see it too, and it does not continue an outage of that time.
-        bool IsLaterFault(LogOutage outage) => outage.IsOpen && outage.From > refusals[^1].At + lead
+        bool IsLaterFault(LogOutage outage) => outage.From > refusals[^1].At + lead
+            && (outage.IsOpen || outage.End - outage.From > Aftermath / 3)
             && outage.Accusers.Except(members).Any() && (!members.Contains(outage.Member)
                 || facts.OutagesOf(outage.Member).Any(earlier => earlier.IsFailed && earlier.ReturnedAt < outage.From));
     }

@@ -25,6 +25,8 @@ internal static class Onsets
     // The sides of a cut accuse each other more often than this.
     private static readonly TimeSpan MaxPauseOfCut = TimeSpan.FromSeconds(20);
 
+    private static readonly TimeSpan MaxSpreadOfVerdicts = TimeSpan.FromSeconds(15);
+
     // A member that leaves goes on for some seconds before it writes that it ends.
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(30);
 
@@ -268,11 +270,35 @@ internal static class Onsets
             from = next.At;
         }
 
+        // So do all that come long before the other side first misses one of those that are cut off.
+        if (FindLateLoss(facts, cause, own) is { } late && late > from)
+        {
+            from = late;
+        }
+
         // So can a verdict on a member without a log, if it comes before all suspicions.
         var first = cause.Problems.FirstOf(found => found.At >= from && !found.IsSecondPool
             && (!found.IsFailure || facts.Log.Members[found.Subject].HasLog));
         var isAfterVerdict = cause.Problems.Any(found => found.IsFailure && found.At >= from && found.At < first?.At);
         return isAfterVerdict && first is { } sign ? sign.At : from;
+    }
+
+    // One cut takes all members of a side at once, and the verdicts on them spread among the others within seconds.
+    private static TimeSpan? FindLateLoss(LogFacts facts, LikelyCause cut, List<LogOutage> own)
+    {
+        var verdicts = cut.Problems
+            .Where(found => found is { IsFailure: true, IsSecondPool: false } && !cut.Members.Contains(found.Author))
+            .DistinctBy(found => found.Subject).ToList();
+        if (cut.Majority != PartitionSide.Other
+            || verdicts.LastOf(found => cut.Members.Contains(found.Subject)) is not { } last
+            || last.At - verdicts[0].At < MaxSpreadOfVerdicts)
+        {
+            return null;
+        }
+
+        var outage = own.Find(one => one.Member == last.Subject && one.Contains(last.At));
+        var wasWatched = outage?.Listers.Any(lister => facts.Log.Members[lister].First <= verdicts[0].At) == true;
+        return wasWatched && outage?.From > verdicts[0].At + Noticing ? outage.From : null;
     }
 
     private static bool IsOfThirdMember(LogFacts facts, LikelyCause cut, LogEvent found) =>

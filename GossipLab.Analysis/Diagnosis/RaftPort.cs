@@ -63,6 +63,28 @@ internal static class RaftPort
         .Any(refusal => facts.End - refusal.At <= MaxPause
             && !facts.About(member, refusal.At, facts.End).Any(found => found.Kind == LogEventKind.Joined));
 
+    /// <summary>Says which of the members that are down no longer even refuse connections.</summary>
+    public static IEnumerable<string> DescribeLostHosts(LogFacts facts, List<AbsentMember> absent)
+    {
+        foreach (var (member, _, _) in absent.Where(one => one is { Kind: Absence.Down, AsOf: null }))
+        {
+            if (AfterLog(facts, member).LastOrNull() is not { } refusal)
+            {
+                continue;
+            }
+
+            var timeouts = facts.Log.RaftTimeouts
+                .Where(found => found.Subject == member && found.Author == refusal.Author && found.At > refusal.At);
+            if (timeouts.Count() >= MinTimeouts)
+            {
+                var name = facts.NameOf(member);
+                yield return $"Connections of {facts.NameOf(refusal.Author)} to {name} were refused until "
+                    + $"{facts.TimeOf(refusal.At)}, and then timed out. So a machine or the network has failed too, "
+                    + $"and only the log of {name} would show a restart.";
+            }
+        }
+    }
+
     /// <summary>Returns an incident for each member that nobody misses, but that is silent and refuses.</summary>
     public static IEnumerable<LikelyCause> FindStopped(LogFacts facts, EndState state)
     {

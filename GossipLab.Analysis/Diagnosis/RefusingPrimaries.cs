@@ -125,11 +125,14 @@ internal static class RefusingPrimaries
     }
 
     /// <summary>Returns the address of a member by the host in its own log; null if that is not certain.</summary>
-    public static string? FindAddress(LogFacts facts, int member)
+    public static string? FindAddress(LogFacts facts, int member) => FindAddress(facts, member, TimeSpan.MaxValue);
+
+    /// <summary>Returns the address that a member had at a time; null if that is not certain.</summary>
+    public static string? FindAddress(LogFacts facts, int member, TimeSpan at)
     {
         // The line has only the host, so no other node may be known there. After a restart, the host can be another.
-        if (facts.Log.OwnHosts.LastOf(found => found.Author == member) is not { } own
-            || facts.Next(member, LogEventKind.Started, own.At) is not null)
+        if (facts.Log.OwnHosts.LastOf(found => found.Author == member && found.At <= at) is not { } own
+            || facts.Next(member, LogEventKind.Started, own.At)?.At <= at)
         {
             return null;
         }

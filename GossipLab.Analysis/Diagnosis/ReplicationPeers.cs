@@ -24,6 +24,10 @@ internal static class ReplicationPeers
     public static bool Names(LogFacts facts, LogEvent line, int member) =>
         AddressIn(facts, line) is { } address && address == facts.AddressOfNode(member);
 
+    /// <summary>Returns whether a line has the address of a process that may have been replaced since.</summary>
+    public static bool NamedThen(LogFacts facts, LogEvent line, int member) => Names(facts, line, member)
+        || (AddressIn(facts, line) is { } address && address == RefusingPrimaries.FindAddress(facts, member, line.At));
+
     /// <summary>Returns whether a line can show the end of a member: it has no other reason or address.</summary>
     public static bool CanBeAbout(LogFacts facts, LogEvent line, int member)
     {

@@ -5,6 +5,9 @@ internal static class Reservations
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
+    // It is chance when a member is first probed after its end.
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns a cause with the reservations that its lines call for.</summary>
     public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
         : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
@@ -24,6 +27,27 @@ internal static class Reservations
             yield return "Incidents overlap in time. One can then be a result of another, or hide a further one: "
                 + "check the quoted lines before you act.";
         }
+    }
+
+    /// <summary>Says which members of different incidents were lost together; empty if none were.</summary>
+    /// <remarks>Members that end together get an incident each if they return at different times.</remarks>
+    public static IEnumerable<string> DescribeCommonStart(LogFacts facts, IEnumerable<LikelyCause> causes)
+    {
+        var ends = causes.Where(cause => cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart)
+            .Where(cause => cause.Period.Basis != TimeBasis.Open && cause.Outages.Any(outage => outage.IsFailed))
+            .Where(cause => facts.Log.Program.ReportsProbes || cause.Period.Basis == TimeBasis.Latest).ToList();
+        var margin = facts.Log.Program.ReportsProbes ? Together : Moment;
+        var same = ends.Select(first => ends.FindAll(other => other.Period.From >= first.Period.From
+                && other.Period.From - first.Period.From <= margin))
+            .Where(group => group.Count > 1).MaxBy(group => group[0].Period.From);
+        if (same is null)
+        {
+            yield break;
+        }
+
+        var names = facts.NamesOf([.. same.SelectMany(cause => cause.Members).Distinct().Order()]);
+        var when = facts.Between(same.Min(cause => cause.Period.From), same.Max(cause => cause.Period.From));
+        yield return $"The incidents of {names} begin together, {when}. {MassRestarts.Common}";
     }
 
     private static bool IsOfProcess(LikelyCause cause) => cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown

@@ -109,7 +109,8 @@ internal static class SecondPool
     public static (int[] Members, string Between) FindEnds(LogFacts facts, List<LogEvent> lines)
     {
         var counts = lines.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one).ToList();
-        int[] central = [.. counts.Where(one => one.Value >= Most * lines.Count).Select(one => one.Key)];
+        var least = Math.Max(Most * lines.Count, counts.Max(one => one.Value));
+        int[] central = [.. counts.Where(one => one.Value >= least).Select(one => one.Key)];
         int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
         return (members, central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members));
     }

@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class StaleReplicas
 {
     private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // With the default timeout, a primary is flagged within this time of its end.
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
@@ -27,6 +28,10 @@ internal static class StaleReplicas
             + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If clients wrote to it meanwhile, "
             + "only it has those writes, and it drops them when it rejoins.").TakeLast(MaxTold);
 
+    // A primary that turns its replica away runs, and can take writes.
+    private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts
+        .By(won.Author, loss.At + Moment, won.At).Any(found => found.Kind == LogEventKind.ReplicationRefused);
+
     private static bool IsOfPrimary(LogFacts facts, LogEvent line) =>
         facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[line.Line]) == false;
 
@@ -47,7 +52,8 @@ internal static class StaleReplicas
         // While a node refuses commands, the primary may have been down without a verdict.
         var until = facts.By(won.Author, since, won.At)
             .FirstOf(found => found.IsFailure || MajorityLosses.IsRefusal(found))?.At ?? won.At;
-        if (until - since <= MaxDetection || MajorityLosses.WasUnavailable(facts.By(won.Author), since))
+        var isLong = until - since > MaxDetection && !MajorityLosses.WasUnavailable(facts.By(won.Author), since);
+        if (!isLong && !HasAnsweredSince(facts, loss, won))
         {
             return null;
         }

@@ -54,7 +54,7 @@ internal static class StoppedProcesses
             Rivals = isStated ? [] : [FaultKind.Partition],
             Against = isStated ? [.. FindReservations(facts, ends)] : [DescribeDoubt(facts, ends)],
         };
-        cause = cause with { Title = string.Join(' ', EndRemarks.Find(facts, ends).Prepend(cause.Title)) };
+        cause = cause with { Title = string.Join(' ', EndRemarks.Find(facts, ends, lost).Prepend(cause.Title)) };
         if (ends is [{ Until: null, Outage: { } only }] && LoneVerdicts.FindRefusalBehindCut(facts, only) is { } last)
         {
             cause = cause with { Period = cause.Period with { LastSeen = last.At } };

@@ -12,6 +12,7 @@ public sealed class SizeTests
     private const int MaxLine = 120;
     private const int MaxMethod = 80;
     private const int MaxParameters = 5;
+    private const int MaxRecording = 1_000_000;
 
     private static readonly string[] Folders = [.. Repository.Projects, "wwwroot-assets"];
 
@@ -29,6 +30,19 @@ public sealed class SizeTests
                       select $"{path} has {lines} lines, the limit is {MaxFile}";
 
         Faults.AssertNone(tooLong);
+    }
+
+    /// <summary>A replica of Redis that is turned away writes a megabyte per second. Keep a few attempts.</summary>
+    [Fact]
+    public void Recorded_logs_stay_below_a_megabyte()
+    {
+        var tooLarge = from path in Repository.FilesBelow("GossipLab.Tests")
+                       where path.EndsWith(".log", StringComparison.Ordinal)
+                       let bytes = new FileInfo(Repository.PathOf(path)).Length
+                       where bytes > MaxRecording
+                       select $"{path} has {bytes} bytes, the limit is {MaxRecording}";
+
+        Faults.AssertNone(tooLarge);
     }
 
     /// <summary>All parts of a type count. SWIM has a file for each of its rules.</summary>

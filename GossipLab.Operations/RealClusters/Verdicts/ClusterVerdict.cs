@@ -97,8 +97,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
             _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
             _ when facts is { MissingServers: > 0, Failed.Count: > 0 } => (VerdictKind.Down,
-                $"{Servers(facts.MissingServers)} missing, and at least {Share(down, all, "is", "are")} down or "
-                + "cut off."),
+                $"At least {Servers(facts.MissingServers)} missing, and at least {Share(down, all, "is", "are")} "
+                + "down or cut off."),
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
                 + $"{(missing == 1 ? "is" : "are")} missing."),

@@ -128,6 +128,8 @@ internal static class DiagnoseText
             string.Create(CultureInfo.InvariantCulture, $"{count} incidents"),
         DiagnosisVerdict.Explained => "Likely cause",
         DiagnosisVerdict.Healthy => "No problem found",
+        DiagnosisVerdict.Unclear when diagnosis.Causes.Count > 0 => "The logs explain only a part",
+        DiagnosisVerdict.Unclear when diagnosis.Incidents.Count > 0 => "A problem, but no certain cause",
         DiagnosisVerdict.Unclear => "The logs do not tell",
         _ => "This is not a log that GossipLab reads",
     };

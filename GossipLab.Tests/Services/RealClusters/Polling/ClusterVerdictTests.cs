@@ -109,8 +109,8 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { FailedNames = ["old"] };
 
         Assert.Equal(
-            "Down: 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take for "
-                + "failed: old. The cluster lists 2 fewer servers than its bootstrap_expect. "
+            "Down: At least 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take "
+                + "for failed: old. The cluster lists 2 fewer servers than its bootstrap_expect. "
                 + "Members that are down can be among them.",
             TextOf(Round([server], answering: server)));
     }
@@ -121,7 +121,7 @@ public sealed class ClusterVerdictTests
         var server = Third with { Servers = new ServerGroup("dc1", 2) };
         _answer = _answer with { FailedNames = ["old"] };
 
-        Assert.StartsWith("Down: 1 server is missing, and at least 1 of 4 members is down or cut off.",
+        Assert.StartsWith("Down: At least 1 server is missing, and at least 1 of 4 members is down or cut off.",
             TextOf(Round([server], answering: server)), StringComparison.Ordinal);
     }
 

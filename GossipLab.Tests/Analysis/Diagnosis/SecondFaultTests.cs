@@ -1,0 +1,99 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// A second fault does not change what the logs tell about the first. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+public sealed class SecondFaultTests
+{
+    private const string ServersCrash = "consul-servers-crash-after-refused-packets";
+    private const string CutAndKill = "consul-server-cut-off-and-another-killed";
+    private const string TwoPrimaries = "redis-two-primaries-crash-and-return";
+
+    [Fact]
+    public void A_later_crash_does_not_hide_the_cut_in_the_last_lines_of_the_logs() => Assert.Equal(
+        "At the end of the logs, 02:54:12, n2 runs, but is not reached (since 02:51:52 or earlier); n4 is listed as "
+            + "failed (noticed at 02:52:13).",
+        Of("consul-tails-of-a-cut-and-a-later-crash").State!.Headline);
+
+    [Fact]
+    public void An_earlier_fault_of_one_member_does_not_date_the_partition_of_two()
+    {
+        var diagnosis = Of("consul-tails-of-a-cut-after-a-fault-of-one-member");
+
+        var partition = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
+
+        Assert.StartsWith("noticed at 22:55:43", diagnosis.Describe(partition));
+    }
+
+    [Fact]
+    public void Refusals_that_turn_into_timeouts_show_a_fault_beside_the_end_of_the_process() => Assert.Contains(
+        "Connections of n2 to n1 were refused until 22:57:07, and then timed out.",
+        Of("consul-killed-and-then-cut-off").State!.Details);
+
+    [Fact]
+    public void Refused_packets_do_not_explain_a_crash_after_the_repair()
+    {
+        var diagnosis = Of(ServersCrash);
+
+        var refused = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.SendRefused);
+
+        Assert.Contains("until 04:52:33 at the latest", diagnosis.Describe(refused));
+        Assert.Contains(diagnosis.Causes, cause => cause.Title.StartsWith("s1 and s2 restarted, with no shutdown"));
+    }
+
+    [Fact]
+    public void Members_that_crash_together_are_named_together_although_only_some_return() => Assert.Contains(
+        Of(ServersCrash).Notes, note => note.StartsWith("The incidents of s1, s2 and s3 begin together"));
+
+    [Fact]
+    public void A_server_that_is_cut_off_stays_named_when_another_one_ends() => Assert.StartsWith(
+        "Connections between s2 and the other servers timed out",
+        Assert.Single(Of(CutAndKill).Causes, cause => cause.Kind == FaultKind.BlockedRaft).Title);
+
+    [Fact]
+    public void A_time_without_a_leader_that_lasts_is_in_the_headline_and_in_the_timeline()
+    {
+        var diagnosis = Of(CutAndKill);
+
+        var last = diagnosis.TimesWithoutLeader[^1];
+
+        Assert.EndsWith("No server has led since 04:48:45, as of 04:49:03, so writes fail.", diagnosis.State!.Headline);
+        Assert.Equal("04:48:45", diagnosis.Log.Times.Write(last.From));
+    }
+
+    [Fact]
+    public void A_verdict_that_has_waited_for_a_frozen_node_is_no_new_failure() =>
+        Assert.Empty(Of("valkey-wakes-and-reads-an-old-verdict").Others);
+
+    [Fact]
+    public void A_crash_keeps_the_time_of_its_first_refusal_after_the_return()
+    {
+        var diagnosis = Of(TwoPrimaries);
+
+        var crash = Assert.Single(diagnosis.Causes, cause => cause.Title.StartsWith("r3 and r4 restarted"));
+
+        Assert.Equal("04:50:55", diagnosis.Log.Times.Write(crash.Period.From));
+        Assert.DoesNotContain("different times", crash.Title);
+    }
+
+    [Fact]
+    public void A_failover_that_no_incident_quotes_is_named() =>
+        Assert.Contains("Took over as a primary: r1 at 04:51:12.", Of(TwoPrimaries).Notes);
+
+    [Fact]
+    public void A_replica_that_its_primary_had_turned_away_takes_over_without_the_last_writes() => Assert.StartsWith(
+        "Data may be lost: r2 took over at 04:51:57, but had got nothing from its primary since 04:51:38.",
+        Assert.Single(Of("redis-turned-away-replica-takes-over").DataWarnings));
+
+    [Fact]
+    public void A_refusal_that_no_flag_confirms_does_not_put_a_primary_down_in_the_headline() => Assert.Contains(
+        "refuses connections, but is not flagged yet: it is down, or a firewall rejects them",
+        Of("valkey-replica-rejected").State!.Headline);
+
+    [Fact]
+    public void A_snapshot_that_fails_is_in_the_headline() => Assert.EndsWith(
+        "n1 cannot save a snapshot, so writes may fail.", Of("valkey-snapshots-fail-in-turn").State!.Headline);
+}
