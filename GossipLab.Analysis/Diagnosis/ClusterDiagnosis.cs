@@ -271,6 +271,11 @@ public sealed record ClusterDiagnosis
             notes.Add(warning);
         }
 
+        if (ReplicationPeers.DescribeRepairedBeside(facts, incidents) is { } repaired)
+        {
+            notes.Add(repaired);
+        }
+
         if (isQuiet && LogHealth.DescribeFormer(facts) is { } former)
         {
             notes.Add(former);

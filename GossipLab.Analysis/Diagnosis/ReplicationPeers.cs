@@ -88,18 +88,36 @@ internal static class ReplicationPeers
             + "primary runs, check the network between the two.");
 
     /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>
-    /// <remarks>The start of a process explains it.</remarks>
-    public static string? DescribeRepaired(LogFacts facts)
+    public static string? DescribeRepaired(LogFacts facts) => FindBreaks(facts).MaxBy(same => same[^1].At) is { } last
+        ? $"Nobody was flagged as failed, but {DescribeBreak(facts, last)} No known line shows a restart: check the "
+            + "firewalls, and add the log of that primary if it is missing."
+        : null;
+
+    /// <summary>Tells of the last such time that is over, and that no incident is near; or null.</summary>
+    public static string? DescribeRepairedBeside(LogFacts facts, List<LikelyCause> incidents)
     {
-        var failures = facts.Authors.SelectMany(member => LogFacts.Split(facts.By(member)
-            .Where(found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable), MaxAttempt));
-        var last = failures.Where(same => same[^1].At - same[0].At >= MaxAttempt)
-            .Where(same => !facts.Within(same[0].At - MaxAttempt, same[^1].At + MaxAttempt).Any(OwnLines.IsStartOrStop))
+        var last = FindBreaks(facts).Where(same => IsOver(same[^1]) && !incidents.Exists(one => IsNear(one, same)))
             .MaxBy(same => same[^1].At);
-        return last is null ? null : $"Nobody was flagged as failed, but {facts.NameOf(last[0].Author)} could not "
-            + $"connect to its primary {facts.Between(last[0].At, last[^1].At)}, and did not replicate meanwhile. No "
-            + "known line shows a restart: check the firewalls, and add the log of that primary if it is missing.";
+        return last is null || incidents.Count == 0 ? null
+            : $"Beside the incidents, {DescribeBreak(facts, last)} Check the firewalls between the two.";
+
+        bool IsOver(LogEvent failure) =>
+            facts.Next(failure.Author, LogEventKind.Synchronized, failure.At)?.At - failure.At <= 2 * MaxAttempt;
+
+        static bool IsNear(LikelyCause incident, List<LogEvent> failures) =>
+            incident.Period.From <= failures[^1].At + MaxAttempt && !(incident.Period.Until < failures[0].At);
     }
+
+    // The times in which a replica got no connection, unless the start or the end of a process explains them.
+    private static IEnumerable<List<LogEvent>> FindBreaks(LogFacts facts) => facts.Authors
+        .SelectMany(member => LogFacts.Split(facts.By(member)
+            .Where(found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable), MaxAttempt))
+        .Where(same => same[^1].At - same[0].At >= MaxAttempt)
+        .Where(same => !facts.Within(same[0].At - MaxAttempt, same[^1].At + MaxAttempt).Any(OwnLines.IsStartOrStop));
+
+    private static string DescribeBreak(LogFacts facts, List<LogEvent> failures) =>
+        $"{facts.NameOf(failures[0].Author)} could not connect to its primary "
+        + $"{facts.Between(failures[0].At, failures[^1].At)}, and did not replicate meanwhile.";
 
     // Two silent logs can be matched with two failed ids in either way. The address belongs to the id.
     private static bool MayBeSwapped(LogFacts facts, int member)
