@@ -320,12 +320,17 @@ public sealed record ClusterDiagnosis
             return amended.With(quorum);
         }
 
-        return FindUrgent(facts, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
+        return FindUrgent(facts, causes, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
     }
 
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
-    private static IEnumerable<string> FindUrgent(LogFacts facts, EndState state)
+    private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
+        if (state.Absent.Count == 0 && causes.Exists(one => one is { IsHarmless: false, Affected.Count: > 0 }))
+        {
+            yield return "But an incident is still going on.";
+        }
+
         if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)
         {
             yield return $"No server has led since {facts.TimeOf(vacancy.From)}, as of {facts.TimeOf(until)}, so "

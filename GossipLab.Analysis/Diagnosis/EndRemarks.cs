@@ -21,7 +21,8 @@ internal static class EndRemarks
                 + "first.";
         }
 
-        if (ends is [{ Kind: EndKind.Stopped } early] && RefusingPrimaries.DescribeLateFlag(facts, early) is { } flag)
+        if (ends is [{ Kind: EndKind.Stopped } early]
+            && RefusingPrimaries.DescribeLateFlag(facts, early, lost) is { } flag)
         {
             yield return flag;
         }

@@ -33,7 +33,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         List<AbsentMember> absent =
         [
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
-                    .Where(outage => !StaleVerdicts.IsOfCutOffSide(causes, outage)
+                    .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage)
                         || explained.GetValueOrDefault(outage)?.Period is { Until: null })
                     .Select(outage => (Outage: outage,
                         Absence: AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted)))
@@ -342,7 +342,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var leave = FindLeave(facts, member);
         var isOfCutOffSide = leave?.Kind == Absence.Removed
             && DividedViews.LastingOf(facts, member) is [_, ..] verdicts
-            && verdicts.TrueForAll(outage => StaleVerdicts.IsOfCutOffSide(causes, outage));
+            && verdicts.TrueForAll(outage => StaleVerdicts.IsOfCutOffSide(facts, causes, outage));
         return isOfCutOffSide ? null : leave;
     }
 

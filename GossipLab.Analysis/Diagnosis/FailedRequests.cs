@@ -52,7 +52,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {facts.NamesOf(Servers)} "
                 + $"{result}. The gossip missed none of them at that time, so the port for requests may be blocked."
-                + other,
+                + other + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
                 + "for TCP. Check also that the servers run.",
             From = From,
@@ -66,8 +66,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     public Interruption ToInterruption(LogFacts facts)
     {
         var last = Attempts[^1].At;
-        var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered;
-        var end = isOngoing ? "A success leaves no line, but that seems to be still going on."
+        var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered
+            && RaftServers.FindSignOfRepair(facts, last) is null;
+        var end = isOngoing ? "A success leaves no line, so that may be still going on."
             : "No known line tells when that ended.";
         var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];
         int[] followers = [.. Authors.Intersect(facts.Servers).Except(leader)];

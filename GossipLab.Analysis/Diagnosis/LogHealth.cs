@@ -208,7 +208,7 @@ internal static class LogHealth
 
         if (UnreachedVoters.FindOthers(facts, []).Any())
         {
-            return "The gossip shows no fault, but a peer of Raft is not reached.";
+            return "The gossip shows no fault, but connections to a peer of Raft have failed.";
         }
 
         if (FailedRequests.Find(facts, []).Count > 0)

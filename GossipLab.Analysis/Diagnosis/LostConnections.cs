@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed class LostConnections(LogFacts facts)
 {
     private const int MaxLosses = 200;
+    private const int MaxCompared = 20;
 
     // From the end of a process until it is declared failed.
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(45);
@@ -78,6 +79,12 @@ internal sealed class LostConnections(LogFacts facts)
         return loss is { At: var lostAt } && lostAt < end.Start && !(end.From - lostAt > MaxDetection)
             && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any() ? loss : null;
     }
+
+    /// <summary>Returns the longest time from an end to its flag among the other outages; null if unknown.</summary>
+    public TimeSpan? FindLongestDetection(LogOutage except) => (
+        from outage in facts.AllOutages.TakeLast(MaxCompared)
+        where outage != except && outage.First.Kind != LogEventKind.Unheard
+        select outage.From - (FindRefusalOfSuccessor(outage) ?? FindNamedLoss(outage))?.At).Max();
 
     // A log that begins with the loss can lack the reason, which is in the line before.
     private LogEvent? FindIdentified(LogOutage outage) => FindRefusalOfSuccessor(outage) ?? Losses.LastOf(loss =>

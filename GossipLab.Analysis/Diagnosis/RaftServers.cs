@@ -7,6 +7,7 @@ internal static class RaftServers
     public const int UsualMinimum = 3;
 
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns the members that the lines show as servers. Logs without their start can lack some.</summary>
     /// <remarks>Only servers are in the second pool. Those of other data centers are not in the first.</remarks>
@@ -49,6 +50,23 @@ internal static class RaftServers
         where election?.Author == absent.Member && Leads(facts, absent.Member) && last - absent.Since.At > MaxLease
         select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
             + "side had the quorum.").FirstOrDefault();
+
+    /// <summary>Returns an election after a failed connection that suggests a repair; null for none.</summary>
+    /// <remarks>Servers can elect a leader beside a block, so the winner has to have missed several of them.</remarks>
+    public static LogEvent? FindSignOfRepair(LogFacts facts, TimeSpan failure)
+    {
+        var election = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired
+            && one.At > failure);
+        var missed = facts.Log.RaftTimeouts.Concat(facts.Log.RaftRefusals)
+            .Where(one => one.Author == election?.Author && (one.At - failure).Duration() <= MaxRetry);
+        return missed.DistinctBy(one => one.Subject).Count() > 1 ? election : null;
+    }
+
+    /// <summary>Returns that sign as a further sentence; empty if there is none.</summary>
+    public static string DescribeSignOfRepair(LogFacts facts, TimeSpan failure) =>
+        FindSignOfRepair(facts, failure) is { } won
+            ? $" {facts.NameOf(won.Author)} was elected afterward, at {facts.TimeOf(won.At)}, so this may be repaired."
+            : "";
 
     /// <summary>Returns whether the author of a line becomes the leader or ceases to be it.</summary>
     public static bool IsOfLeader(LogEvent found) =>

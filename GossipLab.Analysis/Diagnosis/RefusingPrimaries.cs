@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Ties the refused connections of a replica to its primary, by the address that the primary has written into its own
-/// log. That shows the end of a process only if it is also missed and silent, because a firewall can refuse too.
+/// Ties the refused connections of a replica to its primary, by the address in its own log or in the lines about
+/// it. That shows the end of a process only if it is also missed and silent, because a firewall can refuse too.
 /// </summary>
 internal static class RefusingPrimaries
 {
@@ -16,7 +16,7 @@ internal static class RefusingPrimaries
     /// <summary>Returns the attempts that the address of a member refused after the end of its log.</summary>
     public static List<LogEvent> FindRefusals(LogFacts facts, int member)
     {
-        if (FindAddress(facts, member) is not { } address || facts.Log.Members[member].Last is not { } last)
+        if (facts.AddressOfNode(member) is not { } address || facts.Log.Members[member].Last is not { } last)
         {
             return [];
         }
@@ -69,17 +69,26 @@ internal static class RefusingPrimaries
         return wasAway && !wasConnected ? null : first;
     }
 
-    /// <summary>Says that a flag came too long after the first refusal for the default timeout; or null.</summary>
-    public static string? DescribeLateFlag(LogFacts facts, ProcessEnd end)
+    /// <summary>Says that a flag came too long after the first refusal for the likely timeout; or null.</summary>
+    public static string? DescribeLateFlag(LogFacts facts, ProcessEnd end, LostConnections lost)
     {
         if (facts.Log.Program.ReportsProbes || end.Outage is not { FirstFailure: { } flag } outage
-            || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed || flag.At - closed <= MaxUntilFlag
+            || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed
             || facts.Within(closed, flag.At - Moment).Any(MajorityLosses.IsRefusal))
         {
             return null;
         }
 
-        return $"It was flagged only {LogFacts.Duration(flag.At - closed)} after the first refusal. Unless "
+        // No node is flagged before a timeout, and each within one and a half.
+        var usual = lost.FindLongestDetection(except: outage);
+        var isSlower = flag.At - closed > 2 * usual + Moment;
+        if (flag.At - closed <= MaxUntilFlag && !isSlower)
+        {
+            return null;
+        }
+
+        var others = isSlower ? $", and others within {LogFacts.Duration(usual.GetValueOrDefault())}" : "";
+        return $"It was flagged only {LogFacts.Duration(flag.At - closed)} after the first refusal{others}. Unless "
             + "cluster-node-timeout is about that long, a firewall refused the connections, and the node failed later, "
             + "perhaps by a hang or a cut.";
     }
@@ -103,7 +112,7 @@ internal static class RefusingPrimaries
     /// <summary>Returns the refusals of a member as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, int member, List<LogEvent> refusals) => facts.Cite(
         $"From {facts.TimeOf(refusals[0].At)} on, the replica {facts.NameOf(refusals[0].Author)} was refused at "
-        + $"{FindAddress(facts, member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
+        + $"{facts.AddressOfNode(member)}, the address of {facts.NameOf(member)}: no process listens there, unless a "
         + "firewall rejects the connections.", found => found == refusals[0]);
 
     private static LikelyCause Describe(LogFacts facts, LogOutage outage, List<LogEvent> refusals)

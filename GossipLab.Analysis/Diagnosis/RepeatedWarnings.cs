@@ -4,11 +4,15 @@ using GossipLab.Analysis.Programs;
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>A warning or error that a member has written, with all its repetitions.</summary>
-/// <param name="Text">Its first line.</param>
+/// <param name="Text">One of its last lines.</param>
 /// <param name="Count">Number of its lines.</param>
 /// <param name="First">Time of the earliest line.</param>
 /// <param name="Last">Time of the latest line.</param>
-internal readonly record struct RepeatedWarning(string Text, long Count, TimeSpan First, TimeSpan Last);
+internal readonly record struct RepeatedWarning(string Text, long Count, TimeSpan First, TimeSpan Last)
+{
+    /// <summary>Time of the line in <see cref="Text"/>.</summary>
+    public TimeSpan QuotedAt { get; init; }
+}
 
 /// <summary>
 /// Counts the warnings and errors of one log that no rule reads, of any component. One of them says little, because
@@ -88,12 +92,18 @@ internal sealed class RepeatedWarnings
         ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_byMessage, key, out var exists);
         if (!exists)
         {
-            known = new RepeatedWarning(line[..Math.Min(line.Length, MaxLength)].Trim().ToString(), 0, at, at);
+            known = new RepeatedWarning("", 0, at, at);
+        }
+
+        // An old line can be about another fault.
+        if (!exists || at - known.QuotedAt > MinPause)
+        {
+            known = known with { Text = line[..Math.Min(line.Length, MaxLength)].Trim().ToString(), QuotedAt = at };
         }
 
         var first = at < known.First ? at : known.First;
         var last = at > known.Last ? at : known.Last;
-        known = new RepeatedWarning(known.Text, known.Count + 1, first, last);
+        known = known with { Count = known.Count + 1, First = first, Last = last };
     }
 
     /// <summary>Takes over the warnings of a log that continues this one.</summary>
@@ -102,7 +112,7 @@ internal sealed class RepeatedWarnings
         foreach (var (key, warning) in later._byMessage)
         {
             _byMessage[key] = _byMessage.TryGetValue(key, out var known)
-                ? known with { Count = known.Count + warning.Count, Last = warning.Last } : warning;
+                ? warning with { Count = known.Count + warning.Count, First = known.First } : warning;
         }
 
         later._byMessage.Clear();
@@ -125,7 +135,7 @@ internal sealed class RepeatedWarnings
 
         return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
             + $"last at {facts.TimeOf(latest.Last)}, and no incident explains it. "
-            + $"The first of these lines: \"{latest.Text}\".";
+            + $"One of the last of these lines: \"{latest.Text}\".";
     }
 
     private static bool IsLasting(LogFacts facts, int author, RepeatedWarning warning)

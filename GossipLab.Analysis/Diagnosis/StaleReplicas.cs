@@ -9,6 +9,9 @@ internal static class StaleReplicas
     // With the default timeout, a primary is flagged within this time of its end.
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
+    // Nodes ping each other at least every half timeout, so they miss a failed one within this time of each other.
+    private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
+
     // A replica gives up a silent connection only after this time, by default.
     private static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
 
@@ -43,7 +46,7 @@ internal static class StaleReplicas
                 or LogEventKind.Promoted or LogEventKind.Reset)).ToList();
         if (apart.LastOf(found => found.Kind == LogEventKind.PrimaryLost) is not { } loss)
         {
-            return null;
+            return DescribeEarlyMiss(facts, won, apart);
         }
 
         var isDropped = ReplicationPeers.IsDropped(facts.Log, loss);
@@ -55,12 +58,37 @@ internal static class StaleReplicas
         var isLong = until - since > MaxDetection && !MajorityLosses.WasUnavailable(facts.By(won.Author), since);
         if (!isLong && !HasAnsweredSince(facts, loss, won))
         {
-            return null;
+            return DescribeEarlyMiss(facts, won, apart);
         }
 
         var when = isDropped ? $"long before its timeout at {facts.TimeOf(loss.At)}" : facts.TimeOf(loss.At);
-        return $"Data may be lost: {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)}, but had got nothing "
-            + $"from its primary since {when}. If that one still took writes, only it has them. Copy its files before "
-            + "you start it again: it then drops its data.";
+        return Warn(facts, won, $"had got nothing from its primary since {when}");
     }
+
+    // Valkey reports the suspicion of a single node. All nodes miss one that has failed at about the same time.
+    private static string? DescribeEarlyMiss(LogFacts facts, LogEvent won, List<LogEvent> latestFirst)
+    {
+        if (latestFirst.FirstOf(found => found.IsFailure) is not { } flag || won.At - flag.At > MaxSpread
+            || latestFirst.Exists(found => found.Kind == LogEventKind.PrimaryRefused))
+        {
+            return null;
+        }
+
+        var last = latestFirst.FirstOf(found => found.Subject == flag.Subject
+            && found.Kind is LogEventKind.PossiblyFailing or LogEventKind.Joined);
+        if (last is not { Kind: LogEventKind.PossiblyFailing } miss
+            || flag.At - miss.At <= MaxSpread || flag.At - miss.At > ReplicationTimeout
+            || facts.Within(miss.At - MaxSpread, flag.At - Moment).Any(MajorityLosses.IsRefusal)
+            || MajorityLosses.WasUnavailable(facts.By(won.Author), miss.At))
+        {
+            return null;
+        }
+
+        return Warn(facts, won, $"had missed {facts.NameOf(flag.Subject)} at {facts.TimeOf(miss.At)}, "
+            + $"{LogFacts.Duration(flag.At - miss.At)} before the majority did");
+    }
+
+    private static string Warn(LogFacts facts, LogEvent won, string reason) =>
+        $"Data may be lost: {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)}, but {reason}. If that one "
+        + "still took writes, only it has them. Copy its files before you start it again: it then drops its data.";
 }

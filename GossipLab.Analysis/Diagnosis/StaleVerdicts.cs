@@ -13,11 +13,16 @@ internal static class StaleVerdicts
     public static bool IsStale(LogFacts facts, LogOutage outage) =>
         HasRunLater(facts, outage) || HasLostItsWitnesses(facts, outage);
 
-    /// <summary>Returns whether only members that are still cut off list one of the other side as failed.</summary>
-    public static bool IsOfCutOffSide(IReadOnlyList<LikelyCause> causes, LogOutage outage) =>
-        outage is { IsOpen: true, First.IsSecondPool: false } && causes.Any(cause =>
-            cause is { Kind: FaultKind.Partition, Period.Until: null } && cause.From <= outage.To
-            && !cause.Members.Contains(outage.Member) && outage.Listers.All(cause.Affected.Contains));
+    /// <summary>Returns whether only members that are still cut off, or ended so, list another as failed.</summary>
+    public static bool IsOfCutOffSide(LogFacts facts, IReadOnlyList<LikelyCause> causes, LogOutage outage)
+    {
+        return outage is { IsOpen: true, First.IsSecondPool: false } && causes.Any(cause =>
+            cause.Kind == FaultKind.Partition && cause.From <= outage.To && !cause.Members.Contains(outage.Member)
+            && (cause.Period.Until is null ? outage.Listers.All(cause.Affected.Contains) : HaveEndedIn(cause)));
+
+        bool HaveEndedIn(LikelyCause cut) => outage.Listers.All(lister => cut.Members.Contains(lister)
+            && OwnLines.FindFinalShutdown(facts, lister)?.At <= cut.Period.Until);
+    }
 
     /// <summary>Says of which members the state at the end is not known for that reason.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, IReadOnlyList<AbsentMember> absent)

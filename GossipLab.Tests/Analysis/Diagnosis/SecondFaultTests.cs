@@ -96,4 +96,40 @@ public sealed class SecondFaultTests
     [Fact]
     public void A_snapshot_that_fails_is_in_the_headline() => Assert.EndsWith(
         "n1 cannot save a snapshot, so writes may fail.", Of("valkey-snapshots-fail-in-turn").State!.Headline);
+
+    [Fact]
+    public void A_break_of_a_replication_stays_in_the_answer_after_its_repair() => Assert.Contains(
+        Of("redis-frozen-beside-a-refusing-primary").Notes,
+        note => note.StartsWith("Beside the incidents, n4 could not connect to its primary between 02:29:59"));
+
+    [Fact]
+    public void The_verdicts_of_a_side_that_was_cut_off_do_not_count_after_its_shutdown() => Assert.DoesNotContain(
+        "n1", Of("consul-cut-off-servers-are-shut-down").State!.Headline);
+
+    [Fact]
+    public void A_primary_whose_address_refuses_a_new_replica_is_not_merely_frozen() => Assert.Contains(
+        Of("valkey-new-replica-is-refused-by-a-dead-primary").Causes, cause => cause.Title.StartsWith("n2 stopped."));
+
+    [Fact]
+    public void A_flag_that_takes_much_longer_than_the_others_points_to_a_firewall_before_the_end() => Assert.Contains(
+        Of("redis-port-is-rejected-before-a-kill").Causes,
+        cause => cause.Title.Contains("flagged only 18.6 s after the first refusal, and others within 7.8 s"));
+
+    [Fact]
+    public void A_replica_that_missed_its_primary_long_before_the_others_lacks_the_last_writes() => Assert.StartsWith(
+        "Data may be lost: n5 took over at 05:10:58, but had missed n2 at 05:10:43, 15.3 s before the majority did.",
+        Assert.Single(Of("valkey-link-is-cut-before-a-kill").DataWarnings));
+
+    [Fact]
+    public void Requests_are_not_said_to_fail_now_after_the_election_of_a_server_that_had_reached_nobody()
+    {
+        var diagnosis = Of("consul-tails-after-a-repaired-port");
+
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
+        Assert.All(diagnosis.Incidents, one => Assert.EndsWith("at 05:04:39, so this may be repaired.", one.Title));
+    }
+
+    [Fact]
+    public void A_headline_that_names_nobody_does_not_hide_an_incident_that_lasts() =>
+        Assert.EndsWith("But an incident is still going on.", Of("consul-failed-only-in-wan").State!.Headline);
 }
