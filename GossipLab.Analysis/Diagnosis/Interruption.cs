@@ -10,6 +10,9 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
     /// <summary>What <see cref="From"/> tells about the real start.</summary>
     public TimeBasis Basis { get; init; }
 
+    /// <summary>Whether it tells only what its members saw, and not what held for the cluster.</summary>
+    internal bool IsOwnView { get; init; }
+
     /// <summary>The same as sentences.</summary>
     public string Text { get; init; } = "";
 }

@@ -29,7 +29,8 @@ internal static class InterruptionSearch
     [
         .. FindReported(facts, state)
             .Concat(FailedRequests.Find(facts, causes).Select(one => one.ToInterruption(facts)))
-            .OrderByDescending(one => one.IsOngoing).ThenBy(one => one.From),
+            .OrderByDescending(one => one.IsOngoing).ThenBy(one => one is { IsOngoing: true, IsOwnView: true })
+            .ThenBy(one => one.From),
     ];
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>
@@ -68,7 +69,11 @@ internal static class InterruptionSearch
             .Concat(TotalOutages.Find(facts))
             .Concat(FailedSaves.Find(facts, state))
             .Concat(leaderless)
-            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
+            .Concat(gaps.Select(same => Summarize(same) with
+            {
+                Text = DescribeGap(facts, same, state),
+                IsOwnView = true,
+            }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
 
         // A process that has ended reports no end, so its last state tells nothing.

@@ -289,7 +289,7 @@ internal static class Onsets
         var verdicts = cut.Problems
             .Where(found => found is { IsFailure: true, IsSecondPool: false } && !cut.Members.Contains(found.Author))
             .DistinctBy(found => found.Subject).ToList();
-        if (cut.Majority != PartitionSide.Other
+        if (cut.Majority == PartitionSide.Named
             || verdicts.LastOf(found => cut.Members.Contains(found.Subject)) is not { } last
             || last.At - verdicts[0].At < MaxSpreadOfVerdicts)
         {

@@ -80,11 +80,18 @@ internal static class SilentMembers
         if (down.Count > 0)
         {
             var names = facts.NamesOf([.. down.Select(one => one.Member)]);
+            var isUnnamed = down.Exists(one => causes.Any(cause => IsOnlySilent(cause, one.Member)));
+            var other = isUnnamed ? "still run" : "only be cut off";
             yield return down.Count == 1
-                ? $"If the log of {names} was copied before the others, it may only be cut off."
-                : $"If the logs of {names} were copied before the others, they may only be cut off.";
+                ? $"If the log of {names} was copied before the others, it may {other}."
+                : $"If the logs of {names} were copied before the others, they may {other}.";
         }
     }
+
+    /// <summary>Returns whether a member counts as ended only as it was silent when the majority was lost.</summary>
+    public static bool IsOnlySilent(LikelyCause cause, int member) =>
+        cause is { IsStated: false, Period.Until: null } && Consistency.IsEnd(cause) && cause.Outages.Any(outage =>
+            outage is { First.Kind: LogEventKind.Unheard, IsListed: false } && outage.Member == member);
 
     /// <summary>Returns the members whose lasting end no line states.</summary>
     public static HashSet<int> FindInferredEnds(IReadOnlyList<LikelyCause> causes) =>
