@@ -123,14 +123,14 @@ public sealed record ClusterDiagnosis
         causes = WithAftermath(facts, causes, state);
         unexplained.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. unexplained]));
         unexplained.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. unexplained]));
-        state = WithRemarks(facts, causes, state);
+        state = StateRemarks.Add(facts, causes, state);
         var interruptions = InterruptionSearch.Find(facts, causes, state);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
         question ??= UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
-        var rest = FindRest(facts, [.. causes, .. unexplained], summary, isQuiet && isExplained);
+        var rest = FindRest(facts, [.. causes, .. unexplained], $"{state.Text} {summary}", isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
         var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state));
         return new ClusterDiagnosis
@@ -142,6 +142,7 @@ public sealed record ClusterDiagnosis
             [
                 .. facts.DataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest, .. search.Notes(causes),
                 .. DiagnosisNotes.Of(log),
+                .. OwnFaults.Describe(facts, state, isLasting: false),
                 .. Reservations.DescribeCommonStart(facts, dated),
                 .. Consequences.DescribeUntoldFailovers(facts, [.. causes, .. others]),
                 .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
@@ -262,11 +263,13 @@ public sealed record ClusterDiagnosis
     ];
 
     // Incidents that are over must not read as if all were well now.
-    private static List<string> FindRest(LogFacts facts, List<LikelyCause> incidents, string summary, bool isQuiet)
+    private static List<string> FindRest(LogFacts facts, List<LikelyCause> incidents, string told, bool isQuiet)
     {
         var notes = FailedStarts.FindNotes(facts, incidents).ToList();
+
+        // A line is quoted only once.
         if (RepeatedWarnings.DescribeBeside(facts, incidents) is { } warning
-            && !summary.Contains(warning, StringComparison.Ordinal))
+            && !told.Contains(warning[warning.IndexOf('"', StringComparison.Ordinal)..], StringComparison.Ordinal))
         {
             notes.Add(warning);
         }
@@ -287,70 +290,6 @@ public sealed record ClusterDiagnosis
         }
 
         return notes;
-    }
-
-    private static EndState WithRemarks(LogFacts facts, List<LikelyCause> causes, EndState state)
-    {
-        var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
-            .Concat(LostService.DescribeUnservedSlots(facts, state));
-        if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
-        {
-            remarks = remarks.Prepend(suspected);
-        }
-
-        if (facts.Log.IsFiltered)
-        {
-            remarks = remarks.Append(FilteredLogs.Reservation);
-        }
-
-        // An incident that is over must not hide a replication that is broken now.
-        if (state.Absent.Count == 0 && causes.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null))
-        {
-            remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
-                .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
-        }
-        else if (state.Absent.Count + causes.Count > 0 && !facts.Log.IsFiltered)
-        {
-            remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
-        }
-
-        var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
-        if (LostQuorum.Find(facts, causes, state) is { } quorum)
-        {
-            return amended.With(quorum);
-        }
-
-        return FindUrgent(facts, causes, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
-    }
-
-    // What the clients of the cluster notice belongs in the headline, also if no member is missing.
-    private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
-    {
-        if (state.Absent.Count == 0 && causes.Exists(one => one is { IsHarmless: false, Affected.Count: > 0 }))
-        {
-            yield return "But an incident is still going on.";
-        }
-
-        if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)
-        {
-            yield return $"No server has led since {facts.TimeOf(vacancy.From)}, as of {facts.TimeOf(until)}, so "
-                + "writes fail.";
-        }
-
-        if (FailedSaves.Find(facts, state).SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
-        {
-            yield return $"{facts.NamesOf(unsaved)} cannot save a snapshot, so writes may fail.";
-        }
-
-        if (facts.DataWarnings.Count > 0)
-        {
-            yield return "Data may have been lost.";
-        }
-
-        if (RaftServers.DescribeMissedLeader(facts, state) is { } leader)
-        {
-            yield return leader;
-        }
     }
 
     private static ClusterDiagnosis WithoutEvents(ClusterLog log)

@@ -69,8 +69,13 @@ internal static class EndGroups
         // With probes, it is chance when a member is first missed, and whether it is missed before its restart.
         var isBackTogether = (one.Restart?.At - other.Restart?.At)?.Duration() <= Moment;
         var maxDistance = IsQuick(one) || IsQuick(other) ? MaxUnnoticed : 4 * Moment;
-        return distance <= 2 * Moment || (isBackTogether && distance <= maxDistance);
+        return distance <= 2 * Moment
+            || (isBackTogether && distance <= maxDistance && !RanOn(facts, one, other) && !RanOn(facts, other, one));
     }
+
+    // It wrote well after the other one was missed.
+    private static bool RanOn(LogFacts facts, ProcessEnd one, ProcessEnd other) =>
+        one.Restart is { } start && facts.By(one.Member, other.From + Moment, start.At - Moment).Any();
 
     private static bool IsQuick(ProcessEnd end) => end.Restart?.At - end.From <= Moment;
 

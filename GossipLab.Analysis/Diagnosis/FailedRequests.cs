@@ -48,11 +48,13 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var isRefused = Attempts[0].Kind == LogEventKind.RequestRefused;
         var result = isRefused ? "were refused" : "timed out";
         var other = isRefused ? " A server that has just ended, or restarts quickly, refuses them too." : "";
+        var silence = facts.End - Attempts[^1].At;
+        var since = silence > MaxStall ? $" No such failure follows in the last {LogFacts.Duration(silence)}." : "";
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {facts.NamesOf(Servers)} "
                 + $"{result}. The gossip missed none of them at that time, so the port for requests may be blocked."
-                + other + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
+                + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
                 + "for TCP. Check also that the servers run.",
             From = From,

@@ -15,4 +15,11 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
 
     /// <summary>The same as sentences.</summary>
     public string Text { get; init; } = "";
+
+    /// <summary>Returns those that last, of them first what holds for the cluster, then the others by start.</summary>
+    internal static List<Interruption> InOrder(IEnumerable<Interruption> interruptions) =>
+    [
+        .. interruptions.OrderByDescending(one => one.IsOngoing)
+            .ThenBy(one => one is { IsOngoing: true, IsOwnView: true }).ThenBy(one => one.From),
+    ];
 }

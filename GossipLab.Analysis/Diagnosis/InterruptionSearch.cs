@@ -26,12 +26,8 @@ internal static class InterruptionSearch
     /// <param name="causes">Its causes.</param>
     /// <param name="state">Who is missing at its end.</param>
     public static List<Interruption> Find(LogFacts facts, IEnumerable<LikelyCause> causes, EndState state) =>
-    [
-        .. FindReported(facts, state)
-            .Concat(FailedRequests.Find(facts, causes).Select(one => one.ToInterruption(facts)))
-            .OrderByDescending(one => one.IsOngoing).ThenBy(one => one is { IsOngoing: true, IsOwnView: true })
-            .ThenBy(one => one.From),
-    ];
+        Interruption.InOrder(FindReported(facts, state)
+            .Concat(FailedRequests.Find(facts, causes).Select(one => one.ToInterruption(facts))));
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>
     public static IEnumerable<Interruption> FindReported(LogFacts facts, EndState state)
@@ -69,11 +65,7 @@ internal static class InterruptionSearch
             .Concat(TotalOutages.Find(facts))
             .Concat(FailedSaves.Find(facts, state))
             .Concat(leaderless)
-            .Concat(gaps.Select(same => Summarize(same) with
-            {
-                Text = DescribeGap(facts, same, state),
-                IsOwnView = true,
-            }))
+            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
 
         // A process that has ended reports no end, so its last state tells nothing.
@@ -326,7 +318,10 @@ internal static class InterruptionSearch
     {
         var isOngoing = same.Exists(report => report.IsOngoing);
         return new Interruption([.. same.Select(report => report.First.Author).Distinct().Order()],
-            same.Min(report => report.First.At), isOngoing ? null : same.Max(report => report.Until), isOngoing);
+            same.Min(report => report.First.At), isOngoing ? null : same.Max(report => report.Until), isOngoing)
+        {
+            IsOwnView = same[0].First.Kind == LogEventKind.LeaderMissing,
+        };
     }
 
     // Without an election, it takes a member that misses the leader to tell that from the end of the logs. A leader

@@ -338,6 +338,9 @@ public enum LogEventKind
     /// <summary>The primary of the author has answered it, perhaps with an error.</summary>
     PrimaryReplied,
 
+    /// <summary>The author wants to replace its primary, and has too few votes so far. At first it has none.</summary>
+    VotesAwaited,
+
     /// <summary>A process of the author rejects its configuration and ends. The line has no time of its own.</summary>
     ConfigurationRejected,
 

@@ -342,6 +342,12 @@ internal sealed class LogFacts
             return cause;
         }
 
+        // Old suspicions go around for a minute after a repair, and a restart in that time causes new ones.
+        if (cause.Kind == FaultKind.Partition && Log.Program.ReportsProbes && outages.Exists(outage => outage.IsFailed))
+        {
+            outages.RemoveAll(outage => !outage.IsFailed);
+        }
+
         var end = outages.Count == 0 ? cause.To : outages.Max(outage => outage.End);
         var isOpen = outages.Exists(outage => outage.IsOpen);
         return cause with { Period = new IncidentPeriod(cause.From, isOpen ? null : end) };

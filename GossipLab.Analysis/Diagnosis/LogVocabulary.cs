@@ -27,6 +27,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of warnings and errors that are not about the cluster, however often they appear.</summary>
     public IReadOnlyList<string> UnrelatedWarnings { get; init; } = [];
 
+    /// <summary>Parts of the warnings and errors that follow when a member or the leader is missing.</summary>
+    public IReadOnlyList<string> ResultsOfOutages { get; init; } = [];
+
     /// <summary>Texts of errors about a connection whose other end has ended since its last use.</summary>
     public IReadOnlyList<string> ClosedConnections { get; init; } = [];
 

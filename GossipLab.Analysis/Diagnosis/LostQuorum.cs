@@ -43,9 +43,11 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         }
 
         var since = facts.TimeOf(running.Max(server => misses[server].First()));
+        var removals = running.Length == facts.Servers.Count ? "" : " A server that was removed is no voter, so they "
+            + "need not be a majority of the voters: start all that are down.";
         return new LostQuorum(
             $"The servers elect no leader{ConditionOf(facts)}: writes fail.",
-            $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.",
+            $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.{removals}",
             IsCertain: true);
 
         bool HasFailedRepeatedly(int server) => misses.Contains(server)

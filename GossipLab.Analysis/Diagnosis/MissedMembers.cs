@@ -232,6 +232,13 @@ internal static class MissedMembers
         var what = outage.First.Kind == LogEventKind.Unheard ? "Other nodes were without a majority"
             : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
         var end = outage.IsOpen ? "and no known line ends that" : HeldFlags.DescribeDuration(facts, outage);
+        if (outage.First.Kind == LogEventKind.Unheard
+            && facts.Next(outage.First.Author, LogEventKind.Available, outage.From) is { } served
+            && served.At < outage.End - Together / 4)
+        {
+            end = $"and had it again by {facts.TimeOf(served.At)}, without {facts.NameOf(outage.Member)}";
+        }
+
         if (Recoveries.IsUncleared(facts, outage))
         {
             end = $"and no known line clears that. It served again at {facts.TimeOf(outage.End)}";

@@ -6,7 +6,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class NewIdentities
 {
-    private const string Advice = "Add the node to the cluster again, and remove its old id.";
+    private const string Advice = "Add the node to the cluster again, make it a replica if it was one (CLUSTER "
+        + "REPLICATE), and remove its old id.";
 
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
@@ -31,6 +32,25 @@ internal static class NewIdentities
         return members.Length == 0 ? null
             : $"{facts.NamesOf(members)} started without the saved state of the cluster, under a new id. "
                 + facts.Log.Program.UnflaggedOldId;
+    }
+
+    /// <summary>Says which nodes are members again, but neither have a primary nor have served a replica.</summary>
+    public static IEnumerable<string> DescribeIdle(LogFacts facts)
+    {
+        int[] members =
+        [
+            .. from start in FindStarts(facts)
+               where WasMember(facts, start) && FindJoin(facts, start) is not null
+               where OwnLines.FindFinalShutdown(facts, start.Author) is null
+               where !facts.By(start.Author, start.At, facts.End).Any(found =>
+                   found.Kind is LogEventKind.Following or LogEventKind.ReplicaConnected)
+               select start.Author,
+        ];
+        if (members.Length > 0)
+        {
+            yield return $"No known line shows that {facts.NamesOf(members)} became a replica after joining under a "
+                + "new id. Such a node is a primary without slots, and its former shard can lack a replica.";
+        }
     }
 
     /// <summary>Returns the question about nodes that are outside without an incident; null if there is none.</summary>

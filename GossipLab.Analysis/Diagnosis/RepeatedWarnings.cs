@@ -12,6 +12,9 @@ internal readonly record struct RepeatedWarning(string Text, long Count, TimeSpa
 {
     /// <summary>Time of the line in <see cref="Text"/>.</summary>
     public TimeSpan QuotedAt { get; init; }
+
+    /// <summary>Whether it is no routine, and no missing member or leader is known to cause it.</summary>
+    public bool IsOwnFault { get; init; }
 }
 
 /// <summary>
@@ -83,7 +86,8 @@ internal sealed class RepeatedWarnings
         }
 
         var message = line[marks.Current.Start..];
-        var key = KeyOf(message);
+        var isOwnFault = !OwnFaults.IsResultOrRoutine(message);
+        var key = KeyOf(message) + (isOwnFault ? 1UL : 0);
         if (_byMessage.Count == MaxMessages && !_byMessage.ContainsKey(key))
         {
             _byMessage.Remove(_byMessage.MinBy(one => (one.Value.Last, one.Key)).Key);
@@ -92,7 +96,7 @@ internal sealed class RepeatedWarnings
         ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_byMessage, key, out var exists);
         if (!exists)
         {
-            known = new RepeatedWarning("", 0, at, at);
+            known = new RepeatedWarning("", 0, at, at) { IsOwnFault = isOwnFault };
         }
 
         // An old line can be about another fault.
@@ -127,7 +131,8 @@ internal sealed class RepeatedWarnings
         var lasting = authors
             .SelectMany(author => facts.Log.Members[author].Warnings.Select(warning => (author, warning)))
             .Where(one => which(one.warning) && IsLasting(facts, one.author, one.warning))
-            .OrderByDescending(one => one.warning.Last).ThenBy(one => one.warning.Text, StringComparer.Ordinal);
+            .OrderByDescending(one => (one.warning.IsOwnFault, one.warning.Last))
+            .ThenBy(one => one.warning.Text, StringComparer.Ordinal);
         if (lasting.ToList() is not [var (member, latest), ..])
         {
             return null;
@@ -138,7 +143,8 @@ internal sealed class RepeatedWarnings
             + $"One of the last of these lines: \"{latest.Text}\".";
     }
 
-    private static bool IsLasting(LogFacts facts, int author, RepeatedWarning warning)
+    /// <summary>Returns whether a member still repeats a warning at the end of the logs.</summary>
+    public static bool IsLasting(LogFacts facts, int author, RepeatedWarning warning)
     {
         var span = warning.Last - warning.First;
         var silence = facts.End - warning.Last;

@@ -122,11 +122,14 @@ internal static class TotalOutages
             };
         }
 
+        var guess = starts.Exists(start => WasMissedBefore(facts, start, back))
+            ? "been down at once, although some were missed earlier"
+            : "stopped together, and stayed down until their own start. The logs do not tell when they stopped";
         return new Interruption(members, back, back, IsOngoing: false)
         {
             Basis = TimeBasis.Open,
             Text = $"{names} {again}. No log shows a running member just before the first start, so all may have "
-                + "stopped together, and stayed down until their own start. The logs do not tell when they stopped.",
+                + $"{guess}.",
         };
     }
 }

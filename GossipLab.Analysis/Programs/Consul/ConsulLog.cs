@@ -30,6 +30,14 @@ internal static class ConsulLog
             "No servers available", "failed to get previous log", "rejected, sending older logs",
             "Join cluster failed, will retry", "couldn't join: ",
         ],
+        ResultsOfOutages =
+        [
+            "stream closed", "keepalive ", "session shutdown", "lead thread didn't get", "No cluster leader",
+            "leadership lost", "not the leader", "No known Consul servers", "unable to get address for",
+            "failed to contact", "rejecting vote request", "newer term", "aborting election", "clearing log suffix",
+            "log term mis-match", "Shutdown without a Leave", "Failed to re-join", "failed to make requestVote",
+            "join failed",
+        ],
         ClosedConnections = ["stream closed"],
         UnrelatedWarnings = ["Failed to check for updates"],
         Programs =

@@ -140,6 +140,7 @@ internal static class RedisLog
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),
             OfAuthor("unable to failover: Failover attempt expired", LogEventKind.ElectionLost),
+            OfAuthor("unable to failover: Waiting for votes", LogEventKind.VotesAwaited),
             .. Primary.Select(word => OfAuthor($"Connection with {word} lost", LogEventKind.PrimaryLost)),
             .. Primary.Select(word =>
                 OfAuthor($"connecting to {word} ", LogEventKind.Following) with { Read = ReadAddress }),
@@ -185,9 +186,9 @@ internal static class RedisLog
             + "that node. All nodes and clients must reach them.",
         [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. CLUSTER NODES on a node that "
             + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those.",
-        [FaultKind.FailoverBlocked] = "Bring the primary back if you can. Otherwise run CLUSTER FAILOVER FORCE on the "
-            + "replica, or TAKEOVER without a majority; what it has not replicated is lost. Check its DBSIZE first: "
-            + "after a restart it can be empty.",
+        [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has its data: an empty one makes "
+            + "the replica drop its keys. Otherwise run CLUSTER FAILOVER FORCE on the replica, or TAKEOVER without a "
+            + "majority; what it has not replicated is lost. Check its DBSIZE first: after a restart it can be empty.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it gets no data, and may be unable to take over.",
         [FaultKind.PlannedFailover] =

@@ -270,6 +270,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             return $"The cluster has more than {PolledCluster.MaxMembers:N0} members; the others are not asked.";
         }
 
+        if (answers.Find(answer => answer.Doubt is not null) is { } doubtful)
+        {
+            return doubtful.Doubt;
+        }
+
         return unclear.Select(memory => memory.Name).ToList() is [_, ..] names
             ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began."
             : null;

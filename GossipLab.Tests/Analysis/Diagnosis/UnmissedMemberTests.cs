@@ -59,7 +59,7 @@ public sealed class UnmissedMemberTests
     [InlineData("deployments/alertmanager-info-rolling-crashes")]
     [InlineData("sequences/redis-takeover-then-rolling-restart")]
     public void Restarts_in_turn_are_no_end_of_all(string log) =>
-        Assert.DoesNotContain(Diagnose(Read(log)).Interruptions, one => one.Text.Contains("stopped together"));
+        Assert.DoesNotContain(Diagnose(Read(log)).Interruptions, one => one.Text.Contains("all may have"));
 
     [Theory]
     [InlineData(599.94, "599.9 s")]

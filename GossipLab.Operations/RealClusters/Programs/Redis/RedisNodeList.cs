@@ -66,6 +66,7 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
+            Doubt = DescribeFailedSave(self),
         };
     }
 
@@ -80,6 +81,13 @@ internal sealed class RedisNodeList(string address)
 
     private bool IsLinkDown(NodeLine node) =>
         node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
+
+    // The other nodes do not notice it, and the state of the cluster stays "ok".
+    private string? DescribeFailedSave(NodeLine self) =>
+        self.Slots > 0 && (Fact("rdb_last_bgsave_status") == "err" || Fact("aof_last_write_status") == "err")
+            ? $"{self.Id[..NameLetters]} could not save its data. With the default settings, it then refuses all "
+                + "writes (MISCONF)."
+            : null;
 
     private string RoleOf(NodeLine node)
     {

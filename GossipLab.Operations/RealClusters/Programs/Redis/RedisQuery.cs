@@ -27,6 +27,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const int MaxBytes = 1 << 20;
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string ReplicationCommand = "INFO replication";
+    private const string PersistenceCommand = "INFO persistence";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
 
     // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
@@ -49,7 +50,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     {
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
         string[] extras = [.. votes
-            .Concat(["TIME", "CLUSTER INFO", "INFO server", ReplicationCommand, TimeoutCommand])
+            .Concat(["TIME", "CLUSTER INFO", "INFO server", ReplicationCommand, PersistenceCommand, TimeoutCommand])
             .Where(one => !_skipped.ContainsKey(KindOf(one)))];
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
@@ -138,7 +139,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
                 .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
             Facts = string.Join('\n', results.GetValueOrDefault("CLUSTER INFO"),
-                results.GetValueOrDefault("INFO server"), results.GetValueOrDefault(ReplicationCommand)),
+                results.GetValueOrDefault("INFO server"), results.GetValueOrDefault(ReplicationCommand),
+                results.GetValueOrDefault(PersistenceCommand)),
         };
         return list.Read(nodes.Text);
     }

@@ -201,6 +201,14 @@ public sealed class ClusterVerdictTests
         Assert.EndsWith("take for failed: n2 (10.0.0.1:3).", TextOf(Round([Dead with { IsNamedById = true }])));
 
     [Fact]
+    public void A_member_that_may_refuse_writes_rules_out_health()
+    {
+        _answer = _answer with { Doubt = "n0 could not save its data." };
+
+        Assert.Equal("Unknown: The state of the cluster is unknown. n0 could not save its data.", TextOf(Round([])));
+    }
+
+    [Fact]
     public void Replicas_without_a_link_are_named()
     {
         _answer = _answer with { IsLinkDown = true };

@@ -65,6 +65,18 @@ public sealed class RedisNodeListTests
         Assert.Equal((role, isDown), (answer.Members[0].Role, answer.IsLinkDown));
     }
 
+    [Theory]
+    [InlineData("rdb_last_bgsave_status:err", true)]
+    [InlineData("aof_last_write_status:err", true)]
+    [InlineData("rdb_last_bgsave_status:ok", false)]
+    public void A_primary_that_could_not_save_may_refuse_writes(string fact, bool isDoubtful)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = $"{fact}\r\n" }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
+
+        Assert.Equal(isDoubtful, answer.Doubt is not null);
+    }
+
     [Fact]
     public void Valkey_has_its_own_name_and_version()
     {

@@ -1,0 +1,89 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Adds to the state at the end what follows from the causes, and what no missing member shows.</summary>
+internal static class StateRemarks
+{
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the state with these sentences.</summary>
+    public static EndState Add(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
+            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(LastCopies.Describe(facts, causes, state))
+            .Concat(NewIdentities.DescribeIdle(facts));
+
+        // Without another fault, the summary quotes them.
+        var hasFault = state.Absent.Count + causes.Count > 0;
+        if (hasFault)
+        {
+            remarks = OwnFaults.Describe(facts, state, isLasting: true).Concat(remarks);
+        }
+
+        if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
+        {
+            remarks = remarks.Prepend(suspected);
+        }
+
+        if (facts.Log.IsFiltered)
+        {
+            remarks = remarks.Append(FilteredLogs.Reservation);
+        }
+
+        // An incident that is over must not hide a replication that is broken now.
+        if (state.Absent.Count == 0 && causes.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null))
+        {
+            remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
+                .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
+        }
+        else if (hasFault && !facts.Log.IsFiltered)
+        {
+            remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
+        }
+
+        var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
+        amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
+            : FindUrgent(facts, causes, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
+        return hasFault && OwnFaults.DescribeAuthors(facts, state) is { } further
+            ? amended.WithHeadline(further) : amended;
+    }
+
+    // What the clients of the cluster notice belongs in the headline, also if no member is missing.
+    private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        if (state.Absent.Count == 0 && causes.Exists(one => one is { IsHarmless: false, Affected.Count: > 0 }))
+        {
+            yield return "But an incident is still going on.";
+        }
+
+        if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)
+        {
+            yield return $"No server has led since {facts.TimeOf(vacancy.From)}, as of {facts.TimeOf(until)}, so "
+                + "writes fail.";
+        }
+
+        if (FailedSaves.Find(facts, state).SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
+        {
+            yield return $"{facts.NamesOf(unsaved)} cannot save a snapshot, so writes may fail.";
+        }
+
+        if (state.Absent.Count == 0 && FindCandidacy(facts) is { } waiting)
+        {
+            yield return $"But {facts.NameOf(waiting.Author)} still took its primary for failed at "
+                + $"{facts.TimeOf(waiting.At)}, and waited for votes.";
+        }
+
+        if (facts.DataWarnings.Count > 0)
+        {
+            yield return "Data may have been lost.";
+        }
+
+        if (RaftServers.DescribeMissedLeader(facts, state) is { } leader)
+        {
+            yield return leader;
+        }
+    }
+
+    // Logs without their start can lack the flag that has led to the election.
+    private static LogEvent? FindCandidacy(LogFacts facts) => facts.Log.Candidacies.LastOf(waiting =>
+        facts.End - waiting.At <= MaxElection && !facts.By(waiting.Author, waiting.At, facts.End).Any());
+}
