@@ -73,6 +73,9 @@ public sealed record ClusterDiagnosis
     /// <summary>What limits the result: lines that were not used, shifted clocks, risks in the configuration.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Those of the notes that tell what the obvious repair would miss or destroy.</summary>
+    public IReadOnlyList<string> Cautions { get; init; } = [];
+
     /// <summary>Those of the notes that warn of lost data.</summary>
     public IReadOnlyList<string> DataWarnings { get; init; } = [];
 
@@ -130,7 +133,9 @@ public sealed record ClusterDiagnosis
         question ??= UnexplainedLines.Describe(facts);
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
-        var rest = FindRest(facts, [.. causes, .. unexplained], $"{state.Text} {summary}", isQuiet && isExplained);
+        var cautions = StateRemarks.FindCautions(facts, causes, state);
+        var told = string.Join(' ', cautions.Append(summary));
+        var rest = FindRest(facts, [.. causes, .. unexplained], told, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
         var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state));
         return new ClusterDiagnosis
@@ -140,17 +145,15 @@ public sealed record ClusterDiagnosis
             Summary = summary,
             Notes =
             [
-                .. facts.DataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest, .. search.Notes(causes),
-                .. DiagnosisNotes.Of(log),
-                .. OwnFaults.Describe(facts, state, isLasting: false),
+                .. cautions, .. facts.DataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest,
+                .. search.Notes(causes), .. DiagnosisNotes.Of(log),
                 .. Reservations.DescribeCommonStart(facts, dated),
-                .. Consequences.DescribeUntoldFailovers(facts, [.. causes, .. others]),
-                .. OwnLines.DescribeRestarts(facts, [.. causes, .. unexplained]),
-                .. OwnLines.DescribeAbortedShutdowns(facts),
+                .. FindUntold(facts, [.. causes, .. unexplained], [.. causes, .. others], state),
                 .. LastLines.FindNotes(facts, causes, state.Absent),
             ],
             Causes = dated.ConvertAll(one => DiagnosisNotes.WithConfiguration(one, log)),
             Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
+            Cautions = cautions,
             DataWarnings = facts.DataWarnings,
             Coverage = LogCoverage.Describe(facts),
             State = state,
@@ -260,6 +263,16 @@ public sealed record ClusterDiagnosis
         .. JoinDelays.FindIncidents(facts, causes),
         .. UnreachedVoters.FindOthers(facts, causes),
         .. FailedRequests.Find(facts, causes).Select(one => one.ToIncident(facts)),
+    ];
+
+    // What happened beside the incidents.
+    private static List<string> FindUntold(
+        LogFacts facts, List<LikelyCause> faults, List<LikelyCause> incidents, EndState state) =>
+    [
+        .. OwnFaults.Describe(facts, state, isLasting: false),
+        .. Consequences.DescribeUntoldFailovers(facts, incidents),
+        .. OwnLines.DescribeRestarts(facts, faults),
+        .. OwnLines.DescribeAbortedShutdowns(facts),
     ];
 
     // Incidents that are over must not read as if all were well now.

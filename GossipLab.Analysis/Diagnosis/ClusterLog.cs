@@ -40,6 +40,9 @@ public sealed record ClusterLog
     /// <summary>The lines in which servers say that they are not among the voters of Raft.</summary>
     internal IReadOnlyList<LogEvent> RaftExclusions { get; init; } = [];
 
+    /// <summary>The lines in which processes start without cluster mode. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> StandaloneStarts { get; init; } = [];
+
     /// <summary>The lines in which replicas wait for votes. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Candidacies { get; init; } = [];
 

@@ -210,6 +210,7 @@ internal sealed class ClusterLogBuilder
             OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
             PrimaryReplies = [.. side.Where(found => found.Kind == LogEventKind.PrimaryReplied)],
             Candidacies = [.. side.Where(found => found.Kind == LogEventKind.VotesAwaited)],
+            StandaloneStarts = [.. side.Where(found => found.Kind == LogEventKind.Standalone)],
             RejectedConfigurations = [.. side.Where(found => found.Kind == LogEventKind.ConfigurationRejected)],
             ReplicationDrops = side.Where(found => found.Kind == LogEventKind.ReplicationDropped).ToArray(),
             UnservedSlots = [.. side.Where(found => found.Kind == LogEventKind.SlotsUnserved)],
@@ -234,7 +235,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
             || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
-            || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded
+            || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted;
     }
 

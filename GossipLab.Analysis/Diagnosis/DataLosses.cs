@@ -90,7 +90,8 @@ internal static class DataLosses
         var who = ListWithTimes(facts, turns);
         return turns[0].Kind == LogEventKind.Promoted
             ? $"Data may be lost: {who} took over after a restart, without having copied the primary since. Such a "
-                + "replica has only what was on its disk. Check DBSIZE and recent keys."
+                + "replica has only what was on its disk. Check DBSIZE and recent keys. If the old primary is still "
+                + "down, copy its files before you start it."
             : $"Data is lost, unless the shard was empty before: {who} copied a primary that had no keys, "
                 + "after both had restarted. Check DBSIZE, and keep backups from being overwritten.";
     }

@@ -49,6 +49,7 @@ internal static class DividedViews
         }
 
         var outages = absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Removed)
+            .Where(one => one.Kind == Absence.Removed || !(facts.Log.Members[one.Member].Last < one.Since.At))
             .SelectMany(one => LastingOf(facts, one.Member).TakeLast(1)).ToList();
         int[] running = [.. outages.Where(outage => RanOn(facts, outage)).Select(outage => outage.Member).Order()];
         if (running.Length == 0)

@@ -166,7 +166,8 @@ internal static class HeldFlags
     {
         foreach (var outage in outages.Where(one => !one.IsOpen && one.First.Kind != LogEventKind.Unheard))
         {
-            if (FindLastClear(facts, outage) is { } last && last.At - outage.End > Moment)
+            if (FindLastClear(facts, outage) is { } last && last.At - outage.End > Moment
+                && !(facts.Next(last.Author, LogEventKind.Started, outage.From)?.At <= last.At))
             {
                 yield return facts.Cite($"Each node clears a flag by itself. {facts.NameOf(last.Author)} kept that of "
                     + $"{facts.NameOf(outage.Member)} until {facts.TimeOf(last.At)}.", found => found == last);

@@ -180,7 +180,8 @@ internal static class InterruptionSearch
         }
 
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
-            .Select(gap => gap with { IsOngoing = gap.IsOngoing && !HasReturned(facts, gap) })
+            .Select(gap => RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
+                ? gap with { IsOngoing = false } : gap)
             .Select(gap => WithLaterElection(facts, gap));
     }
 
@@ -221,11 +222,6 @@ internal static class InterruptionSearch
         outage is { IsFailed: true, IsOpen: false } && (outage.End - miss.At).Duration() <= SameEnd
         && facts.Log.Members[miss.Author].Silences.Any(silence =>
             silence.From <= outage.From && (miss.At - silence.To).Duration() <= Moment));
-
-    // A member that the others accept again is told of their leader, and writes no line about that.
-    private static bool HasReturned(LogFacts facts, Report gap) => facts.About(gap.First.Author, gap.Last, facts.End)
-        .Any(found => found.Kind == LogEventKind.Joined && found.Author != found.Subject
-            && OwnSideReturns.IsBack(facts, found.Subject, found.At));
 
     // A server that leaves is no longer told of the leader.
     private static bool IsOfLeave(LogFacts facts, Report gap) => facts

@@ -2,33 +2,46 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// Warns before the obvious repair destroys data. A replica drops its keys when it connects to a primary that has come
-/// back without them. Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// back without them, and so does a primary that returns after an empty replica was promoted.
+/// Seen with Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
 internal static class LastCopies
 {
     private const string Risk = "may have the only copy of a shard, and a replica drops its keys when it connects to "
         + "a primary that came back without them.";
 
-    private const string Rescue = "run SAVE on the replica and copy its file, or promote it with CLUSTER FAILOVER "
-        + "TAKEOVER.";
+    // Which of the two has the newer data is not known, so the advice is one that destroys neither.
+    private const string Rescue = "run SAVE on the replica, and copy the data files of both.";
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns the warning for replicas whose primary has ended, and that have not taken over.</summary>
+    // A process opens its port a moment after its first line.
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns the warnings for replicas whose primary has ended, and that have not taken over.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
         var running = facts.Authors.Except(gone).ToList();
-        int[] refused = [.. running.Where(member => IsStillRefused(facts, member))];
-        if (refused.Length > 0)
+        var refused = running.Where(member => IsStillRefused(facts, member))
+            .ToLookup(member => HasStartedEmpty(facts, member));
+        if (refused.Contains(false))
         {
-            yield return $"{facts.NamesOf(refused)} {Risk} Before you start a primary without saved data, {Rescue}";
+            yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}";
+        }
+
+        if (refused.Contains(true))
+        {
+            yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
+                + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
+                + "be replaced when that one returns. Copy them, and start the primary.";
         }
 
         int[] turnedAway =
         [
             .. causes.Where(cause => cause.Kind == FaultKind.ReplicationBroken && HasSeenRestart(facts, cause))
-                .SelectMany(cause => cause.Affected).Intersect(running).Except(refused),
+                .SelectMany(cause => cause.Affected).Intersect(running).Except(refused.SelectMany(same => same))
+                .Where(member => !HasStartedEmpty(facts, member)),
         ];
         if (turnedAway.Length > 0)
         {
@@ -36,12 +49,20 @@ internal static class LastCopies
         }
     }
 
+    private static bool HasStartedEmpty(LogFacts facts, int member)
+    {
+        var last = facts.By(member).LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys
+            or LogEventKind.Synchronized or LogEventKind.ReplicaConnected);
+        return last is { Kind: LogEventKind.Started } start && RestartedPrimaries.HasLoadedNoKeys(facts, start);
+    }
+
     private static bool IsStillRefused(LogFacts facts, int member)
     {
         var last = facts.By(member, facts.End - MaxPause, facts.End).LastOf(found => found.Kind
             is LogEventKind.PrimaryRefused or LogEventKind.Synchronized or LogEventKind.Promoted);
         return last is { Kind: LogEventKind.PrimaryRefused } refusal
-            && !facts.Log.PrimaryReplies.Any(reply => reply.Author == member && reply.At > refusal.At);
+            && !facts.Log.PrimaryReplies.Any(reply => reply.Author == member && reply.At > refusal.At)
+            && !facts.Restarts.Any(start => start.Author != member && start.At > refusal.At - Starting);
     }
 
     // Its primary refused connections in between, and has answered again since.

@@ -341,6 +341,9 @@ public enum LogEventKind
     /// <summary>The author wants to replace its primary, and has too few votes so far. At first it has none.</summary>
     VotesAwaited,
 
+    /// <summary>The author has started without cluster mode.</summary>
+    Standalone,
+
     /// <summary>A process of the author rejects its configuration and ends. The line has no time of its own.</summary>
     ConfigurationRejected,
 

@@ -23,9 +23,14 @@ internal static class OwnLines
         var failures = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.StartFailed);
         return log with { Events = log.Events.Where(found => !IsOfFailedStart(found)).ToArray() };
 
-        bool IsOfFailedStart(LogEvent found) =>
-            found.Kind is LogEventKind.Started or LogEventKind.Resumed or LogEventKind.Identified
-            && failures.Of(found.Author, found.At, found.At + Moment).Any();
+        // Valkey ends such a start with a crash report.
+        bool IsOfFailedStart(LogEvent found) => found.Kind switch
+        {
+            LogEventKind.Started or LogEventKind.Resumed or LogEventKind.Identified =>
+                failures.Of(found.Author, found.At, found.At + Moment).Any(),
+            LogEventKind.Crashed => failures.Of(found.Author, found.At - Moment, found.At + Moment).Any(),
+            _ => false,
+        };
     }
 
     /// <summary>Returns the log without the requests for shutdowns that were given up.</summary>

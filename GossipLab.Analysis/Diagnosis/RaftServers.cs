@@ -51,6 +51,17 @@ internal static class RaftServers
         select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
             + "side had the quorum.").FirstOrDefault();
 
+    /// <summary>Returns whether a member or the leader has returned since that member last missed one.</summary>
+    /// <remarks>It is then told of a leader that has kept its office, and writes no line about that.</remarks>
+    public static bool HasRegainedContact(LogFacts facts, int member, TimeSpan miss)
+    {
+        return facts.About(member, miss, facts.End).Any(IsReturn)
+            || facts.By(member, miss, facts.End).Any(found => IsReturn(found) && Leads(facts, found.Subject));
+
+        bool IsReturn(LogEvent found) => found.Kind == LogEventKind.Joined && found.Author != found.Subject
+            && OwnSideReturns.IsBack(facts, found.Subject, found.At);
+    }
+
     /// <summary>Returns an election after a failed connection that suggests a repair; null for none.</summary>
     /// <remarks>Servers can elect a leader beside a block, so the winner has to have missed several of them.</remarks>
     public static LogEvent? FindSignOfRepair(LogFacts facts, TimeSpan failure)

@@ -54,6 +54,22 @@ internal static class RestartedPrimaries
         }
     }
 
+    /// <summary>Returns whether no line shows that a process has found keys on its disk.</summary>
+    public static bool HasLoadedNoKeys(LogFacts facts, LogEvent start) =>
+        LoadOf(facts, RunOf(facts, start)) is null or LogEventKind.LoadedNothing;
+
+    /// <summary>Says which former members run without cluster mode; they still accept their replicas.</summary>
+    public static IEnumerable<string> DescribeStandalone(LogFacts facts) =>
+        from member in facts.Log.StandaloneStarts.Select(found => found.Author).Distinct()
+        let start = facts.By(member).LastOrDefault(OwnLines.IsStartOrStop)
+        where IsWithoutCluster(facts, start)
+        select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
+            + "member: check cluster-enabled, and that it reads the right configuration file.";
+
+    private static bool IsWithoutCluster(LogFacts facts, LogEvent start) => facts.Restarts.Contains(start)
+        && facts.Log.StandaloneStarts.Any(found =>
+            found.Author == start.Author && found.At >= start.At && found.At - start.At <= Settling);
+
     private static List<LogEvent> RunOf(LogFacts facts, LogEvent start) =>
     [
         .. facts.By(start.Author, start.At, facts.End).SkipWhile(found => found != start)
@@ -69,7 +85,9 @@ internal static class RestartedPrimaries
     // Without a replica that has connected, a later failover can still save the data.
     private static bool StaysPrimary(LogFacts facts, List<LogEvent> run)
     {
-        if (!run.Exists(found => found.Kind == LogEventKind.Resumed) || run.FirstOf(IsServing) is not { } serving)
+        var isFormer = run.Exists(found => found.Kind == LogEventKind.Resumed)
+            || (IsWithoutCluster(facts, run[0]) && WasCopied(facts, run));
+        if (!isFormer || run.FirstOf(IsServing) is not { } serving)
         {
             return false;
         }
@@ -85,6 +103,11 @@ internal static class RestartedPrimaries
         facts.OutagesOf(serving.Author).Any(outage => outage.IsOpen || outage.From > serving.At)
         && facts.Within(serving.At - MaxCopy, facts.End)
             .Any(found => found.Kind == LogEventKind.Promoted && found.Author != serving.Author);
+
+    // Such a process does not learn of a failover that comes before the copy.
+    private static bool WasCopied(LogFacts facts, List<LogEvent> run) => facts.Within(run[0].At, run[0].At + MaxCopy)
+        .Any(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing
+            && found.Author != run[0].Author && IsCopiedAt(run, found.At));
 
     private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
         run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && (found.At - at).Duration() <= MaxCopy);

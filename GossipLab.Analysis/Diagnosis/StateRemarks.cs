@@ -9,16 +9,7 @@ internal static class StateRemarks
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
-            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(LastCopies.Describe(facts, causes, state))
-            .Concat(NewIdentities.DescribeIdle(facts));
-
-        // Without another fault, the summary quotes them.
-        var hasFault = state.Absent.Count + causes.Count > 0;
-        if (hasFault)
-        {
-            remarks = OwnFaults.Describe(facts, state, isLasting: true).Concat(remarks);
-        }
-
+            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);
@@ -35,7 +26,7 @@ internal static class StateRemarks
             remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
                 .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
         }
-        else if (hasFault && !facts.Log.IsFiltered)
+        else if (HasFault(causes, state) && !facts.Log.IsFiltered)
         {
             remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
         }
@@ -43,9 +34,21 @@ internal static class StateRemarks
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
         amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
             : FindUrgent(facts, causes, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
-        return hasFault && OwnFaults.DescribeAuthors(facts, state) is { } further
+        return HasFault(causes, state) && OwnFaults.DescribeAuthors(facts, state) is { } further
             ? amended.WithHeadline(further) : amended;
     }
+
+    /// <summary>Returns what the obvious repair would miss or destroy.</summary>
+    public static List<string> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    [
+        .. LastCopies.Describe(facts, causes, state),
+        .. RestartedPrimaries.DescribeStandalone(facts),
+
+        // Without another fault, the summary quotes them.
+        .. HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : [],
+    ];
+
+    private static bool HasFault(List<LikelyCause> causes, EndState state) => state.Absent.Count + causes.Count > 0;
 
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)

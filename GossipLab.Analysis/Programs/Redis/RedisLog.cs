@@ -30,6 +30,7 @@ internal static class RedisLog
     private static readonly string[] AppendFileErrors =
         ["reading the append only file", "Error reading the RDB base file", "Reading the manifest file, at line"];
 
+    private const string UnreadableState = "corrupted cluster config file";
     private static readonly string[] Crashes = [" crashed by signal: ", "=== ASSERTION FAILED", "# Guru Meditation: "];
 
     // The first and the last line of a crash report stand for these.
@@ -106,13 +107,17 @@ internal static class RedisLog
             OfAuthor("Background saving terminated by signal 9", LogEventKind.SaveFailed),
             OfAuthor("DB saved on disk", LogEventKind.Saved),
             OfAuthor(" is now ready to exit", LogEventKind.Exited),
-            .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with { Read = ReadCrash }),
+            .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with
+            {
+                Read = ReadCrash,
+                Condition = reason => !reason.Contains(UnreadableState, StringComparison.Ordinal),
+            }),
             OfAuthor("Fatal: can't update cluster config file", LogEventKind.WriteFailed),
             OfAuthor(" when the AOF fsync policy is 'always'", LogEventKind.WriteFailed),
             OfAuthor("Slow script detected: ", LogEventKind.SlowScript),
             OfAuthor("script killed by user", LogEventKind.ScriptKilled),
             OfAuthor("Failed listening on port", LogEventKind.StartFailed),
-            OfAuthor("corrupted cluster config file", LogEventKind.StartFailed),
+            OfAuthor(UnreadableState, LogEventKind.StartFailed),
             OfAuthor("is already used by a different", LogEventKind.StartFailed),
             OfAuthor("Unresolved Configuration(s) Detected", LogEventKind.StartFailed),
             OfAuthor("FATAL CONFIG FILE ERROR", LogEventKind.ConfigurationRejected),
@@ -161,6 +166,7 @@ internal static class RedisLog
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
             OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
+            OfAuthor("Running mode=standalone", LogEventKind.Standalone),
             OfAuthor("DB loaded from disk", LogEventKind.SnapshotLoaded),
             OfAuthor("DB loaded from append only file", LogEventKind.AppendFileLoaded),
             .. SnapshotErrors.Select(text => OfAuthor(text, LogEventKind.SnapshotUnreadable)),

@@ -13,34 +13,75 @@ public sealed class NextStepTests
     [InlineData("consul-wrong-tls-beside-a-crash", "s1 and s2", "Non-TLS connection attempted")]
     public void A_crash_does_not_hide_the_warnings_of_another_fault(string recording, string authors, string line)
     {
-        var state = Of(recording).State!;
+        var diagnosis = Of(recording);
 
-        Assert.EndsWith($"Repeated warnings of {authors} may show a further fault.", state.Headline);
-        Assert.Contains(line, state.Details);
+        Assert.EndsWith($"Repeated warnings of {authors} may show a further fault.", diagnosis.State!.Headline);
+        Assert.Contains(line, diagnosis.Cautions[0]);
     }
 
     [Fact]
     public void The_errors_that_missing_servers_cause_are_no_further_fault() =>
-        Assert.DoesNotContain("further fault", Of("consul-server-cut-off-and-another-killed").State!.Text);
+        Assert.Empty(Of("consul-server-cut-off-and-another-killed").Cautions);
 
     [Fact]
     public void Servers_that_run_need_not_be_a_majority_of_the_voters() =>
         Assert.Contains("start all that are down", Of("consul-wrong-tls-beside-a-crash").State!.Details);
 
     [Theory]
-    [InlineData("valkey-two-primaries-killed-with-keys", "n4 and n5", "Before you start a primary without saved data")]
+    [InlineData("valkey-two-primaries-killed-with-keys", "n4 and n5", "Before you start the primary")]
     [InlineData("valkey-empty-primary-turns-its-replica-away", "n4", "Before you repair the replication")]
     public void A_replica_with_the_only_copy_is_saved_first(string recording, string replicas, string step)
     {
-        var details = Of(recording).State!.Details;
+        var caution = Assert.Single(Of(recording).Cautions);
 
-        Assert.Contains($"{replicas} may have the only copy of a shard", details);
-        Assert.Contains($"{step}, run SAVE on the replica", details);
+        Assert.Contains($"{replicas} may have the only copy of a shard", caution);
+        Assert.Contains($"{step}, run SAVE on the replica", caution);
     }
 
     [Fact]
+    public void A_replica_that_has_restarted_empty_must_not_be_promoted() => Assert.StartsWith(
+        "No known line shows that r2 got keys after starting. Do not promote such a replica",
+        Assert.Single(Of("valkey-restarted-empty-replica-beside-a-dead-primary").Cautions));
+
+    [Theory]
+    [InlineData("valkey-primary-restarts-without-cluster-mode", true)]
+    [InlineData("valkey-replaced-before-a-start-without-cluster-mode", false)]
+    public void A_primary_without_cluster_mode_wipes_a_replica_that_copies_it(string recording, bool isCopied)
+    {
+        var diagnosis = Of(recording);
+
+        Assert.StartsWith("r3 was started without cluster mode", Assert.Single(diagnosis.Cautions));
+        Assert.Equal(isCopied, diagnosis.DataWarnings.Any(warning => warning.Contains("r3 at ")));
+    }
+
+    [Fact]
+    public void A_start_that_ends_with_a_crash_report_about_its_saved_state_is_a_failed_start()
+    {
+        var diagnosis = Diagnose("""
+            ==> n1 <==
+            1:M 31 Dec 2026 10:00:00.000 * oO0OoO0OoO0Oo Valkey is starting oO0OoO0OoO0Oo
+            1:M 31 Dec 2026 10:00:02.000 * Cluster state changed: ok
+            2:M 31 Dec 2026 10:05:00.000 * oO0OoO0OoO0Oo Valkey is starting oO0OoO0OoO0Oo
+            2:M 31 Dec 2026 10:05:00.030 # Guru Meditation: Unrecoverable error: corrupted cluster config file
+            2:M 31 Dec 2026 10:05:00.031 # valkey 9.1.0 crashed by signal: 11, si_code: 1
+            """);
+
+        Assert.Empty(diagnosis.Restarts);
+        Assert.Contains(diagnosis.Log.Events, found => found.Kind == LogEventKind.StartFailed);
+        Assert.DoesNotContain(diagnosis.Log.Events, found => found.Kind == LogEventKind.Crashed);
+    }
+
+    [Fact]
+    public void The_return_of_a_leader_that_has_kept_its_office_ends_the_search_for_one() =>
+        Assert.DoesNotContain(Of("consul-leader-is-reached-again").Interruptions, one => one.IsOngoing);
+
+    [Fact]
+    public void A_member_whose_log_ends_before_it_is_missed_did_not_run_on() =>
+        Assert.DoesNotContain("s2 still ran", Of("consul-leader-killed-beside-a-cut").State!.Text);
+
+    [Fact]
     public void A_replica_that_has_taken_over_needs_no_rescue() =>
-        Assert.DoesNotContain("only copy", Of("redis-port-is-rejected-before-a-kill").State!.Text);
+        Assert.Empty(Of("redis-port-is-rejected-before-a-kill").Cautions);
 
     [Fact]
     public void A_wiped_replica_that_was_only_added_again_is_no_replica() => Assert.Contains(

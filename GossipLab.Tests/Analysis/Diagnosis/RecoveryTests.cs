@@ -90,10 +90,13 @@ public sealed class RecoveryTests
     [Theory]
     [InlineData("redis-restarted-replica-stays-replica", "n5", "It has not replicated since its start")]
     [InlineData("valkey-replica-may-not-take-over", "n6", "Check its cluster-replica-no-failover")]
-    public void A_replica_that_does_not_take_over_is_the_only_note(string log, string replica, string reason)
+    public void A_replica_that_does_not_take_over_is_all_that_the_notes_tell(string log, string replica, string reason)
     {
-        var note = Assert.Single(Between(log).Notes);
+        var diagnosis = Between(log);
 
+        var note = Assert.Single(diagnosis.Notes.Except(diagnosis.Cautions));
+
+        Assert.StartsWith($"{replica} may have the only copy", Assert.Single(diagnosis.Cautions));
         Assert.StartsWith($"The replica {replica} runs and cannot reach its primary, but has not taken over.", note);
         Assert.Contains(reason, note);
         Assert.Contains("CLUSTER FAILOVER FORCE", note);
