@@ -68,7 +68,8 @@ internal static class EndedLogs
 
     // The word of those that were missed first counts less: by this member itself, or by more members than it is.
     private static bool IsListedByMissing(LogFacts facts, LogOutage outage) => outage.Listers.Count <= ManyMembers
-        && outage.Listers.All(lister => facts.AllOutages.Any(other => other.Member == lister && other.IsOpen
+        && outage.Listers.All(lister => facts.AllOutages.Any(other => other.Member == lister
+            && (other.IsOpen || (other.IsEndUnreported && other.Listers.Contains(outage.Member)))
             && other.From < outage.FirstFailure?.At && !other.First.IsSecondPool
             && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count
                 || IsOfEarlierSide(facts, outage, other))));

@@ -117,7 +117,16 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         && attempt.At >= block.From - Margin && attempt.At <= block.To + Margin;
 
     private static bool IsExplained(LogFacts facts, LogEvent attempt) => GossipTrouble.IsBetween(facts, attempt, Margin)
-        || WasAway(facts, attempt.Author, attempt.At) || WasAway(facts, attempt.Subject, attempt.At);
+        || WasAway(facts, attempt.Author, attempt.At)
+        || FindOwners(facts, attempt).Any(server => WasAway(facts, server, attempt.At));
+
+    // If members share a machine, an address with the port for requests can be that of any of them.
+    private static IEnumerable<int> FindOwners(LogFacts facts, LogEvent attempt)
+    {
+        var host = LogAddress.Host(facts.AddressOf(attempt));
+        return attempt.Subject < facts.MemberCount ? [attempt.Subject] : Enumerable.Range(0, facts.MemberCount)
+            .Where(member => facts.Log.Members[member].Addresses.Any(address => LogAddress.Host(address) == host));
+    }
 
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>

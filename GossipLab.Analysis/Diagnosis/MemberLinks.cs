@@ -274,8 +274,11 @@ internal sealed partial class MemberLinks(
                     where log.OwnHost is not null && authors[log.Index] is not null
                     select (Member: authors[log.Index], Host: log.OwnHost))
             .Distinct().ToLookup(one => one.Host, one => one.Member);
-        var hasLocalPorts = announced.Exists(one => LogAddress.IsLocal(one.Address)
-            && LogAddress.Port(one.Address).Length > 0);
+
+        // Members on one machine differ in their ports, unless each has a loopback address of its own.
+        var local = announced.FindAll(one => LogAddress.IsLocal(one.Address));
+        var hasLocalPorts = local.Exists(one => LogAddress.Port(one.Address).Length > 0)
+            && local.DistinctBy(one => LogAddress.Host(one.Address)).Count() == 1;
         return [.. addresses.Select(OwnerOf)];
 
         string OwnerOf(string address)

@@ -233,6 +233,12 @@ internal static class Onsets
             return StartOfCut(facts, cause, own);
         }
 
+        // A member that has written since an outage had not ended then.
+        if (Consistency.IsEnd(cause) && cause.Period.Until is null && own.Exists(outage => outage.IsOpen))
+        {
+            own.RemoveAll(outage => !outage.IsOpen && facts.Log.Members[outage.Member].Last > outage.From + Moment);
+        }
+
         var onset = cause.Kind switch
         {
             FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.FrozenProcess =>
@@ -276,9 +282,9 @@ internal static class Onsets
             from = late;
         }
 
-        // So can a verdict on a member without a log, if it comes before all suspicions.
+        // So can a verdict on a member that has no log or is silent, if it comes before all suspicions.
         var first = cause.Problems.FirstOf(found => found.At >= from && !found.IsSecondPool
-            && (!found.IsFailure || facts.Log.Members[found.Subject].HasLog));
+            && (!found.IsFailure || facts.Log.Members[found.Subject].Last > found.At));
         var isAfterVerdict = cause.Problems.Any(found => found.IsFailure && found.At >= from && found.At < first?.At);
         return isAfterVerdict && first is { } sign ? sign.At : from;
     }

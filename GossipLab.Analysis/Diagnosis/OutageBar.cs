@@ -110,6 +110,8 @@ public sealed record OutageBar(
         return cause switch
         {
             _ when outage.First.IsSecondPool => OutageBarKind.SecondPool,
+            { Kind: FaultKind.Partition } when OwnSideFailures.HangsOnSmallerSide(outage, cause) =>
+                OutageBarKind.Failed,
             { Kind: FaultKind.Partition } when cause.Majority != side => OutageBarKind.CutOff,
             { Kind: FaultKind.Partition } => OutageBarKind.MissedByImpaired,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,

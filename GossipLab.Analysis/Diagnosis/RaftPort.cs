@@ -266,7 +266,7 @@ internal static class RaftPort
     private static LikelyCause DescribeEnd(LogFacts facts, int member, List<LogEvent> refusals)
     {
         var first = refusals[0].At;
-        var when = facts.Log.Members[member].Last is { } last
+        var when = facts.Log.Members[member].Last is { } last && facts.TimeOf(last) != facts.TimeOf(first)
             ? $"stopped between {facts.TimeOf(last)}, when its log ends, and" : "had stopped by";
         return new LikelyCause(FaultKind.StoppedProcess, [member])
         {

@@ -43,7 +43,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     /// <param name="outages">The outages of its members.</param>
     public LikelyCause Apply(LogFacts facts, LikelyCause cause, List<LogOutage> outages)
     {
-        var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause);
+        var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause)
+            && !MayHaveJoined(facts, cause);
         var period = cause.Period == default ? PeriodOf(facts, cause, outages, isRecent) : cause.Period;
 
         // The present tense has to hold for each member.
@@ -52,6 +53,11 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             || (back > 0 && back < cause.Members.Count);
         return cause with { Period = period, Title = isPast ? PastTitle : cause.Title };
     }
+
+    // A sender that is known only by its address can be any member that joins after the last report.
+    private static bool MayHaveJoined(LogFacts facts, LikelyCause cause) =>
+        cause.Members is [var sender] && facts.Log.Members[sender].IsAddress && facts.End - cause.To > Aftermath
+        && facts.Within(cause.To, facts.End).Any(found => found.Kind == LogEventKind.Joined);
 
     private static TimeSpan LastSignOf(LogFacts facts, LikelyCause cause)
     {

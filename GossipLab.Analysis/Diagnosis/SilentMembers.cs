@@ -49,8 +49,13 @@ internal static class SilentMembers
     {
         // A suspicion that nobody confirms lasts longer.
         var probes = IsLeftAlone(facts, outage.Member, outage.From) ? 2 * ProbesOfSuspicion : ProbesOfSuspicion;
+
+        // A member that has just written may run, unless one that takes part goes on to miss it.
+        var isMissedOn = OwnLines.FindFinalShutdown(facts, outage.Member) is null
+            && outage.Accusers.Any(accuser => !facts.OutagesOf(accuser).Any(own => own.IsOpen));
+        var missed = isMissedOn ? outage.To : outage.From;
         return facts.End - outage.To <= probes * facts.ProbeInterval
-            && !(facts.Log.Members[outage.Member].Last >= outage.From - facts.ProbeInterval * 2);
+            && !(facts.Log.Members[outage.Member].Last >= missed - facts.ProbeInterval * 2);
     }
 
     /// <summary>Says which suspected members are silent while just one log goes on; null if none is.</summary>

@@ -132,4 +132,65 @@ public sealed class SecondFaultTests
     [Fact]
     public void A_headline_that_names_nobody_does_not_hide_an_incident_that_lasts() =>
         Assert.EndsWith("But an incident is still going on.", Of("consul-failed-only-in-wan").State!.Headline);
+
+    [Fact]
+    public void Servers_with_loopback_addresses_of_their_own_are_known_at_each_of_their_ports()
+    {
+        var diagnosis = Of("consul-on-loopback-addresses");
+
+        Assert.Empty(diagnosis.Others);
+        Assert.DoesNotContain(diagnosis.Log.Members, member => member.Name == "127.0.0.12:8300");
+    }
+
+    [Fact]
+    public void The_wrong_key_of_a_bare_address_is_not_said_to_last_after_a_member_has_joined() =>
+        Assert.DoesNotContain(
+            Of("consul-key-is-corrected-behind-another-address").Incidents,
+            one => one.Period.Status == IncidentStatus.Ongoing);
+
+    [Fact]
+    public void A_server_that_freezes_on_the_side_with_the_quorum_is_not_drawn_as_healthy()
+    {
+        var diagnosis = Of("consul-frozen-on-the-side-with-the-quorum");
+
+        var bar = Assert.Single(OutageBar.Of(diagnosis), one => diagnosis.Log.Members[one.Member].Name == "n3");
+
+        Assert.Equal(OutageBarKind.Failed, bar.Kind);
+        Assert.StartsWith("During the partition, n3 was also missed", Assert.Single(diagnosis.Others).Title);
+    }
+
+    [Fact]
+    public void A_member_that_wakes_up_cut_off_does_not_show_the_end_of_a_quiet_one() => Assert.DoesNotContain(
+        Of("consul-pair-with-a-member-that-wakes-cut-off").State!.Absent, one => one.Kind == Absence.Down);
+
+    [Theory]
+    [InlineData("valkey-tails-of-a-cut-and-a-kill", FaultKind.StoppedProcess, "05:50:27")]
+    [InlineData("consul-tails-of-a-freeze-before-a-cut", FaultKind.Partition, "05:48:14")]
+    public void The_verdict_of_an_earlier_fault_does_not_date_an_incident(string recording, FaultKind kind, string at)
+    {
+        var diagnosis = Of(recording);
+
+        var incident = Assert.Single(diagnosis.Causes, cause => cause.Kind == kind);
+
+        Assert.Equal(at, diagnosis.Log.Times.Write(incident.Period.From));
+    }
+
+    [Fact]
+    public void A_server_that_is_missed_again_and_again_since_its_last_line_is_named()
+    {
+        var suspicions = Enumerable.Range(1, 4).Select(probe => $"2026-12-30T10:01:{3 * probe - 2:00}.000Z [INFO]  "
+            + "agent.server.memberlist.lan: memberlist: Suspect s2 has failed, no acks received");
+
+        var diagnosis = Diagnose($"""
+            ==> s2 <==
+            2026-12-30T10:00:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: s2 10.0.0.2
+            2026-12-30T10:01:00.000Z [INFO]  agent: Synced node info
+            ==> s1 <==
+            2026-12-30T10:00:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: s1 10.0.0.1
+            2026-12-30T10:00:01.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: s2 10.0.0.2
+            {string.Join('\n', suspicions)}
+            """);
+
+        Assert.Equal(Absence.Suspected, Assert.Single(diagnosis.State!.Absent).Kind);
+    }
 }

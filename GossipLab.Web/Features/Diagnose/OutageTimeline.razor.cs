@@ -41,6 +41,7 @@ public sealed partial class OutageTimeline
         [
             .. Diagnosis.TimesWithoutLeader.Count > 0 ? [RowWithoutLeader()] : Array.Empty<MemberTimelineRow>(),
             .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
+                .Where(member => !Diagnosis.Log.Members[member].IsAddress || bars.Contains(member))
                 .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
                 .ThenByDescending(member => bars[member].Count())
                 .Take(MaxMembers).Order()
