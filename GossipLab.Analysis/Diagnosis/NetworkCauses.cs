@@ -30,8 +30,18 @@ internal static class NetworkCauses
         }
 
         return LogFacts.Split(OfFirstMember(facts, all), ProbesOfPause * facts.ProbeInterval)
+            .Select(answers => WithoutEarlierFault(facts, answers))
             .Where(answers => answers.Count >= MinCount && IsLasting(facts, answers)).Take(MaxPeriods)
             .Select(answers => BlockedIn(facts, answers)).FirstOrDefault(found => found is not null);
+    }
+
+    // A block leaves a line for almost each probe. A few lines well before that are those of a repaired cut.
+    private static List<LogEvent> WithoutEarlierFault(LogFacts facts, List<LogEvent> answers)
+    {
+        var runs = LogFacts.Split(answers, MaxProbesOfPing * facts.ProbeInterval);
+        var first = runs.FindIndex(run => run.Count >= 2 * MinCount && IsLasting(facts, run));
+        return first > 0 && runs.Take(first).All(run => !IsLasting(facts, run))
+            ? [.. runs.Skip(first).SelectMany(run => run)] : answers;
     }
 
     // When a cut is repaired, TCP repeats the pings that were under way, and UDP does not. Each member has one such

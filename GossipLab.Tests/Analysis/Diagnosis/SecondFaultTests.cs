@@ -166,7 +166,8 @@ public sealed class SecondFaultTests
     [Theory]
     [InlineData("valkey-tails-of-a-cut-and-a-kill", FaultKind.StoppedProcess, "05:50:27")]
     [InlineData("consul-tails-of-a-freeze-before-a-cut", FaultKind.Partition, "05:48:14")]
-    public void The_verdict_of_an_earlier_fault_does_not_date_an_incident(string recording, FaultKind kind, string at)
+    [InlineData("consul-udp-is-blocked-soon-after-a-cut", FaultKind.BlockedUdp, "06:15:52")]
+    public void A_line_of_an_earlier_fault_does_not_date_an_incident(string recording, FaultKind kind, string at)
     {
         var diagnosis = Of(recording);
 
