@@ -180,7 +180,7 @@ internal static class InterruptionSearch
         }
 
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
-            .Select(gap => RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
+            .Select(gap => gap.IsOngoing && RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
                 ? gap with { IsOngoing = false } : gap)
             .Select(gap => WithLaterElection(facts, gap));
     }

@@ -62,7 +62,7 @@ internal static class RestartedPrimaries
     public static IEnumerable<string> DescribeStandalone(LogFacts facts) =>
         from member in facts.Log.StandaloneStarts.Select(found => found.Author).Distinct()
         let start = facts.By(member).LastOrDefault(OwnLines.IsStartOrStop)
-        where IsWithoutCluster(facts, start)
+        where facts.Log.Program.HasCluster && IsWithoutCluster(facts, start)
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
 

@@ -55,6 +55,18 @@ public sealed class NextStepTests
     }
 
     [Fact]
+    public void A_server_that_has_never_been_in_a_cluster_is_not_told_to_join_one()
+    {
+        var runs = Enumerable.Range(1, 4).Select(run => $"""
+            {run}:M 31 Dec 2026 10:00:{run}0.000 * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo
+            {run}:M 31 Dec 2026 10:00:{run}0.001 * Running mode=standalone, port=6379.
+
+            """);
+
+        Assert.Empty(Diagnose(string.Concat(runs)).Cautions);
+    }
+
+    [Fact]
     public void A_start_that_ends_with_a_crash_report_about_its_saved_state_is_a_failed_start()
     {
         var diagnosis = Diagnose("""
