@@ -121,12 +121,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         || FindOwners(facts, attempt).Any(server => WasAway(facts, server, attempt.At));
 
     // If members share a machine, an address with the port for requests can be that of any of them.
-    private static IEnumerable<int> FindOwners(LogFacts facts, LogEvent attempt)
-    {
-        var host = LogAddress.Host(facts.AddressOf(attempt));
-        return attempt.Subject < facts.MemberCount ? [attempt.Subject] : Enumerable.Range(0, facts.MemberCount)
-            .Where(member => facts.Log.Members[member].Addresses.Any(address => LogAddress.Host(address) == host));
-    }
+    private static IEnumerable<int> FindOwners(LogFacts facts, LogEvent attempt) =>
+        attempt.Subject < facts.MemberCount ? [attempt.Subject] : facts.MembersAtHostOf(attempt);
 
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>

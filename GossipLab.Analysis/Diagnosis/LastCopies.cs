@@ -37,15 +37,15 @@ internal static class LastCopies
                 + "be replaced when that one returns. Copy them, and start the primary.";
         }
 
-        int[] turnedAway =
+        int[] rejected =
         [
             .. causes.Where(cause => cause.Kind == FaultKind.ReplicationBroken && HasSeenRestart(facts, cause))
                 .SelectMany(cause => cause.Affected).Intersect(running).Except(refused.SelectMany(same => same))
                 .Where(member => !HasStartedEmpty(facts, member)),
         ];
-        if (turnedAway.Length > 0)
+        if (rejected.Length > 0)
         {
-            yield return $"{facts.NamesOf(turnedAway)} {Risk} Before you repair the replication, {Rescue}";
+            yield return $"{facts.NamesOf(rejected)} {Risk} Before you repair the replication, {Rescue}";
         }
     }
 
@@ -56,6 +56,7 @@ internal static class LastCopies
         return last is { Kind: LogEventKind.Started } start && RestartedPrimaries.HasLoadedNoKeys(facts, start);
     }
 
+    // Unlike the state at the end, this needs no address, which a log with only warnings lacks.
     private static bool IsStillRefused(LogFacts facts, int member)
     {
         var last = facts.By(member, facts.End - MaxPause, facts.End).LastOf(found => found.Kind

@@ -84,7 +84,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
         else if (FindLasting(facts, state) is { } lasting)
         {
-            yield return lasting;
+            // A server without a leader writes only at each election, so its log can end that much earlier.
+            yield return facts.End - lasting.Until <= UsualElection ? lasting with { Until = null } : lasting;
         }
     }
 

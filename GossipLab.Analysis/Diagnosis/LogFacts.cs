@@ -170,6 +170,14 @@ internal sealed class LogFacts
     /// <summary>Returns the address at which a node serves its clients and replicas; null if unknown.</summary>
     public string? AddressOfNode(int member) => NodeAddresses[member];
 
+    /// <summary>Returns the members that have announced the host in the address of a line.</summary>
+    public IEnumerable<int> MembersAtHostOf(LogEvent found)
+    {
+        var host = LogAddress.Host(AddressOf(found));
+        return Enumerable.Range(0, MemberCount)
+            .Where(member => Log.Members[member].Addresses.Any(address => LogAddress.Host(address) == host));
+    }
+
     /// <summary>Returns a node that has an address; null if none is known to have it.</summary>
     public int? NodeAt(string address) => Array.IndexOf(NodeAddresses, address) is >= 0 and var node ? node : null;
 

@@ -52,7 +52,7 @@ internal static class RaftServers
             + "side had the quorum.").FirstOrDefault();
 
     /// <summary>Returns whether a member or the leader has returned since that member last missed one.</summary>
-    /// <remarks>It is then told of a leader that has kept its office, and writes no line about that.</remarks>
+    /// <remarks>If the leader has not changed, the member then learns of it, and writes no line about that.</remarks>
     public static bool HasRegainedContact(LogFacts facts, int member, TimeSpan miss)
     {
         return facts.About(member, miss, facts.End).Any(IsReturn)

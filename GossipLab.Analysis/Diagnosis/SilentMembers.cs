@@ -51,9 +51,9 @@ internal static class SilentMembers
         var probes = IsLeftAlone(facts, outage.Member, outage.From) ? 2 * ProbesOfSuspicion : ProbesOfSuspicion;
 
         // A member that has just written may run, unless one that takes part goes on to miss it.
-        var isMissedOn = OwnLines.FindFinalShutdown(facts, outage.Member) is null
+        var isStillMissed = OwnLines.FindFinalShutdown(facts, outage.Member) is null
             && outage.Accusers.Any(accuser => !facts.OutagesOf(accuser).Any(own => own.IsOpen));
-        var missed = isMissedOn ? outage.To : outage.From;
+        var missed = isStillMissed ? outage.To : outage.From;
         return facts.End - outage.To <= probes * facts.ProbeInterval
             && !(facts.Log.Members[outage.Member].Last >= missed - facts.ProbeInterval * 2);
     }

@@ -31,7 +31,7 @@ internal static class StaleReplicas
             + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If clients wrote to it meanwhile, "
             + "only it has those writes, and it drops them when it rejoins.").TakeLast(MaxTold);
 
-    // A primary that turns its replica away runs, and can take writes.
+    // A primary that rejects the password of its replica runs, and can take writes.
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts
         .By(won.Author, loss.At + Moment, won.At).Any(found => found.Kind == LogEventKind.ReplicationRefused);
 

@@ -57,13 +57,8 @@ internal static class UnreachedVoters
         is not ({ Kind: FaultKind.CrashLoop, Period.LastSeen: not null } or { Kind: FaultKind.Rejected, Problems: [] });
 
     // The port of Raft tells the member only if no other has that host.
-    private static int MemberOf(LogFacts facts, LogEvent attempt)
-    {
-        var host = LogAddress.Host(facts.AddressOf(attempt));
-        var there = Enumerable.Range(0, facts.MemberCount)
-            .Where(member => facts.Log.Members[member].Addresses.Any(address => LogAddress.Host(address) == host));
-        return there.Take(2).ToList() is [var only] ? only : attempt.Subject;
-    }
+    private static int MemberOf(LogFacts facts, LogEvent attempt) =>
+        facts.MembersAtHostOf(attempt).Take(2).ToList() is [var only] ? only : attempt.Subject;
 
     // Other rules report these.
     private static bool IsMissedByGossip(LogFacts facts, int voter, TimeSpan from) =>

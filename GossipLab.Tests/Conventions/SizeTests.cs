@@ -32,7 +32,7 @@ public sealed class SizeTests
         Faults.AssertNone(tooLong);
     }
 
-    /// <summary>A replica of Redis that is turned away writes a megabyte per second. Keep a few attempts.</summary>
+    /// <summary>A replica of Redis that is rejected writes a megabyte per second. Keep a few attempts.</summary>
     [Fact]
     public void Recorded_logs_stay_below_a_megabyte()
     {

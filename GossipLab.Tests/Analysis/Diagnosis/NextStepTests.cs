@@ -43,6 +43,10 @@ public sealed class NextStepTests
         "No known line shows that r2 got keys after starting. Do not promote such a replica",
         Assert.Single(Of("valkey-restarted-empty-replica-beside-a-dead-primary").Cautions));
 
+    [Fact]
+    public void The_warning_needs_no_line_with_the_address_of_the_primary() =>
+        Assert.Contains("Do not promote", Assert.Single(Of("redis-accuser-killed").Cautions));
+
     [Theory]
     [InlineData("valkey-primary-restarts-without-cluster-mode", true)]
     [InlineData("valkey-replaced-before-a-start-without-cluster-mode", false)]
@@ -84,7 +88,7 @@ public sealed class NextStepTests
     }
 
     [Fact]
-    public void The_return_of_a_leader_that_has_kept_its_office_ends_the_search_for_one() =>
+    public void The_return_of_the_same_leader_ends_the_search_for_one() =>
         Assert.DoesNotContain(Of("consul-leader-is-reached-again").Interruptions, one => one.IsOngoing);
 
     [Fact]

@@ -62,6 +62,20 @@ public sealed class SecondFaultTests
 
         Assert.EndsWith("No server has led since 04:48:45, as of 04:49:03, so writes fail.", diagnosis.State!.Headline);
         Assert.Equal("04:48:45", diagnosis.Log.Times.Write(last.From));
+        Assert.Null(last.Until);
+    }
+
+    [Fact]
+    public void What_holds_for_the_cluster_comes_before_the_view_of_one_member() =>
+        Assert.StartsWith("s3, the leader, stepped down", Of(CutAndKill).Interruptions[0].Text);
+
+    [Fact]
+    public void Nodes_that_no_line_names_only_seem_to_be_down()
+    {
+        var state = Of("redis-tails-of-two-killed-primaries").State!;
+
+        Assert.Contains("r1 and r2 seem to be down", state.Headline);
+        Assert.Contains("they may still run", state.Details);
     }
 
     [Fact]
@@ -84,7 +98,7 @@ public sealed class SecondFaultTests
         Assert.Contains("Took over as a primary: r1 at 04:51:12.", Of(TwoPrimaries).Notes);
 
     [Fact]
-    public void A_replica_that_its_primary_had_turned_away_takes_over_without_the_last_writes() => Assert.StartsWith(
+    public void A_replica_that_its_primary_had_rejected_takes_over_without_the_last_writes() => Assert.StartsWith(
         "Data may be lost: r2 took over at 04:51:57, but had got nothing from its primary since 04:51:38.",
         Assert.Single(Of("redis-turned-away-replica-takes-over").DataWarnings));
 
