@@ -11,8 +11,9 @@ internal static class FocusRings
 {
     private const int MaxStops = 300;
 
-    // Records each element that gets the focus by the Tab key, until one gets it a second time. A page may still move
-    // the focus to a heading, which the Tab key does not reach.
+    // Records each element that gets the focus by the Tab key, until the first one gets it again. A page may still move
+    // the focus to a heading, which the Tab key does not reach. The round then passes the end of the page, after which
+    // the browser can focus the first element of the page twice.
     private const string Watch = """
         () => {
           const still = new CSSStyleSheet();
@@ -22,8 +23,8 @@ internal static class FocusRings
           window.isRound = false;
           document.addEventListener("focusin", ({ target }) => {
             if (target.tabIndex < 0) return;
-            if (stops.includes(target)) isRound = true;
-            else if (!isRound) stops.push(target);
+            if (target === stops[0] && stops.length > 1) isRound = true;
+            else if (!isRound && !stops.includes(target)) stops.push(target);
           });
         }
         """;
