@@ -111,6 +111,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
+            _ when facts.Unlinked.Count > 0 =>
+                (VerdictKind.Unknown, "The members agree, but a failover now could lose writes."),
             _ => (VerdictKind.Healthy,
                 all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
         };

@@ -209,11 +209,12 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void Replicas_without_a_link_are_named()
+    public void A_cluster_is_not_healthy_while_replicas_have_no_link_and_these_are_named()
     {
         _answer = _answer with { IsLinkDown = true };
 
-        Assert.EndsWith("Replicas whose link to their primary is down: n0, n1.", TextOf(Round([])));
+        Assert.Equal("Unknown: The members agree, but a failover now could lose writes. Replicas whose link to their "
+            + "primary is down: n0, n1.", TextOf(Round([])));
     }
 
     [Theory]
