@@ -43,6 +43,7 @@ public sealed record ClusterDiagnosis
     [
         .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing)
             .ThenBy(one => one.Period.Status == IncidentStatus.Over)
+            .ThenByDescending(one => one.Period.LastSeen)
             .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing }),
     ];
 

@@ -34,6 +34,9 @@ public sealed record ClusterLog
     /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
 
+    /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
+    internal IReadOnlyList<LogEvent> RaftConnections { get; init; } = [];
+
     /// <summary>The requests that got no connection to a server, or no answer. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> FailedRequests { get; init; } = [];
 

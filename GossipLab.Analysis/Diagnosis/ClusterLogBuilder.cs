@@ -205,6 +205,7 @@ internal sealed class ClusterLogBuilder
             ServerRemovals = [.. side.Where(found => found.Kind == LogEventKind.ServerRemoved)],
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
+            RaftConnections = [.. side.Where(found => found.Kind == LogEventKind.RaftReached)],
             FailedRequests = [.. side.Where(found => FailedRequests.IsSign(found.Kind))],
             RaftExclusions = [.. side.Where(found => found.Kind == LogEventKind.RaftExcluded)],
             OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
@@ -233,7 +234,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
             || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
             || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
-            || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved
+            || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved or LogEventKind.RaftReached
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted;

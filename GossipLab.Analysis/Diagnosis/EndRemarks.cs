@@ -14,6 +14,14 @@ internal static class EndRemarks
             yield return LoneRefusals.Reservation;
         }
 
+        // A node reports a cut only once, so an excerpt that begins just after that line is empty too.
+        if (!facts.Log.Program.ReportsProbes
+            && ends.Exists(end => end.MayHang && facts.Log.Members[end.Member].Last is null))
+        {
+            yield return "An empty log shows that only if it was collected from well before "
+                + $"{facts.TimeOf(ends[0].From)}; otherwise its node can be cut off.";
+        }
+
         if (ends is [{ Kind: EndKind.Stopped } late]
             && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
         {

@@ -317,6 +317,8 @@ internal static class InterruptionSearch
             same.Min(report => report.First.At), isOngoing ? null : same.Max(report => report.Until), isOngoing)
         {
             IsOwnView = same[0].First.Kind == LogEventKind.LeaderMissing,
+            LastMiss = same[0].First.Kind is LogEventKind.LeaderMissing or LogEventKind.ServerMissing
+                ? same.Max(report => report.Last) : null,
         };
     }
 

@@ -172,7 +172,8 @@ internal static class LastEvidence
     {
         var member = facts.Log.Members[one.Member];
         if (one.Member == refusal.First.Author || member.Last > refusal.Last + Moment
-            || AddressOf(facts, one.Member) is not null)
+            || AddressOf(facts, one.Member) is not null
+            || ReplicationPeers.HasOtherHost(facts.Log, facts.By(one.Member), refusal.Address))
         {
             return false;
         }

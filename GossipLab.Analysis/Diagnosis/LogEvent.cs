@@ -269,6 +269,9 @@ public enum LogEventKind
     /// <summary>No connection to the port of Raft of the subject could be made in time.</summary>
     RaftTimeout,
 
+    /// <summary>The author, a leader, has begun to replicate to the port of Raft of the subject.</summary>
+    RaftReached,
+
     /// <summary>The author was told to forget its cluster.</summary>
     Reset,
 

@@ -96,6 +96,7 @@ public sealed class LogOutage
         var wakings = new LogSilence?[log.Members.Count];
         var outages = new List<LogOutage>();
         var freshStarts = new FreshStarts(log);
+        var verdicts = new Lazy<EventIndex>(() => new EventIndex(log, one => one.Subject, one => one.IsFailure));
         foreach (var found in log.Events)
         {
             var pool = found.IsSecondPool ? log.Members.Count : 0;
@@ -105,7 +106,8 @@ public sealed class LogOutage
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
                     if (current is null || current.IsOver(found.At)
-                        || current.IsOfOtherSide(found, authors, wakings[found.Author])
+                        || (current.IsOfOtherSide(found, authors, wakings[found.Author])
+                            && !current.SharesVerdict(verdicts, found))
                         || current.TryEndByStart(freshStarts, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
@@ -283,6 +285,11 @@ public sealed class LogOutage
         return found.At - From > NewFault && _accusers.Count <= MaxFew
             && _accusers.Union(_listers).Count() is <= MaxFew and var known && 2 * known < authors;
     }
+
+    // A probe can fail just before the verdict arrives. A suspicion of its own would have taken seconds.
+    private bool SharesVerdict(Lazy<EventIndex> verdicts, LogEvent suspicion) => suspicion.At - _failedAt <= Moment
+        && verdicts.Value.Of(Member, suspicion.At, suspicion.At + Moment)
+            .Any(found => found.Author == suspicion.Author && found.IsSecondPool == First.IsSecondPool);
 
     private void AddOwnLine(LogEvent found) => _hasRunOn |= found.At > From + Moment;
 

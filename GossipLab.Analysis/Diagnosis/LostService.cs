@@ -3,14 +3,26 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what the members that are missing at the end mean for the clients of the cluster.</summary>
 internal static class LostService
 {
+    private const string Repair = "Without a majority of the primaries, no replica takes over. Copy the data files, "
+        + "then start the primaries that have their data. For one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
+        + "on a replica whose DBSIZE shows the keys.";
+
     private const int MaxListed = 3;
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
 
-    /// <summary>Withdraws the all-clear for shutdowns of servers that last, or after which service is lost.</summary>
+    /// <summary>
+    /// Withdraws the all-clear for shutdowns of servers that last, or after which service is lost, and tells how to
+    /// serve again without a majority.
+    /// </summary>
     public static List<LikelyCause> Amend(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        if (!facts.Log.Program.ReportsProbes || !causes.Exists(cause => cause.Kind == FaultKind.Shutdown))
+        if (!facts.Log.Program.ReportsProbes)
+        {
+            return WithRepair(facts, causes, state);
+        }
+
+        if (!causes.Exists(cause => cause.Kind == FaultKind.Shutdown))
         {
             return causes;
         }
@@ -23,6 +35,21 @@ internal static class LostService
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
         .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
         .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
+
+    // A takeover beside a primary that only hangs or is cut off loses its writes, so the processes must have ended.
+    private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var blocking = causes.FindLast(cause => cause.Period.Until is null
+            && cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown
+            && cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
+        if (blocking is null || !state.MayLackMembers)
+        {
+            return causes;
+        }
+
+        var advised = blocking with { Advice = $"{Repair} {blocking.Advice}" };
+        return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
+    }
 
     private static string AdviceOn(LogFacts facts, LikelyCause cause, bool isLost)
     {

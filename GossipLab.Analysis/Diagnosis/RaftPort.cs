@@ -13,6 +13,8 @@ internal static class RaftPort
     // A server waits for up to 10 s until it starts an election.
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(12);
 
+    private static readonly TimeSpan DialTimeout = TimeSpan.FromSeconds(10);
+
     // From the start of a block until its first timeout.
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
@@ -161,6 +163,14 @@ internal static class RaftPort
         var election = FindElectionAfter(facts, timeouts, last.At);
         var after = election is not { } won ? "" : $" {facts.NameOf(won.Author)} was elected at "
             + $"{facts.TimeOf(won.At)}, so it reached a majority again. That does not show that all connections work.";
+        var until = election?.At;
+        var repair = FindRepair(facts, [.. timeouts, last]);
+        if (repair is { } at && !(at - election?.At > MaxPause))
+        {
+            until = at;
+            after = $" Each of these connections worked again by {facts.TimeOf(at)}.";
+        }
+
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
             Title = $"Connections to the port of Raft timed out between {between}.{before}{after}",
@@ -169,7 +179,7 @@ internal static class RaftPort
             IsStated = true,
             From = from,
             To = last.At,
-            Period = new IncidentPeriod(from, election?.At) { LastSeen = last.At },
+            Period = new(from, until) { LastSeen = last.At, MayEndEarlier = until - last.At > MaxPause },
             For =
             [
                 new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no known line near them "
@@ -300,6 +310,15 @@ internal static class RaftPort
         var unreached = timeouts.Where(one => one.Author == won.Author && last - one.At <= MaxPause)
             .DistinctBy(one => one.Subject).Count();
         return 2 * unreached >= facts.Servers.Count ? won : null;
+    }
+
+    // An attempt that began before the repair can still time out after it.
+    private static TimeSpan? FindRepair(LogFacts facts, List<LogEvent> timeouts)
+    {
+        var repairs = timeouts.GroupBy(one => (one.Author, one.Subject), one => one.At)
+            .Select(pair => facts.Log.RaftConnections.FirstOf(found => (found.Author, found.Subject) == pair.Key
+                && found.At > pair.Min() && found.At > pair.Max() - DialTimeout)?.At).ToList();
+        return repairs.Contains(null) ? null : repairs.Max();
     }
 
     // A leader notices a block within seconds. A new connection is tried only later, and takes 10 s to time out.

@@ -138,10 +138,17 @@ internal sealed class RepeatedWarnings
             return null;
         }
 
+        var reason = !latest.IsOwnFault && FindReturnNear(facts, member, latest.Last) is { } back
+            ? $"around the return of {facts.NameOf(back)}. That may explain it: look whether it goes on"
+            : "and no incident explains it";
         return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
-            + $"last at {facts.TimeOf(latest.Last)}, and no incident explains it. "
-            + $"One of the last of these lines: \"{latest.Text}\".";
+            + $"last at {facts.TimeOf(latest.Last)}, {reason}. One of the last of these lines: \"{latest.Text}\".";
     }
+
+    // Connections that were made before a return fail for some seconds after it.
+    private static int? FindReturnNear(LogFacts facts, int author, TimeSpan at) => facts.AllOutages
+        .Where(outage => outage.Member == author || facts.Servers.Contains(outage.Member))
+        .LastOrDefault(outage => at - outage.ReturnedAt >= -Voting && at - outage.ReturnedAt <= MinPause)?.Member;
 
     /// <summary>Returns whether a member still repeats a warning at the end of the logs.</summary>
     public static bool IsLasting(LogFacts facts, int author, RepeatedWarning warning)

@@ -29,7 +29,22 @@ internal static class StaleReplicas
             && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author)
         select $"Data may be lost: {facts.NameOf(loss.Author)}, a primary, was cut off before it began to refuse "
             + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If clients wrote to it meanwhile, "
-            + "only it has those writes, and it drops them when it rejoins.").TakeLast(MaxTold);
+            + DescribeWrites(facts, loss)).TakeLast(MaxTold);
+
+    // It drops its keys for those of its successor, and a restart can have lost them before that.
+    private static string DescribeWrites(LogFacts facts, LogEvent loss)
+    {
+        var next = facts.By(loss.Author, loss.At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+        return next switch
+        {
+            { Kind: LogEventKind.Synchronized } copy =>
+                $"those writes were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
+            { } start => $"only it had those writes, and it was restarted at {facts.TimeOf(start.At)}.",
+            null => "only it has those writes, and it drops them when it rejoins. To keep them, run SAVE there if it "
+                + "still runs, and copy its files before you repair the network.",
+        };
+    }
 
     // A primary that rejects the password of its replica runs, and can take writes.
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts
@@ -88,7 +103,13 @@ internal static class StaleReplicas
             + $"{LogFacts.Duration(flag.At - miss.At)} before the majority did");
     }
 
-    private static string Warn(LogFacts facts, LogEvent won, string reason) =>
-        $"Data may be lost: {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)}, but {reason}. If that one "
-        + "still took writes, only it has them. Copy its files before you start it again: it then drops its data.";
+    private static string Warn(LogFacts facts, LogEvent won, string reason)
+    {
+        var name = facts.NameOf(won.Author);
+        var writes = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) is { } copy
+            ? $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}"
+            : "only it has them. Copy its files before you start it again: it then drops its data";
+        return $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. If that one still took "
+            + $"writes, {writes}.";
+    }
 }

@@ -41,7 +41,7 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
             yield break;
         }
 
-        var voters = Servers.Where(server => !IsExcluded(server, state.At)).ToList();
+        var voters = Servers.Where(server => !IsExcluded(server, state.At) && !IsRemoved(server, state.At)).ToList();
         var running = voters.FindAll(server => !IsStopped(server, state.At));
         var cuts = _faults.FindAll(fault => fault.Overlaps(state.At, state.At));
         var sides = running.Select(server => running.Count(other => !cuts.Exists(cut => cut.Separates(server, other))));
@@ -104,6 +104,20 @@ internal sealed class ServiceJudge(RecordedSequence sequence, LogExcerpt excerpt
     // It has said that it is no voter, and there has been no leader since that could have added it.
     private bool IsExcluded(int server, TimeSpan at) => TimesOf(server, "not part of stable configuration")
         .Any(said => said <= at && !Terms.Exists(term => term.From > said && term.From <= at));
+
+    // The last leader has written a configuration without it. One of an earlier leader may never have been committed.
+    private bool IsRemoved(int server, TimeSpan at)
+    {
+        if (Terms.Where(term => term.From <= at).MaxBy(term => term.From) is not { } last)
+        {
+            return false;
+        }
+
+        var configuration = sequence.Logs[last.Server].LastOrDefault(line =>
+            line.Contains("updating configuration", StringComparison.Ordinal)
+            && LogTime.TryFind(line, out var time, out _) && time >= last.From && time <= at);
+        return configuration?.Contains($".{server + 1}:8300}}", StringComparison.Ordinal) == false;
+    }
 
     private bool HadLeader(IncidentPeriod period)
     {

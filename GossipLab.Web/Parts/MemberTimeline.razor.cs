@@ -49,7 +49,7 @@ public sealed partial class MemberTimeline
     private static (int Top, int Height) ShapeOf(MemberMarkKind kind) => kind switch
     {
         MemberMarkKind.Suspected => (8, 12),
-        MemberMarkKind.CutOff => (1, 18),
+        MemberMarkKind.CutOff or MemberMarkKind.LeaderMissed => (1, 18),
         MemberMarkKind.SecondPool => (9, 10),
         MemberMarkKind.Gap => (9, 2),
         MemberMarkKind.Refutation => (0, 8),
@@ -81,6 +81,7 @@ public enum MemberMarkKind
     CutOff,
     Away,
     NoLeader,
+    LeaderMissed,
     MissedByImpaired,
     SecondPool,
     Restart,

@@ -64,6 +64,7 @@ internal static class ConsulLog
             OfAuthor("==> Error parsing ", LogEventKind.ConfigurationRejected),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
+            OfAddress("pipelining replication", LogEventKind.RaftReached) with { Read = ReadPeer },
 
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
@@ -116,6 +117,14 @@ internal static class ConsulLog
     private static LogMessage ReadServer(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         after.IndexOf(BeforeServer) is >= 0 and var at
             ? message with { Address = LogAddress.At(after[(at + BeforeServer.Length)..]) } : message;
+
+    // The address ends the peer: {Voter 06fd4e67-96d1-e6fc-3067-584374ebb95a 10.0.0.2:8300}.
+    private static LogMessage ReadPeer(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        var peer = after[..Math.Max(0, after.IndexOf('}'))];
+        var address = LogAddress.At(peer[(peer.LastIndexOf(' ') + 1)..]);
+        return message with { Subject = address, Address = address };
+    }
 
     // The name stands before the address: server="n1 (Addr: tcp/10.0.0.1:8300) (DC: dc1)".
     private static LogMessage ReadRemoved(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)

@@ -35,7 +35,8 @@ internal static class DiagnoseText
     public const string MatrixCorner = "accuser ↓, accused →";
     public const string Timeline = "Timeline";
     public const string TimelineLead =
-        "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little.";
+        "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little. "
+        + "An empty place only means that no line shows a fault.";
 
     public const string Members = "Members";
     public const string Member = "Member";
@@ -58,6 +59,8 @@ internal static class DiagnoseText
     public const string Suspected = "suspected";
     public const string Failed = "listed as failed";
     public const string NoLeader = "No leader";
+    public const string ProvedNoLeader = "no leader, proved";
+    public const string LeaderMissed = "a member found no leader";
     public const string Away = "down, left or not rejoined";
     public const string CutOff = "cut off";
     public const string MissedByImpaired = "missed only by cut-off or faulty members";

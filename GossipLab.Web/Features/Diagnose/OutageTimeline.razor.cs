@@ -12,6 +12,8 @@ public sealed partial class OutageTimeline
 
     private static readonly (MemberMarkKind Kind, string Text)[] Meanings =
     [
+        (MemberMarkKind.NoLeader, DiagnoseText.ProvedNoLeader),
+        (MemberMarkKind.LeaderMissed, DiagnoseText.LeaderMissed),
         (MemberMarkKind.Failed, DiagnoseText.Failed), (MemberMarkKind.CutOff, DiagnoseText.CutOff),
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
         (MemberMarkKind.Away, DiagnoseText.Away), (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
@@ -37,9 +39,10 @@ public sealed partial class OutageTimeline
     {
         var bars = OutageBar.Of(Diagnosis).ToLookup(bar => bar.Member);
         var restarts = Diagnosis.Restarts.ToLookup(found => found.Author, found => found.At);
+        var leaderless = RowWithoutLeader();
         _rows =
         [
-            .. Diagnosis.TimesWithoutLeader.Count > 0 ? [RowWithoutLeader()] : Array.Empty<MemberTimelineRow>(),
+            .. leaderless.Marks.Count > 0 ? [leaderless] : Array.Empty<MemberTimelineRow>(),
             .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
                 .Where(member => !Diagnosis.Log.Members[member].IsAddress || bars.Contains(member))
                 .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
@@ -52,6 +55,9 @@ public sealed partial class OutageTimeline
     }
 
     private static bool IsOwn(OutageBar bar) => bar.Kind != OutageBarKind.MissedByImpaired;
+
+    private static string Count(MemberMark[] marks) =>
+        DiagnoseText.Marks(Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind))));
 
     private static MemberMarkKind MarkOf(OutageBarKind kind) => kind switch
     {
@@ -68,11 +74,13 @@ public sealed partial class OutageTimeline
         var end = Diagnosis.State?.At ?? TimeSpan.Zero;
         MemberMark[] marks =
         [
+            .. Diagnosis.Interruptions.Where(one => one.LastMiss is not null).Select(one => new MemberMark(
+                MemberMarkKind.LeaderMissed, one.From, one.IsOngoing ? end : one.Until ?? one.LastMiss ?? one.From,
+                DiagnoseText.MissedBy([.. one.Members.Select(member => Diagnosis.Log.Members[member].Name)]))),
             .. Diagnosis.TimesWithoutLeader
                 .Select(period => new MemberMark(MemberMarkKind.NoLeader, period.From, period.Until ?? end)),
         ];
-        var text = DiagnoseText.Marks([(DiagnoseText.NoLeader, marks.Length)]);
-        return new MemberTimelineRow(DiagnoseText.NoLeader, text, marks);
+        return new MemberTimelineRow(DiagnoseText.NoLeader, Count(marks), marks);
     }
 
     private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
@@ -87,8 +95,7 @@ public sealed partial class OutageTimeline
             .. Diagnosis.Activities[member].Refutations.Take(MaxBars)
                 .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)),
         ];
-        var counts = Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind)));
-        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), marks);
+        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, Count(marks), marks);
     }
 
     private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""

@@ -1,0 +1,69 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// What is over reads as over, and what lasts comes with a way out. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+public sealed class AftermathTests
+{
+    private const string AllServersKilled = "consul-all-servers-killed-after-other-faults";
+    private const string Survivors = "redis-survivors-of-two-primaries";
+
+    [Fact]
+    public void A_probe_that_fails_as_the_verdict_arrives_is_no_second_failure()
+    {
+        var diagnosis = Of(AllServersKilled);
+
+        var lasting = Assert.Single(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
+        Assert.EndsWith("at about the same time: s1, s2 and s3.", lasting.Title);
+        Assert.Contains("lost their quorum", diagnosis.State!.Headline);
+    }
+
+    [Fact]
+    public void A_block_of_the_port_of_Raft_is_over_when_the_leader_replicates_there_again()
+    {
+        var block = Assert.Single(Of(AllServersKilled).Incidents, one => one.Kind == FaultKind.BlockedRaft);
+
+        Assert.Equal(IncidentStatus.Over, block.Period.Status);
+        Assert.EndsWith("Each of these connections worked again by 07:59:48.", block.Title);
+    }
+
+    [Fact]
+    public void The_times_in_which_members_found_no_leader_go_beyond_those_that_are_proved()
+    {
+        var diagnosis = Of(AllServersKilled);
+
+        Assert.All(diagnosis.TimesWithoutLeader, period => Assert.NotNull(period.Until));
+        Assert.Contains(diagnosis.Interruptions, one => one is { IsOngoing: true, LastMiss: not null });
+    }
+
+    [Fact]
+    public void A_warning_that_ends_with_a_restart_is_not_called_unexplained() =>
+        Assert.Contains("around the return of s3", Of("consul-rolling-restart-and-leave").Summary);
+
+    [Fact]
+    public void An_address_is_not_that_of_a_node_whose_log_has_another() =>
+        Assert.DoesNotContain("can belong to r5", Of(Survivors).State!.Text);
+
+    [Fact]
+    public void Writes_cannot_be_rescued_from_a_node_that_has_copied_its_successor() => Assert.Contains(
+        Of(Survivors).DataWarnings,
+        warning => warning.EndsWith("if it is the node that copied r6 at 07:59:44.", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("redis8-replicas-lasting-partition", "copy its files before you repair the network.")]
+    [InlineData("redis8-replicas-partition", "those writes were gone when it had rejoined at 10:34:59.")]
+    public void The_writes_of_a_primary_behind_a_cut_can_be_rescued_until_it_rejoins(string log, string end) =>
+        Assert.EndsWith(end, Assert.Single(Diagnose(Read($"redis/{log}")).DataWarnings));
+
+    [Fact]
+    public void Without_a_majority_of_the_primaries_the_advice_tells_how_to_serve_again() => Assert.StartsWith(
+        "Without a majority of the primaries, no replica takes over. Copy the data files, then start",
+        Assert.Single(Of("valkey-two-primaries-killed-with-keys").Causes).Advice);
+
+    [Fact]
+    public void An_empty_log_can_be_an_excerpt_that_begins_after_the_report_of_a_cut() =>
+        Assert.Contains("otherwise its node can be cut off", Of("valkey-logs-without-ids").Summary);
+}
