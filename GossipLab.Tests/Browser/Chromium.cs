@@ -28,6 +28,9 @@ internal static class Chromium
         "--disable-component-update", "--disable-sync",
     ];
 
+    private static string? Told =>
+        Environment.GetEnvironmentVariable(PathVariable) is { Length: > 0 } path ? path : null;
+
     public static async Task<IBrowser> LaunchAsync(IPlaywright playwright, params string[] moreFlags) =>
         await playwright.Chromium.LaunchAsync(
             new() { ExecutablePath = await FindOrFetchAsync(playwright), Args = [.. Flags, .. moreFlags] });
@@ -36,7 +39,7 @@ internal static class Chromium
     {
         if (Find(playwright) is { } present)
         {
-            return present;
+            return await PreferShellAsync(present);
         }
 
         if (!Shell.Cache.CanFetch)
@@ -51,11 +54,20 @@ internal static class Chromium
             ?? throw new InvalidOperationException(HowToInstall($"Playwright could not download one, and {problem}"));
     }
 
-    private static string? Find(IPlaywright playwright) =>
-        Environment.GetEnvironmentVariable(PathVariable) is { Length: > 0 } told
-            ? told
-            : Shell.Find() ?? RequiredProgram.FindInPath(Names)
-                ?? FixedPlaces.Append(playwright.Chromium.ExecutablePath).FirstOrDefault(File.Exists);
+    private static string? Find(IPlaywright playwright) => Told ?? Shell.Find() ?? RequiredProgram.FindInPath(Names)
+        ?? FixedPlaces.Append(playwright.Chromium.ExecutablePath).FirstOrDefault(File.Exists);
+
+    // Browser tests take nearly twice as long with a full browser. It serves if the shell cannot be fetched.
+    private static async Task<string> PreferShellAsync(string present)
+    {
+        if (Told is not null || Shell.Find() is not null)
+        {
+            return present;
+        }
+
+        await Shell.Cache.FetchAsync(Shell.Package);
+        return Shell.Find() ?? present;
+    }
 
     // Debian's package comes first, because it brings the libraries that this system lacks.
     private static async Task<string?> UnpackAsync() =>

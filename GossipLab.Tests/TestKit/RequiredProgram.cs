@@ -31,7 +31,10 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
 
     /// <summary>Chromium without windows. Debian has this package, Ubuntu has not.</summary>
     public static RequiredProgram HeadlessShell { get; } = new("chromium-headless-shell",
-        new DebianPackage("chromium-headless-shell", "usr/lib/chromium/chromium-headless-shell"));
+        new DebianPackage("chromium-headless-shell", "usr/lib/chromium/chromium-headless-shell")
+        {
+            Parts = ["chromium-common"], // It must lie beside the program, also if the system has it.
+        });
 
     /// <summary>Where the package is unpacked. Default: the user's cache folder.</summary>
     public ProgramCache Cache { get; init; } = ProgramCache.OfUser;
