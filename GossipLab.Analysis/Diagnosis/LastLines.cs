@@ -81,8 +81,10 @@ internal static class LastLines
     {
         // With probes, members can stay apart for a minute after a repair.
         var cuts = causes.Where(cause => cause.Kind == FaultKind.Partition);
+        var missed = absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Removed).ToList();
         var mayBeDivided = cuts.Any(cut => facts.Log.Program.ReportsProbes || cut.Period.Until is null)
-            || absent.Count(one => one.Kind is Absence.ListedAsFailed or Absence.Removed) > 1;
+            || missed.Count > 1 || missed.Exists(one => facts.Log.Program.ReportsProbes
+                && facts.Log.Members[one.Member].Last > one.Since.At + Ending);
         var inferred = SilentMembers.FindInferredEnds(causes);
         int[] gone =
         [

@@ -93,6 +93,7 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
         await Expect(timeline.Locator("tr:has(rect.failed) th")).ToHaveTextAsync(["n1"]);
         await Expect(timeline.Locator("tr:has(rect.missed-by-impaired) th")).ToHaveTextAsync(["n1", "n3", "n4", "n6"]);
         await Expect(timeline.Locator("tr:has(rect.no-leader) th")).ToHaveTextAsync(["No leader"]);
+        await Expect(timeline.Locator("tr:has(rect.leader-missed) th")).ToHaveTextAsync(["Leader missed"]);
     }
 
     [Fact]

@@ -12,8 +12,7 @@ public sealed partial class OutageTimeline
 
     private static readonly (MemberMarkKind Kind, string Text)[] Meanings =
     [
-        (MemberMarkKind.NoLeader, DiagnoseText.ProvedNoLeader),
-        (MemberMarkKind.LeaderMissed, DiagnoseText.LeaderMissed),
+        (MemberMarkKind.LeaderMissed, DiagnoseText.LeaderMissedBySome),
         (MemberMarkKind.Failed, DiagnoseText.Failed), (MemberMarkKind.CutOff, DiagnoseText.CutOff),
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
         (MemberMarkKind.Away, DiagnoseText.Away), (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
@@ -39,10 +38,9 @@ public sealed partial class OutageTimeline
     {
         var bars = OutageBar.Of(Diagnosis).ToLookup(bar => bar.Member);
         var restarts = Diagnosis.Restarts.ToLookup(found => found.Author, found => found.At);
-        var leaderless = RowWithoutLeader();
         _rows =
         [
-            .. leaderless.Marks.Count > 0 ? [leaderless] : Array.Empty<MemberTimelineRow>(),
+            .. RowsOfLeader().Where(row => row.Marks.Count > 0),
             .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
                 .Where(member => !Diagnosis.Log.Members[member].IsAddress || bars.Contains(member))
                 .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
@@ -56,9 +54,6 @@ public sealed partial class OutageTimeline
 
     private static bool IsOwn(OutageBar bar) => bar.Kind != OutageBarKind.MissedByImpaired;
 
-    private static string Count(MemberMark[] marks) =>
-        DiagnoseText.Marks(Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind))));
-
     private static MemberMarkKind MarkOf(OutageBarKind kind) => kind switch
     {
         OutageBarKind.Suspected => MemberMarkKind.Suspected,
@@ -69,18 +64,21 @@ public sealed partial class OutageTimeline
         _ => MemberMarkKind.Failed,
     };
 
-    private MemberTimelineRow RowWithoutLeader()
+    private static MemberTimelineRow RowOf(string name, MemberMark[] marks) =>
+        new(name, DiagnoseText.Marks([(name, marks.Length)]), marks);
+
+    // The logs prove few of the times without a leader. A member that finds none can be the only one.
+    private MemberTimelineRow[] RowsOfLeader()
     {
         var end = Diagnosis.State?.At ?? TimeSpan.Zero;
-        MemberMark[] marks =
-        [
-            .. Diagnosis.Interruptions.Where(one => one.LastMiss is not null).Select(one => new MemberMark(
-                MemberMarkKind.LeaderMissed, one.From, one.IsOngoing ? end : one.Until ?? one.LastMiss ?? one.From,
-                DiagnoseText.MissedBy([.. one.Members.Select(member => Diagnosis.Log.Members[member].Name)]))),
-            .. Diagnosis.TimesWithoutLeader
-                .Select(period => new MemberMark(MemberMarkKind.NoLeader, period.From, period.Until ?? end)),
-        ];
-        return new MemberTimelineRow(DiagnoseText.NoLeader, Count(marks), marks);
+        var proved = Diagnosis.TimesWithoutLeader
+            .Select(period => new MemberMark(MemberMarkKind.NoLeader, period.From, period.Until ?? end));
+        var missed =
+            from gap in Diagnosis.Interruptions
+            where gap.LastMiss is not null
+            let until = gap.IsOngoing ? end : gap.Until ?? gap.LastMiss.GetValueOrDefault()
+            select new MemberMark(MemberMarkKind.LeaderMissed, gap.From, until, MissedBy(gap.Members));
+        return [RowOf(DiagnoseText.NoLeader, [.. proved]), RowOf(DiagnoseText.LeaderMissed, [.. missed])];
     }
 
     private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
@@ -88,16 +86,17 @@ public sealed partial class OutageTimeline
         MemberMark[] marks =
         [
             .. bars.Take(MaxBars).OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
-                .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
+                .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, MissedBy(bar.Witnesses))),
             .. restarts.Take(MaxBars).Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
             .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)),
             .. Diagnosis.Activities[member].Refutations.Take(MaxBars)
                 .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)),
         ];
-        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, Count(marks), marks);
+        var counts = Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind)));
+        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), marks);
     }
 
-    private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""
-        : DiagnoseText.MissedBy([.. bar.Witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
+    private string MissedBy(IReadOnlyList<int> witnesses) => witnesses.Count == 0 ? ""
+        : DiagnoseText.MissedBy([.. witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
 }
