@@ -190,7 +190,7 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } check when Causes.Count == 1 => WithoutFirstCause() with
         {
             Verdict = DiagnosisVerdict.Unclear,
-            Summary = $"The logs report problems, but do not tell the cause. This one was withdrawn: {Summary} "
+            Summary = $"The logs report problems, but no cause was found. This one was withdrawn: {Summary} "
                 + "Add the logs of more members at level DEBUG, and the configuration if it changes the timing.",
             Check = check,
         },
@@ -202,7 +202,7 @@ public sealed record ClusterDiagnosis
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
         var dated = LastingCuts.Amend(facts, Onsets.Amend(facts, incident));
-        return Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state);
+        return Reservations.WithTense(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
     private static DiagnosisVerdict VerdictOf(bool isExplained, string? question, string? gap) =>
@@ -252,6 +252,7 @@ public sealed record ClusterDiagnosis
     {
         var amended = causes.ConvertAll(cause => FailedStarts.Amend(facts, NewIdentities.Amend(facts, cause)));
         amended = LostService.Amend(facts, amended, state);
+        amended = amended.ConvertAll(StoppedProcesses.WithFirewall);
         return amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
     }
 

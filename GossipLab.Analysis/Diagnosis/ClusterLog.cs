@@ -34,6 +34,9 @@ public sealed record ClusterLog
     /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
 
+    /// <summary>The requests to forget a node.</summary>
+    internal IReadOnlyList<LogEvent> Forgettings { get; init; } = [];
+
     /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
     internal IReadOnlyList<LogEvent> RaftConnections { get; init; } = [];
 

@@ -221,6 +221,7 @@ internal sealed class ClusterLogBuilder
             Saves = [.. side.Where(found => found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved)],
             DiskLoads =
                 [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
+            Forgettings = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -237,7 +238,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved or LogEventKind.RaftReached
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
-            || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted;
+            || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
+            || found.Kind is LogEventKind.Forgotten;
     }
 
     // An id alone does not tell the reader where to look.

@@ -190,6 +190,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
     private static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
         one.Kind == Absence.Down && causes.Any(cause => SilentMembers.IsOnlySilent(cause, one.Member)
+            || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
             || HeldFlags.MayBeAwake(facts, cause, one.Member) || HeldFlags.MayNotHaveNoticed(facts, cause, one.Member));
 
     private static AbsentMember? AbsenceOf(

@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class Episodes
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(15);
 
     /// <summary>Returns whether there are several outages, and first-hand lines separate them all.</summary>
     public static bool AreCountable(LogFacts facts, IEnumerable<LogOutage> outages)
@@ -14,6 +15,18 @@ internal static class Episodes
         var all = outages.OrderBy(outage => outage.From).ToList();
         return all.Count > 1 && all.Zip(all.Skip(1))
             .All(pair => !pair.First.IsOpen && pair.First.End < pair.Second.From && IsFirstHand(facts, pair.Second));
+    }
+
+    /// <summary>Returns how often, as words that follow a verb; empty if the outages can be one.</summary>
+    public static string DescribeCount(LogFacts facts, List<LogOutage> outages)
+    {
+        if (AreCountable(facts, outages))
+        {
+            return $" {outages.Count} times";
+        }
+
+        var areApart = outages.Zip(outages.Skip(1)).Any(pair => pair.Second.From - pair.First.End > MaxDelay);
+        return areApart ? " more than once" : "";
     }
 
     // A witness that has just been away itself acts on old messages.

@@ -23,10 +23,10 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
         var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
-            && (isMutual ? found.Concerns(member) : found.Subject == member && !IsOfNewcomer(found)));
+            && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
         return new Exclusion(member, lines[0].At, join?.At);
 
-        // A process that starts lists the name, also while two members have it.
+        // A process that starts copies the list of another, also while the member is not accepted.
         bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
             .Any(own => own.Kind == LogEventKind.Started);
     }

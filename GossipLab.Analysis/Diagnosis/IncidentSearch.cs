@@ -53,7 +53,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         var isMostExplained = causes.Sum(cause => cause.Share) >= MinTotalShare;
         return
         [
-            .. causes.Where(cause => cause.IsStated
+            .. causes.Where(cause => cause.IsStated || IsFailureByKey(cause)
                     || (isMostExplained && (cause.Share >= MinShare || cause.Kind == FaultKind.BlockedUdp
                         || cause.Outages.Any(outage => outage.IsFailed))))
                 .OrderByDescending(cause => cause.Share).Select(WithOwnWords),
@@ -133,6 +133,10 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
     }
 
+    // A scanner causes the same lines, but no failure of the member at its address.
+    private static bool IsFailureByKey(LikelyCause cause) => cause.Kind == FaultKind.KeyMismatch
+        && cause.Outages.Any(outage => outage.IsFailed && cause.Members.Contains(outage.Member));
+
     // The others lose the majority because members are missing, and each of those has an incident.
     private bool IsOfLostMajority(LogEvent problem) => problem.Kind is LogEventKind.LostMajority or LogEventKind.Unheard
         && facts.AllOutages.Any(outage => outage.First.Kind == LogEventKind.Unheard && outage.Contains(problem.At)
@@ -157,6 +161,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         Advice = cause switch
         {
             { Kind: FaultKind.FailoverBlocked, Period.Until: not null } => ReplicaCauses.PastFailoverAdvice,
+            _ when ReplicaCauses.IsHandover(facts, cause) => ReplicaCauses.HandoverAdvice,
             _ when ReplicaCauses.IsShutdownOfReplicas(facts, cause) => ReplicaCauses.ShutdownAdvice,
             _ => facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice),
         },
@@ -185,7 +190,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         };
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
         var byWhom = DividedViews.ByWhom(facts, outages);
-        var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. The logs do not tell why.";
+        var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. No cause was found.";
         var advice = OpenQuestions.NextStep(facts, [member]);
         var first = facts.TimeOf(facts.Log.Members[member].First.GetValueOrDefault());
         if (LogCoverage.BeginsLate(facts, outages[0]) && first != facts.TimeOf(outages[0].From))

@@ -16,7 +16,7 @@ internal static class JoinDelays
         where delay.HasRunningContact && !IsExplained(delay, causes)
         select new LikelyCause(FaultKind.Unknown, [delay.Last.Author])
         {
-            Title = $"{facts.AuthorOf(delay.Last)} {DescribeAttempts(facts, delay)} The logs do not tell why.",
+            Title = $"{facts.AuthorOf(delay.Last)} {DescribeAttempts(facts, delay)} No cause was found.",
             Advice = Advice,
             From = delay.Attempts[0].At,
             To = delay.Last.At,

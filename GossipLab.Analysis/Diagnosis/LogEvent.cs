@@ -272,6 +272,9 @@ public enum LogEventKind
     /// <summary>The author, a leader, has begun to replicate to the port of Raft of the subject.</summary>
     RaftReached,
 
+    /// <summary>The author was told to forget the subject.</summary>
+    Forgotten,
+
     /// <summary>The author was told to forget its cluster.</summary>
     Reset,
 

@@ -175,7 +175,7 @@ internal static class LogHealth
 
         if (GossipTrouble.FindAccusedInEchoes(facts) is [_, ..] accused)
         {
-            return $"The WAN pool suspected {facts.NamesOf(accused)}, and the logs do not tell why. "
+            return $"The WAN pool suspected {facts.NamesOf(accused)}, and no cause was found. "
                 + OpenQuestions.AskForMore(facts);
         }
 
@@ -187,7 +187,7 @@ internal static class LogHealth
 
         if (InterruptionSearch.HasLongGap(facts))
         {
-            return "A member found no leader, and the logs do not tell why. Check that the servers run and reach "
+            return "A member found no leader, and no cause was found. Check that the servers run and reach "
                 + "each other, also at the port of Raft.";
         }
 

@@ -30,6 +30,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of the warnings and errors that follow when a member or the leader is missing.</summary>
     public IReadOnlyList<string> ResultsOfOutages { get; init; } = [];
 
+    /// <summary>Texts of the warnings that all members write when the name of one is refused.</summary>
+    public IReadOnlyList<string> NameRefusals { get; init; } = [];
+
     /// <summary>Texts of errors about a connection whose other end has ended since its last use.</summary>
     public IReadOnlyList<string> ClosedConnections { get; init; } = [];
 

@@ -84,10 +84,12 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         // Servers that count as down only because their logs end can run behind a cut, and have a leader there.
         var inferred = servers.FindAll(SilentMembers.FindInferredEnds(causes).Contains);
         var isCertain = 2 * inferred.Count <= voters;
-        var who = (isCertain, inferred.Count) switch
+        var mayRun = inferred.Count > 0
+            || causes.Any(cause => StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Any(servers.Contains));
+        var who = (isCertain, mayRun) switch
         {
             (false, _) => "Unless they are only cut off, the servers have",
-            (_, > 0) => "The servers seem to have",
+            (_, true) => "The servers seem to have",
             _ => "The servers have",
         };
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";

@@ -22,7 +22,7 @@ internal static class LostService
             return WithRepair(facts, causes, state);
         }
 
-        if (!causes.Exists(cause => cause.Kind == FaultKind.Shutdown))
+        if (!causes.Exists(cause => cause.Kind == FaultKind.Shutdown || IsLastingEnd(cause)))
         {
             return causes;
         }
@@ -51,11 +51,16 @@ internal static class LostService
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
     }
 
+    private static bool IsLastingEnd(LikelyCause cause) =>
+        cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Period.Until: null };
+
     private static string AdviceOn(LogFacts facts, LikelyCause cause, bool isLost)
     {
         var hasServer = cause.Members.Any(facts.Servers.Contains);
         return cause switch
         {
+            _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
+                + $"writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
             _ when isLost && (hasServer || !facts.AreAllServersKnown) => "Even if you planned the shutdown, members "
                 + "found no leader or no server, and no known line ends that. Check that a majority of the servers "

@@ -99,7 +99,7 @@ internal static class MissedMembers
         }
 
         var outages = all.FindAll(outage => outage.Member == member);
-        var times = Episodes.AreCountable(facts, outages) ? $" {outages.Count} times" : "";
+        var times = Episodes.DescribeCount(facts, outages);
         var isSilent = !(facts.Log.Members[member].Last >= outages[^1].From);
         var rest = ", and continued" + (isSilent ? ", if its log is complete: it has no line since then." : ".");
         var isShutDown = WakesToShutDown(facts, outages[^1]);

@@ -38,7 +38,7 @@ internal static class OpenQuestions
 
         if (DescribeMissingLeader(log) is { } missing)
         {
-            return (DiagnosisVerdict.Unclear, $"{missing} These lines do not tell why. Use longer parts of the logs, "
+            return (DiagnosisVerdict.Unclear, $"{missing} No cause was found. Use longer parts of the logs, "
                 + "and add those of all servers.");
         }
 
@@ -78,7 +78,7 @@ internal static class OpenQuestions
         if (Apart(facts) is null && !hasDoubt && !ScatteredLosses.IsEverywhere(facts)
             && ImpairedObservers.Describe(facts) is { } observer)
         {
-            return $"The logs report problems, but do not tell the cause. {observer}";
+            return $"The logs report problems, but no cause was found. {observer}";
         }
 
         var signs = Apart(facts) ?? accused switch
@@ -90,7 +90,7 @@ internal static class OpenQuestions
             [var member, ..] when !facts.Problems.TrueForAll(found => found.IsJoin) => OfMember(facts, member),
             _ => OfJoins(facts),
         };
-        return $"The logs report problems, but do not tell the cause. {signs}{NextStep(facts, accused)}";
+        return $"The logs report problems, but no cause was found. {signs}{NextStep(facts, accused)}";
     }
 
     /// <summary>Returns the summary for addresses that send unencrypted data.</summary>

@@ -21,6 +21,12 @@ internal static class OwnFaults
     private static readonly PhraseSearch Results = new(OfConnections.Concat(ProgramCatalog.Logs
         .SelectMany(log => log.ResultsOfOutages.Concat(log.RoutineWarnings).Concat(log.PassingWarnings))));
 
+    private static readonly PhraseSearch NameRefusals = new(ProgramCatalog.Logs.SelectMany(log => log.NameRefusals));
+
+    /// <summary>Returns whether a warning is about a refused name, which an incident tells.</summary>
+    public static bool IsTold(LogFacts facts, RepeatedWarning warning) => NameRefusals.IsIn(warning.Text)
+        && facts.Log.Registrations.Any(found => found.Kind == LogEventKind.NameTaken);
+
     /// <summary>Returns whether a warning is routine, or can follow from a missing member.</summary>
     public static bool IsResultOrRoutine(ReadOnlySpan<char> warning) =>
         Results.IsIn(warning) || warning.Contains("EOF", StringComparison.Ordinal);
@@ -49,7 +55,7 @@ internal static class OwnFaults
         var all =
             from author in facts.Authors
             from warning in facts.Log.Members[author].Warnings
-            where warning is { IsOwnFault: true, Count: >= MinLines }
+            where warning is { IsOwnFault: true, Count: >= MinLines } && !IsTold(facts, warning)
             where (running.Contains(author) && RepeatedWarnings.IsLasting(facts, author, warning)) == isLasting
             orderby warning.Count descending, author, warning.First
             select (author, warning);

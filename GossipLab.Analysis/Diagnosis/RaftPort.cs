@@ -168,7 +168,7 @@ internal static class RaftPort
         if (repair is { } at && !(at - election?.At > MaxPause))
         {
             until = at;
-            after = $" Each of these connections worked again by {facts.TimeOf(at)}.";
+            after = $" Each of these ports was reached again by {facts.TimeOf(at)}.";
         }
 
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
@@ -312,12 +312,13 @@ internal static class RaftPort
         return 2 * unreached >= facts.Servers.Count ? won : null;
     }
 
-    // An attempt that began before the repair can still time out after it.
+    // Only a leader reports a connection. An attempt that began before the repair can still time out after it.
     private static TimeSpan? FindRepair(LogFacts facts, List<LogEvent> timeouts)
     {
-        var repairs = timeouts.GroupBy(one => (one.Author, one.Subject), one => one.At)
-            .Select(pair => facts.Log.RaftConnections.FirstOf(found => (found.Author, found.Subject) == pair.Key
-                && found.At > pair.Min() && found.At > pair.Max() - DialTimeout)?.At).ToList();
+        var repairs = timeouts.GroupBy(one => one.Subject)
+            .Select(port => facts.Log.RaftConnections.FirstOf(found => found.Subject == port.Key
+                && port.Any(one => one.Author == found.Author && one.At < found.At)
+                && port.All(one => one.At - DialTimeout < found.At))?.At).ToList();
         return repairs.Contains(null) ? null : repairs.Max();
     }
 

@@ -131,6 +131,7 @@ internal sealed class RepeatedWarnings
         var lasting = authors
             .SelectMany(author => facts.Log.Members[author].Warnings.Select(warning => (author, warning)))
             .Where(one => which(one.warning) && IsLasting(facts, one.author, one.warning))
+            .Where(one => !OwnFaults.IsTold(facts, one.warning))
             .OrderByDescending(one => (one.warning.IsOwnFault, one.warning.Last))
             .ThenBy(one => one.warning.Text, StringComparer.Ordinal);
         if (lasting.ToList() is not [var (member, latest), ..])
@@ -138,17 +139,22 @@ internal sealed class RepeatedWarnings
             return null;
         }
 
-        var reason = !latest.IsOwnFault && FindReturnNear(facts, member, latest.Last) is { } back
-            ? $"around the return of {facts.NameOf(back)}. That may explain it: look whether it goes on"
-            : "and no incident explains it";
+        var reason = !latest.IsOwnFault && IsNearReturn(facts, member, latest.Last)
+            ? "just after a member had returned. That may explain it: look whether it goes on"
+            : "and no incident is known to explain it";
         return FormattableString.Invariant($"{facts.NameOf(member)} has written a warning {latest.Count:N0} times, ")
             + $"last at {facts.TimeOf(latest.Last)}, {reason}. One of the last of these lines: \"{latest.Text}\".";
     }
 
     // Connections that were made before a return fail for some seconds after it.
-    private static int? FindReturnNear(LogFacts facts, int author, TimeSpan at) => facts.AllOutages
-        .Where(outage => outage.Member == author || facts.Servers.Contains(outage.Member))
-        .LastOrDefault(outage => at - outage.ReturnedAt >= -Voting && at - outage.ReturnedAt <= MinPause)?.Member;
+    private static bool IsNearReturn(LogFacts facts, int author, TimeSpan at)
+    {
+        return facts.AllOutages.Any(outage => IsNear(outage.Member, outage.ReturnedAt))
+            || facts.Restarts.Any(start => IsNear(start.Author, start.At));
+
+        bool IsNear(int member, TimeSpan? back) => (member == author || facts.Servers.Contains(member))
+            && at - back >= -Voting && at - back <= MinPause;
+    }
 
     /// <summary>Returns whether a member still repeats a warning at the end of the logs.</summary>
     public static bool IsLasting(LogFacts facts, int author, RepeatedWarning warning)

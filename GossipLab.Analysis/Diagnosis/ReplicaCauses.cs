@@ -10,6 +10,10 @@ internal static class ReplicaCauses
     public const string ShutdownAdvice = "A replica serves no slots, so no failover was needed. If you planned the "
         + "shutdown, nothing is wrong, but a primary cannot be replaced while it has no replica.";
 
+    /// <summary>The advice after the shutdown of a primary that has handed over.</summary>
+    public const string HandoverAdvice = "A failover was requested with the shutdown, and a replica took over at once. "
+        + "If you planned it, nothing is wrong.";
+
     private const int MinAttempts = 2;
     private const int MinPrimaries = 3;
     private const int MaxIdle = 3;
@@ -17,6 +21,7 @@ internal static class ReplicaCauses
     private static readonly TimeSpan MaxPauseOfWork = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
 
     /// <summary>Finds nodes that all restarted, and have not found each other since.</summary>
@@ -209,8 +214,7 @@ internal static class ReplicaCauses
     public static IEnumerable<LikelyCause> Planned(LogFacts facts)
     {
         var requests = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }
-            || (found.Kind == LogEventKind.FailoverRequested
-                && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together)).ToList();
+            || IsGrantedRequest(facts, found)).ToList();
         var missed = facts.AllOutages.Select(outage => outage.Member).ToHashSet();
         var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !missed.Contains(one.Author))
             .Except(facts.StartsAfterTotalOutages.SelectMany(starts => starts));
@@ -220,6 +224,11 @@ internal static class ReplicaCauses
             .Where(steps => steps.Exists(found => found.Kind != LogEventKind.Started))
             .OrderBy(steps => steps[0].At).TakeLast(MaxPlanned).Select(steps => DescribeRequests(facts, steps));
     }
+
+    // A request times out at a primary that hangs. The replica is elected later, because that one is flagged.
+    private static bool IsGrantedRequest(LogFacts facts, LogEvent found) => found.Kind == LogEventKind.FailoverRequested
+        && facts.Next(found.Author, LogEventKind.Promoted, found.At) is { } won && won.At - found.At <= Together
+        && (found.IsForced || won.At - found.At <= RequestTimeout);
 
     private static LikelyCause DescribeRequests(LogFacts facts, List<LogEvent> steps)
     {
@@ -259,6 +268,12 @@ internal static class ReplicaCauses
         && cause.Members.All(member => facts.By(member, cause.Period.From, cause.Period.Until ?? facts.End)
             .Where(found => found.Kind == LogEventKind.Stopped).ToList() is [_, ..] stops
             && stops.TrueForAll(stop => stop.Line >= 0 && isOfReplica(facts.Log.Texts[stop.Line])));
+
+    /// <summary>Returns whether each shutdown of an incident came with a failover, as by SHUTDOWN FAILOVER.</summary>
+    public static bool IsHandover(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.Shutdown
+        && cause.Members.All(member => facts.By(member, cause.Period.From, cause.Period.Until ?? facts.End)
+            .FirstOf(found => found.Kind == LogEventKind.Stopped) is { } stop
+            && facts.Within(stop.At, stop.At + Moment / 2).Any(found => IsGrantedRequest(facts, found)));
 
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
     public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is { } isOfReplica

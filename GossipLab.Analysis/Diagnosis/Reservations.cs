@@ -12,6 +12,19 @@ internal static class Reservations
     public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
         : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
 
+    /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>
+    public static LikelyCause WithTense(LikelyCause incident)
+    {
+        var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
+            or FaultKind.SecondPool or FaultKind.ReplicationBroken;
+        return incident.Period.Status switch
+        {
+            IncidentStatus.Over when isRepair => incident with { Advice = $"If it recurs: {incident.Advice}" },
+            IncidentStatus.Unknown when isRepair => incident with { Advice = $"If it lasts: {incident.Advice}" },
+            _ => incident,
+        };
+    }
+
     /// <summary>Returns the reservations that concern several incidents.</summary>
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
     {

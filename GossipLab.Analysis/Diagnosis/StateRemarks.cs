@@ -9,7 +9,8 @@ internal static class StateRemarks
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
-            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts));
+            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
+            .Concat(DescribeForgotten(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);
@@ -49,6 +50,15 @@ internal static class StateRemarks
     ];
 
     private static bool HasFault(List<LikelyCause> causes, EndState state) => state.Absent.Count + causes.Count > 0;
+
+    private static IEnumerable<string> DescribeForgotten(LogFacts facts, EndState state) =>
+        from absent in state.Absent
+        let requests = facts.Log.Forgettings
+            .Where(found => found.Subject == absent.Member && found.At >= absent.Since.At).ToList()
+        where requests.Count > 0
+        let authors = facts.NamesOf([.. requests.Select(found => found.Author).Distinct().Order()])
+        select $"CLUSTER FORGET was run for {facts.NameOf(absent.Member)} on {authors}, first at "
+            + $"{facts.TimeOf(requests[0].At)}, so it seems to have been removed on purpose.";
 
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)

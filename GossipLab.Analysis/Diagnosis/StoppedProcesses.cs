@@ -63,6 +63,17 @@ internal static class StoppedProcesses
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
+    /// <summary>Returns whether only refused connections show an end that lasts, so that the process may run.</summary>
+    public static bool RestsOnRefusals(LikelyCause cause) =>
+        cause.Period.Until is null && cause.Against.Contains(MayBeRejected);
+
+    /// <summary>Puts that reservation into the title and the advice.</summary>
+    public static LikelyCause WithFirewall(LikelyCause cause) => !RestsOnRefusals(cause) ? cause : cause with
+    {
+        Title = $"{cause.Title} A firewall that rejects connections looks the same.",
+        Advice = $"Look whether the process runs. If it does, check the firewall, and add its log. {cause.Advice}",
+    };
+
     /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
     public static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
         facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any();

@@ -113,7 +113,7 @@ internal static class UnreachedVoters
         return new LikelyCause(FaultKind.Unknown, [voter])
         {
             Title = $"{facts.NamesOf(authors)} could not reach the Raft peer {NameOf(facts, voter, attempts[0])}: "
-                + $"the last connection {result}. The logs do not tell why."
+                + $"the last connection {result}. No cause was found."
                 + RaftServers.DescribeSignOfRepair(facts, attempts[^1].At),
             Advice = "Look whether that server runs, and whether its port in the quoted lines is open for TCP.",
             From = attempts[0].At,

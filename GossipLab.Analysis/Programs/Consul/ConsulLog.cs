@@ -38,6 +38,7 @@ internal static class ConsulLog
             "log term mis-match", "Shutdown without a Leave", "Failed to re-join", "failed to make requestVote",
             "join failed",
         ],
+        NameRefusals = ["Error while renaming Node ID"],
         ClosedConnections = ["stream closed"],
         UnrelatedWarnings = ["Failed to check for updates"],
         Programs =

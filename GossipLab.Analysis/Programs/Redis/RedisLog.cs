@@ -142,6 +142,8 @@ internal static class RedisLog
             .. Primary.Select(word =>
                 OfAuthor($"Taking over the {word} (user request", LogEventKind.Promoted) with { IsForced = true }),
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
+            OfAuthor("failover primary request accepted", LogEventKind.FailoverRequested),
+            new("Cluster forget ", LogEventKind.Forgotten) { Read = ReadForgotten },
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),
             OfAuthor("unable to failover: Failover attempt expired", LogEventKind.ElectionLost),
@@ -294,6 +296,10 @@ internal static class RedisLog
         var id = LastIdOf(text);
         return message with { Subject = id, Label = id.IsEmpty ? default : LabelAfter(text, id) };
     }
+
+    // The parentheses after this id describe the client.
+    private static LogMessage ReadForgotten(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Subject = LastIdOf(after.IndexOf(' ') is >= 0 and var end ? after[..end] : after) };
 
     // "ID (label)": Valkey writes the address of the node there, and both write its name if it has one.
     private static ReadOnlySpan<char> LabelAfter(ReadOnlySpan<char> text, ReadOnlySpan<char> id)

@@ -10,6 +10,8 @@ public sealed class AftermathTests
 {
     private const string AllServersKilled = "consul-all-servers-killed-after-other-faults";
     private const string Survivors = "redis-survivors-of-two-primaries";
+    private const string WrongKey = "consul-wrong-key-while-a-server-starts";
+    private const string Rejecting = "valkey-firewall-rejects-a-primary-without-a-log";
 
     [Fact]
     public void A_probe_that_fails_as_the_verdict_arrives_is_no_second_failure()
@@ -27,7 +29,7 @@ public sealed class AftermathTests
         var block = Assert.Single(Of(AllServersKilled).Incidents, one => one.Kind == FaultKind.BlockedRaft);
 
         Assert.Equal(IncidentStatus.Over, block.Period.Status);
-        Assert.EndsWith("Each of these connections worked again by 07:59:48.", block.Title);
+        Assert.EndsWith("Each of these ports was reached again by 07:59:48.", block.Title);
     }
 
     [Fact]
@@ -41,7 +43,7 @@ public sealed class AftermathTests
 
     [Fact]
     public void A_warning_that_ends_with_a_restart_is_not_called_unexplained() =>
-        Assert.Contains("around the return of s3", Of("consul-rolling-restart-and-leave").Summary);
+        Assert.Contains("just after a member had returned", Of("consul-rolling-restart-and-leave").Summary);
 
     [Fact]
     public void An_address_is_not_that_of_a_node_whose_log_has_another() =>
@@ -66,4 +68,51 @@ public sealed class AftermathTests
     [Fact]
     public void An_empty_log_can_be_an_excerpt_that_begins_after_the_report_of_a_cut() =>
         Assert.Contains("otherwise its node can be cut off", Of("valkey-logs-without-ids").Summary);
+
+    [Fact]
+    public void A_block_in_both_directions_is_over_when_each_port_was_reached_again()
+    {
+        var block = Assert.Single(Of(WrongKey).Causes, one => one.Kind == FaultKind.BlockedRaft);
+
+        Assert.EndsWith("until 08:38:56 at the latest, now over", block.Period.ToString());
+        Assert.StartsWith("If it recurs: Open the port", block.Advice);
+    }
+
+    [Fact]
+    public void A_server_that_starts_and_lists_a_member_has_not_accepted_its_key() => Assert.Contains(
+        Of(WrongKey).Causes, one => one is { Kind: FaultKind.KeyMismatch, Period.Status: IncidentStatus.Ongoing });
+
+    [Fact]
+    public void The_warnings_of_a_refused_name_are_no_further_fault() =>
+        Assert.Empty(Of("consul-wiped-client-is-not-registered").Cautions);
+
+    [Fact]
+    public void Without_a_quorum_the_advice_is_to_start_the_servers() => Assert.StartsWith(
+        "Start each server that is down", Of(AllServersKilled).OngoingFirst[0].Advice);
+
+    [Fact]
+    public void Refused_connections_alone_can_come_from_a_firewall()
+    {
+        var diagnosis = Of(Rejecting);
+
+        Assert.Contains("seems to be down", diagnosis.State!.Headline);
+        Assert.EndsWith("A firewall that rejects connections looks the same.", diagnosis.OngoingFirst[0].Title);
+    }
+
+    [Fact]
+    public void A_request_for_a_failover_that_has_timed_out_is_no_planned_failover() => Assert.Contains(
+        Of(Rejecting).Causes, one => one.Kind == FaultKind.PlannedFailover && one.Period.ToString() == "at 08:36:35");
+
+    [Fact]
+    public void Freezes_that_are_minutes_apart_are_not_told_as_one() => Assert.Contains(
+        Of(Rejecting).Causes, one => one.Title.StartsWith("v1 stood still more than once", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_shutdown_with_a_failover_needs_no_other_procedure() => Assert.EndsWith(
+        "If you planned it, nothing is wrong.",
+        Assert.Single(Of("valkey-shutdown-with-failover").Causes, one => one.Kind == FaultKind.Shutdown).Advice);
+
+    [Fact]
+    public void Valkey_tells_that_a_node_was_forgotten() => Assert.Contains(
+        "CLUSTER FORGET was run for n3 on n1, n2, n5 and n6", Of("valkey-node-is-forgotten").State!.Text);
 }

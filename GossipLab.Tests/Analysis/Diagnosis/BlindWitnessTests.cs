@@ -30,7 +30,8 @@ public sealed class BlindWitnessTests
     {
         var diagnosis = Of("redis-old-primary-starts-behind-a-cut");
 
-        Assert.Equal("8cc2178e stopped.", Assert.Single(diagnosis.Causes).Title);
+        Assert.Equal("8cc2178e stopped. A firewall that rejects connections looks the same.",
+            Assert.Single(diagnosis.Causes).Title);
         Assert.All(diagnosis.State!.Absent, one => Assert.Equal(Absence.ListedAsFailed, one.Kind));
     }
 

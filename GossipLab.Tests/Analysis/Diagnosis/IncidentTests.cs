@@ -171,8 +171,8 @@ public sealed class IncidentTests
     [Fact]
     public void A_log_of_Cassandra_tells_who_was_down_when_however_late_its_gossip_begins() => Assert.Equal(
         [
-            "10.61.0.13 was marked DOWN for at least 5 s. The logs do not tell why.",
-            "10.61.0.14 was marked DOWN for at least 0.2 s. The logs do not tell why.",
+            "10.61.0.13 was marked DOWN for at least 5 s. No cause was found.",
+            "10.61.0.14 was marked DOWN for at least 0.2 s. No cause was found.",
         ],
         Of("cassandra").Incidents.Select(incident => incident.Title));
 

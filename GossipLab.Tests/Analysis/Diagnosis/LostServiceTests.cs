@@ -75,7 +75,7 @@ public sealed class LostServiceTests
         var diagnosis = Of("consul-three-outages");
 
         Assert.All(diagnosis.Incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
-        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("no incident explains it"));
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("no incident is known to explain it"));
     }
 
     [Fact]

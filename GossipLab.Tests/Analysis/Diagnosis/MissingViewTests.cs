@@ -76,8 +76,8 @@ public sealed class MissingViewTests
     }
 
     [Fact]
-    public void A_server_that_has_crashed_twice_is_still_a_witness_of_refusing_voters() =>
-        Assert.Contains("s2 and s3 are down", Of("consul-only-server-back-after-its-second-crash").State?.Headline);
+    public void A_server_that_has_crashed_twice_is_still_a_witness_of_refusing_voters() => Assert.Contains(
+        "s2 and s3 seem to be down", Of("consul-only-server-back-after-its-second-crash").State?.Headline);
 
     [Fact]
     public void A_silent_server_that_clients_remove_may_be_down_also_if_their_verdict_is_cut_off() =>

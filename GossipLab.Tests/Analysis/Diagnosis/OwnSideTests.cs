@@ -80,7 +80,8 @@ public sealed class OwnSideTests
         var diagnosis = Diagnose(string.Join('\n', lines.Prepend(join).Prepend("==> n1 <==")));
 
         Assert.Contains(
-            "last at 10:01:40, and no incident explains it. One of the last of these lines: \"2026-01-01T10:01:40",
+            "last at 10:01:40, and no incident is known to explain it. "
+            + "One of the last of these lines: \"2026-01-01T10:01:40",
             string.Join(' ', diagnosis.Notes.Prepend(diagnosis.Summary)));
     }
 

@@ -27,7 +27,7 @@ public sealed class PartialEvidenceTests
         var cause = Assert.Single(diagnosis.Causes);
         Assert.Contains("server3 at 10.173.0.3:8300 had stopped", cause.Title);
         Assert.Equal(IncidentStatus.Ongoing, cause.Period.Status);
-        Assert.Contains("10.173.0.3 is down", diagnosis.State?.Text);
+        Assert.Contains("10.173.0.3 seems to be down", diagnosis.State?.Text);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class StatedTimeTests
     [InlineData("consul-killed-during-a-partition", "(noticed at 21:37:13; missed already at 21:36:44, and not back")]
     [InlineData("consul-tails-after-a-kill", "server1 is down (since 21:31:09 or earlier)")]
     [InlineData("redis-tails-without-a-majority", "redis-2 is down (since 21:34:15 or earlier)")]
-    [InlineData("redis-late-failover-in-three-logs", "271635b4 is down (since 21:34:01 at the latest)")]
+    [InlineData("redis-late-failover-in-three-logs", "271635b4 seems to be down (since 21:34:01 at the latest)")]
     [InlineData("redis-crash-loop-then-down", "redis-1 is down (since 21:35:10 at the latest)")]
     public void The_state_at_the_end_gives_the_basis_of_each_time(string log, string text) =>
         Assert.Contains(text, Of(log).State?.Text, StringComparison.Ordinal);

@@ -74,13 +74,13 @@ public sealed class WeakEvidenceTests
     }
 
     [Theory]
-    [InlineData("consul-tails-of-a-kill-soon-after-a-restart", "10:41:46")]
-    [InlineData("consul-leader-sees-a-restart-and-a-kill", "10:41:47")]
-    public void New_tags_of_a_member_end_what_was_reported_before(string log, string earlier)
+    [InlineData("consul-tails-of-a-kill-soon-after-a-restart", "10:41:46", "is")]
+    [InlineData("consul-leader-sees-a-restart-and-a-kill", "10:41:47", "seems to be")]
+    public void New_tags_of_a_member_end_what_was_reported_before(string log, string earlier, string verb)
     {
         var state = Of(log).State?.Text;
 
-        Assert.Contains("is down (noticed at 10:41:5", state);
+        Assert.Contains($"{verb} down (noticed at 10:41:5", state);
         Assert.DoesNotContain($"(since {earlier}", state);
     }
 
