@@ -36,18 +36,20 @@ internal static class LostService
         .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
         .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
 
-    // A takeover beside a primary that only hangs or is cut off loses its writes, so the processes must have ended.
+    // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
     private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var blocking = causes.FindLast(cause => cause.Period.Until is null
-            && cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown
+            && cause.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
             && cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
         if (blocking is null || !state.MayLackMembers)
         {
             return causes;
         }
 
-        var advised = blocking with { Advice = $"{Repair} {blocking.Advice}" };
+        var mayHang = blocking.Kind == FaultKind.StoppedOrHung;
+        var advice = mayHang ? $"{blocking.Advice} {Repair}" : $"{Repair} {blocking.Advice}";
+        var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
     }
 
