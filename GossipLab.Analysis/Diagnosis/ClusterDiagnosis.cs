@@ -125,8 +125,7 @@ public sealed record ClusterDiagnosis
         var unexplained = FindOthers(facts, search, causes, state);
         var gap = Consistency.FindGap(facts, state, causes);
         causes = WithAftermath(facts, causes, state);
-        unexplained.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. unexplained]));
-        unexplained.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. unexplained]));
+        AddUnnamed(facts, causes, state, unexplained);
         state = StateRemarks.Add(facts, causes, state);
         var interruptions = InterruptionSearch.Find(facts, causes, state);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
@@ -135,6 +134,7 @@ public sealed record ClusterDiagnosis
         var summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts);
         string[] open = gap is null || gap == summary ? [] : [gap];
         var cautions = StateRemarks.FindCautions(facts, causes, state);
+        var dataWarnings = facts.DataWarnings.ConvertAll(warning => warning.Text);
         var told = string.Join(' ', cautions.Append(summary));
         var rest = FindRest(facts, [.. causes, .. unexplained], told, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
@@ -146,7 +146,7 @@ public sealed record ClusterDiagnosis
             Summary = summary,
             Notes =
             [
-                .. cautions, .. facts.DataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest,
+                .. cautions, .. dataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest,
                 .. search.Notes(causes), .. DiagnosisNotes.Of(log),
                 .. Reservations.DescribeCommonStart(facts, dated),
                 .. FindUntold(facts, [.. causes, .. unexplained], [.. causes, .. others], state),
@@ -155,7 +155,7 @@ public sealed record ClusterDiagnosis
             Causes = dated.ConvertAll(one => DiagnosisNotes.WithConfiguration(one, log)),
             Others = [.. others.Select(one => Date(facts, FilteredLogs.Amend(facts, one), state))],
             Cautions = cautions,
-            DataWarnings = facts.DataWarnings,
+            DataWarnings = dataWarnings,
             Coverage = LogCoverage.Describe(facts),
             State = state,
             Interruptions = interruptions,
@@ -266,6 +266,13 @@ public sealed record ClusterDiagnosis
         .. UnreachedVoters.FindOthers(facts, causes),
         .. FailedRequests.Find(facts, causes).Select(one => one.ToIncident(facts)),
     ];
+
+    // Whoever is missing at the end has an incident.
+    private static void AddUnnamed(LogFacts facts, List<LikelyCause> causes, EndState state, List<LikelyCause> others)
+    {
+        others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
+        others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
+    }
 
     // What happened beside the incidents.
     private static List<string> FindUntold(

@@ -99,6 +99,12 @@ internal static class Consistency
         && cause is { Members: [var member], Period.Until: null } && member == outage.Member
         && outage.From >= cause.Period.From - Moment;
 
+    /// <summary>Returns whether an outage is a further report of the time before a restart.</summary>
+    public static bool IsDuringDowntime(LogOutage outage, LikelyCause cause) => !outage.IsOpen
+        && cause.Downtimes.Any(down => down.Member == outage.Member && outage.From >= cause.Period.From - Moment
+            && (cause.Members.Count == 1 || outage.From >= down.From)
+            && outage.From < down.Restart && (outage.End - down.Restart)?.Duration() <= StoppedProcesses.Ending);
+
     /// <summary>Returns whether a cause is the end of processes.</summary>
     public static bool IsEnd(LikelyCause cause) => cause.Kind
         is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown or FaultKind.MassRestart;

@@ -12,20 +12,22 @@ internal static class DataLosses
             .OfType<LogEvent>();
 
     /// <summary>Returns the warnings about lost data; empty if no lines suggest a loss.</summary>
-    public static List<string> Describe(LogFacts facts)
+    public static List<DataWarning> Describe(LogFacts facts)
     {
-        var warnings = new List<string>();
+        var warnings = new List<DataWarning>();
         var loads = Find(facts).ToList();
         if (loads.Count > 0)
         {
-            warnings.Add($"Data is lost, unless the shard was empty before: {ListWithTimes(facts, loads)} dropped all "
+            var text = $"Data is lost, unless the shard was empty before: {ListWithTimes(facts, loads)} dropped all "
                 + "keys and copied a primary that had none, so the primary has lost them too."
-                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.");
+                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
+            warnings.Add(new DataWarning(loads, text));
         }
 
         var turns = facts.Authors.Except(loads.Select(load => load.Author))
             .SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1)).ToList();
-        warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
+        warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => same.ToList())
+            .Select(same => new DataWarning(same, DescribeAfterRestarts(facts, same))));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
         warnings.AddRange(StaleReplicas.Describe(facts));
         warnings.AddRange(StaleReplicas.DescribeCutOff(facts));

@@ -73,6 +73,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         var explained = causes.SelectMany(cause => cause.Outages).ToHashSet();
         return facts.AllOutages.Where(outage => outage.IsFailed && !explained.Contains(outage))
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringEnd(outage, cause)))
+            .Where(outage => !causes.Exists(cause => Consistency.IsDuringDowntime(outage, cause)))
             .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage))
             .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
             .SelectMany(outages => outages.Count() <= MaxListedOutages ? outages.Chunk(1) : [[.. outages]])

@@ -7,8 +7,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class LastCopies
 {
-    private const string Risk = "may have the only copy of a shard, and a replica drops its keys when it connects to "
-        + "a primary that came back without them.";
+    private const string Risk = "may have the only copy of a shard, or an older one than the files of the primary. A "
+        + "replica drops its keys when it connects to a primary that came back without them.";
 
     // Which of the two has the newer data is not known, so the advice is one that destroys neither.
     private const string Rescue = "run SAVE on the replica, and copy the data files of both.";

@@ -86,7 +86,7 @@ internal sealed class LogFacts
     public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];
 
     /// <summary>The warnings about lost data.</summary>
-    public List<string> DataWarnings => field ??= DataLosses.Describe(this);
+    public List<DataWarning> DataWarnings => field ??= DataLosses.Describe(this);
 
     /// <summary>The members that the lines show as servers of Raft.</summary>
     public List<int> Servers => field ??= RaftServers.Find(this);

@@ -7,6 +7,9 @@ internal static class LostService
         + "then start the primaries that have their data. For one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
         + "on a replica whose DBSIZE shows the keys.";
 
+    private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
+        + "them again, first a primary that has its data.";
+
     private const int MaxListed = 3;
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
@@ -39,16 +42,18 @@ internal static class LostService
     // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
     private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var blocking = causes.FindLast(cause => cause.Period.Until is null
-            && cause.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
-            && cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
-        if (blocking is null || !state.MayLackMembers)
+        var ends = causes.FindAll(cause => cause.Period.Until is null && Consistency.IsEnd(cause));
+        if (ends.Count == 0 || !state.MayLackMembers)
         {
             return causes;
         }
 
-        var mayHang = blocking.Kind == FaultKind.StoppedOrHung;
-        var advice = mayHang ? $"{blocking.Advice} {Repair}" : $"{Repair} {blocking.Advice}";
+        var unheard = ends.FindLast(cause =>
+            cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
+        var blocking = unheard ?? ends[^1];
+        var repair = unheard is null ? Restart : Repair;
+        var isEnded = blocking.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown;
+        var advice = isEnded ? $"{repair} {blocking.Advice}" : $"{blocking.Advice} {repair}";
         var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
     }
@@ -64,6 +69,9 @@ internal static class LostService
             _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
                 + $"writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
+            { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
+                + "leader or no server, and no known line ends that. Start it again: writes need a majority of the "
+                + "voters, and a server that was removed is none.",
             _ when isLost && (hasServer || !facts.AreAllServersKnown) => "Even if you planned the shutdown, members "
                 + "found no leader or no server, and no known line ends that. Check that a majority of the servers "
                 + "runs: writes need it.",

@@ -9,7 +9,7 @@ public enum OutageBarKind
     /// <summary>It was listed as failed.</summary>
     Failed,
 
-    /// <summary>It was missed across a partition, and its side lacks the majority.</summary>
+    /// <summary>It could not send, or was missed across a partition on the side without the majority.</summary>
     CutOff,
 
     /// <summary>Only members that were cut off or had another fault missed it. That tells nothing about it.</summary>
@@ -66,11 +66,15 @@ public sealed record OutageBar(
         }
 
         bars.AddRange(FindShutdowns(diagnosis));
-        var failed = bars.Where(bar => bar.Kind == OutageBarKind.Failed).ToLookup(bar => bar.Member);
+        var known = bars.ToLookup(bar => bar.Member);
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
-            .Where(bar => !failed[bar.Member].Any(other => other.From <= bar.From && other.To >= bar.To)));
+            .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
         return [.. bars.OrderBy(bar => bar.From)];
     }
+
+    // A member that is removed behind a cut has not failed for that.
+    private bool Tells(OutageBar lasting) => From <= lasting.From && To >= lasting.To
+        && (Kind == OutageBarKind.Failed || (Kind == OutageBarKind.CutOff && lasting.Kind == OutageBarKind.Failed));
 
     // From a shutdown to the next start.
     private static IEnumerable<OutageBar> FindShutdowns(ClusterDiagnosis diagnosis)
@@ -115,6 +119,7 @@ public sealed record OutageBar(
             { Kind: FaultKind.Partition } when cause.Majority != side => OutageBarKind.CutOff,
             { Kind: FaultKind.Partition } => OutageBarKind.MissedByImpaired,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,
+            { Kind: FaultKind.SendRefused } when outage.IsFailed => OutageBarKind.CutOff,
             null when IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
             _ => outage.IsFailed ? OutageBarKind.Failed : OutageBarKind.Suspected,
         };

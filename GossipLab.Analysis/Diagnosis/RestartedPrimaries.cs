@@ -16,7 +16,7 @@ internal static class RestartedPrimaries
     /// <summary>Returns the warnings about such restarts.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="told">The copies and takeovers of which another warning tells.</param>
-    public static IEnumerable<string> Describe(LogFacts facts, List<LogEvent> told)
+    public static IEnumerable<DataWarning> Describe(LogFacts facts, List<LogEvent> told)
     {
         if (facts.Log.Program.ReportsProbes || facts.Log.IsFiltered)
         {
@@ -29,15 +29,17 @@ internal static class RestartedPrimaries
             .ToLookup(run => LoadOf(facts, run) is LogEventKind.LoadedKeys or LogEventKind.SnapshotLoaded);
         if (LastOfEach(untold[false]) is [_, ..] empty)
         {
-            yield return $"Data is lost, unless the shard was empty before: {DataLosses.ListWithTimes(facts, empty)} "
+            yield return new DataWarning(empty,
+                $"Data is lost, unless the shard was empty before: {DataLosses.ListWithTimes(facts, empty)} "
                 + "restarted without saved keys, and went on as primary. A replica drops its own keys "
-                + "when it connects. Check DBSIZE, and keep backups from being overwritten.";
+                + "when it connects. Check DBSIZE, and keep backups from being overwritten.");
         }
 
         if (LastOfEach(untold[true]) is [_, ..] outdated)
         {
-            yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, outdated)} restarted from a "
-                + "snapshot, and went on as primary. The writes since that snapshot are gone, also on replicas.";
+            yield return new DataWarning(outdated,
+                $"Data may be lost: {DataLosses.ListWithTimes(facts, outdated)} restarted from a "
+                + "snapshot, and went on as primary. The writes since that snapshot are gone, also on replicas.");
         }
 
         // The log of the primary tells more, unless it begins with the load of a snapshot.
@@ -48,9 +50,10 @@ internal static class RestartedPrimaries
             .Where(copy => !known.Exists(start => start.At <= copy.At && copy.At - start.At <= MaxCopy)).ToList();
         if (copies.Count > 0)
         {
-            yield return $"Data may be lost: {DataLosses.ListWithTimes(facts, copies)} had to copy all data from a "
+            yield return new DataWarning(copies,
+                $"Data may be lost: {DataLosses.ListWithTimes(facts, copies)} had to copy all data from a "
                 + "primary that had just refused connections. If that one restarted, the shard has only what it had "
-                + "saved. Look at its log.";
+                + "saved. Look at its log.");
         }
     }
 

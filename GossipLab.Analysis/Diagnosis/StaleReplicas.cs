@@ -16,20 +16,21 @@ internal static class StaleReplicas
     private static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Returns a warning for each of the last such takeovers.</summary>
-    public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
+    public static IEnumerable<DataWarning> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
         : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted).Select(won => Describe(facts, won))
-            .OfType<string>().TakeLast(MaxTold);
+            .OfType<DataWarning>().TakeLast(MaxTold);
 
     /// <summary>Returns a warning for the last primaries that were replaced while they ran behind a cut.</summary>
-    public static IEnumerable<string> DescribeCutOff(LogFacts facts) => (
+    public static IEnumerable<DataWarning> DescribeCutOff(LogFacts facts) => (
         from loss in facts.Log.Events
         where loss is { Kind: LogEventKind.LostMajority, Line: >= 0 } && IsOfPrimary(facts, loss)
         let near = facts.Within(loss.At - MaxDetection / 2, loss.At + MaxDetection / 2)
         where near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
             && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author)
-        select $"Data may be lost: {facts.NameOf(loss.Author)}, a primary, was cut off before it began to refuse "
+        select new DataWarning(loss.At,
+            $"Data may be lost: {facts.NameOf(loss.Author)}, a primary, was cut off before it began to refuse "
             + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If clients wrote to it meanwhile, "
-            + DescribeWrites(facts, loss)).TakeLast(MaxTold);
+            + DescribeWrites(facts, loss))).TakeLast(MaxTold);
 
     // It drops its keys for those of its successor, and a restart can have lost them before that.
     private static string DescribeWrites(LogFacts facts, LogEvent loss)
@@ -53,7 +54,7 @@ internal static class StaleReplicas
     private static bool IsOfPrimary(LogFacts facts, LogEvent line) =>
         facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[line.Line]) == false;
 
-    private static string? Describe(LogFacts facts, LogEvent won)
+    private static DataWarning? Describe(LogFacts facts, LogEvent won)
     {
         var apart = facts.By(won.Author, TimeSpan.MinValue, won.At).LatestFirst()
             .SkipWhile(found => found != won).Skip(1)
@@ -81,7 +82,7 @@ internal static class StaleReplicas
     }
 
     // Valkey reports the suspicion of a single node. All nodes miss one that has failed at about the same time.
-    private static string? DescribeEarlyMiss(LogFacts facts, LogEvent won, List<LogEvent> latestFirst)
+    private static DataWarning? DescribeEarlyMiss(LogFacts facts, LogEvent won, List<LogEvent> latestFirst)
     {
         if (latestFirst.FirstOf(found => found.IsFailure) is not { } flag || won.At - flag.At > MaxSpread
             || latestFirst.Exists(found => found.Kind == LogEventKind.PrimaryRefused))
@@ -103,13 +104,13 @@ internal static class StaleReplicas
             + $"{LogFacts.Duration(flag.At - miss.At)} before the majority did");
     }
 
-    private static string Warn(LogFacts facts, LogEvent won, string reason)
+    private static DataWarning Warn(LogFacts facts, LogEvent won, string reason)
     {
         var name = facts.NameOf(won.Author);
         var writes = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) is { } copy
             ? $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}"
             : "only it has them. Copy its files before you start it again: it then drops its data";
-        return $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. If that one still took "
-            + $"writes, {writes}.";
+        return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. "
+            + $"If that one still took writes, {writes}.");
     }
 }

@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class StateRemarks
 {
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Recent = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the state with these sentences.</summary>
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, EndState state)
@@ -63,9 +64,9 @@ internal static class StateRemarks
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        if (state.Absent.Count == 0 && causes.Exists(one => one is { IsHarmless: false, Affected.Count: > 0 }))
+        if (DescribeUnnamedIncident(facts, causes, state) is { } incident)
         {
-            yield return "But an incident is still going on.";
+            yield return incident;
         }
 
         if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)
@@ -87,13 +88,31 @@ internal static class StateRemarks
 
         if (facts.DataWarnings.Count > 0)
         {
-            yield return "Data may have been lost.";
+            yield return $"Data may have been lost, last at {facts.TimeOf(facts.DataWarnings.Max(one => one.At))}.";
         }
 
         if (RaftServers.DescribeMissedLeader(facts, state) is { } leader)
         {
             yield return leader;
         }
+    }
+
+    // A headline that names only members which have left reads as an all-clear.
+    private static string? DescribeUnnamedIncident(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        if (state.Absent.Any(one => one.Kind != Absence.Left))
+        {
+            return null;
+        }
+
+        var faults = causes.FindAll(one => !one.IsHarmless);
+        if (faults.Exists(one => one.Affected.Except(state.Absent.Select(left => left.Member)).Any()))
+        {
+            return "But an incident is still going on.";
+        }
+
+        return faults.Max(one => one.Period.LastSeen) is { } last && facts.End - last <= Recent
+            ? $"But an incident was still seen at {facts.TimeOf(last)}." : null;
     }
 
     // Logs without their start can lack the flag that has led to the election.

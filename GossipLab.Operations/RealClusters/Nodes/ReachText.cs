@@ -26,7 +26,8 @@ internal static class ReachText
     /// <summary>Returns the reason why a connection could not be opened.</summary>
     public static string Of(SocketException fault) => fault.SocketErrorCode switch
     {
-        SocketError.ConnectionRefused => "no program listens on this port (TCP: connection refused)",
+        SocketError.ConnectionRefused =>
+            "no program listens on this port, or a firewall rejects it (TCP: connection refused)",
         SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain => "the host name is unknown (DNS)",
         _ => $"the address cannot be reached (TCP: {fault.Message})",
     };

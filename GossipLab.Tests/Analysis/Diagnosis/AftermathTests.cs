@@ -11,6 +11,7 @@ public sealed class AftermathTests
     private const string AllServersKilled = "consul-all-servers-killed-after-other-faults";
     private const string Survivors = "redis-survivors-of-two-primaries";
     private const string WrongKey = "consul-wrong-key-while-a-server-starts";
+    private const string CannotSend = "consul-quorum-lost-while-others-cannot-send";
     private const string Rejecting = "valkey-firewall-rejects-a-primary-without-a-log";
 
     [Fact]
@@ -115,4 +116,33 @@ public sealed class AftermathTests
     [Fact]
     public void Valkey_tells_that_a_node_was_forgotten() => Assert.Contains(
         "CLUSTER FORGET was run for n3 on n1, n2, n5 and n6", Of("valkey-node-is-forgotten").State!.Text);
+
+    [Fact]
+    public void A_late_verdict_on_a_server_that_was_shut_down_is_no_second_incident() => Assert.DoesNotContain(
+        Of("consul-shutdown-while-others-cannot-send").Others,
+        one => one.Title.StartsWith("s3 was listed as failed", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_server_that_was_removed_does_not_replace_one_that_was_shut_down() => Assert.Contains(
+        "Start it again", Of(CannotSend).OngoingFirst.First(one => one.Kind == FaultKind.Shutdown).Advice);
+
+    [Fact]
+    public void Members_that_cannot_send_are_drawn_as_cut_off()
+    {
+        var diagnosis = Of(CannotSend);
+
+        var lasting = OutageBar.Of(diagnosis).Where(bar => bar.To == diagnosis.State!.At)
+            .ToLookup(bar => bar.Kind, bar => diagnosis.Log.Members[bar.Member].Name);
+        Assert.Equal(["c1", "s1"], lasting[OutageBarKind.CutOff].Order());
+        Assert.Equal(["s3"], lasting[OutageBarKind.Failed]);
+    }
+
+    [Fact]
+    public void A_member_that_has_left_does_not_hide_a_fault_from_the_headline() => Assert.EndsWith(
+        "But an incident was still seen at 09:04:25.", Of("consul-side-that-cannot-send").State!.Headline);
+
+    [Fact]
+    public void While_nodes_refuse_commands_the_advice_is_to_start_those_that_are_down() => Assert.Contains(
+        Of("redis-both-nodes-of-a-shard-down").Causes,
+        one => one.Advice.Contains("then start them again", StringComparison.Ordinal));
 }

@@ -19,10 +19,12 @@ public sealed class SequenceOfFaultsTests
 
     [Theory]
     [InlineData("redis-cut-off-then-shutdown",
-        "r1 is down (since 09:14:45; missed already at 09:14:29, and not back since). Data may have been lost.")]
+        "r1 is down (since 09:14:45; missed already at 09:14:29, and not back since). Data may have been lost, "
+        + "last at 09:14:28.")]
     [InlineData("consul-cut-off-then-shutdown",
         "c3 is down (since 09:14:51; missed already at 09:14:28, and not back since).")]
-    [InlineData("redis-cut-off-then-replaced", "r1 is back under a new id (since 09:12:44). Data may have been lost.")]
+    [InlineData("redis-cut-off-then-replaced",
+        "r1 is back under a new id (since 09:12:44). Data may have been lost, last at 09:12:34.")]
     [InlineData("consul-frozen-then-shutdown", "c3 has left or was shut down (since 09:23:30).")]
     public void The_last_lines_of_a_member_outrank_what_others_believe(string log, string state)
     {

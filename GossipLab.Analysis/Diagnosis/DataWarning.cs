@@ -1,0 +1,13 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>A warning that data is lost, or may be.</summary>
+/// <param name="At">Time of the last line that it is about.</param>
+/// <param name="Text">The warning as sentences.</param>
+internal sealed record DataWarning(TimeSpan At, string Text)
+{
+    /// <summary>Creates a warning about at least one line.</summary>
+    public DataWarning(List<LogEvent> lines, string text)
+        : this(lines.Max(line => line.At), text)
+    {
+    }
+}
