@@ -329,13 +329,14 @@ internal static class InterruptionSearch
         var covered = gaps.FindAll(gap => Covers(vacancy, gap));
         var isFresh = vacancy.End.Kind == LogEventKind.LeadershipLost && facts.End - vacancy.End.At <= FirstElection
             && OwnLines.FindFinalShutdown(facts, vacancy.Leader) is null;
-        if (vacancy.Election is null && covered.Count == 0 && !isFresh)
+        var isMissed = gaps.Exists(gap => gap.IsOngoing && gap.Last >= vacancy.From - Moment);
+        if (vacancy.Election is null && covered.Count == 0 && !isFresh && !isMissed)
         {
             return null;
         }
 
         int[] members = [.. covered.Select(gap => gap.First.Author).Append(vacancy.Leader).Distinct().Order()];
-        var isOngoing = vacancy.Election is null && (isFresh || covered.Exists(gap => gap.IsOngoing));
+        var isOngoing = vacancy.Election is null && (isFresh || isMissed);
         return new Interruption(members, vacancy.From, vacancy.Election?.At, isOngoing)
         {
             Text = vacancy.Describe(facts),

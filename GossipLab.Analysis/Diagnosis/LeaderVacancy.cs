@@ -136,7 +136,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         var name = facts.NameOf(election.Author);
         if (election.Kind != LogEventKind.LeadershipAcquired)
         {
-            return $"{end}. {name} learned of a new one at {at}; it may have been elected earlier.";
+            return $"{end}. The next election is reported by {name} at {at}; a server may have led before that.";
         }
 
         // Only the log of a server itself is certain to have its election.

@@ -157,7 +157,10 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
 
     private LogEvent? FindJoin(LogFacts facts, LikelyCause cause, int member)
     {
-        var reports = cause.Problems.Where(found => found.Concerns(member)).DefaultIfEmpty(cause.Problems[^1]).ToList();
+        // A member that can send again goes on to miss those that have really failed meanwhile.
+        var reports = cause.Problems.Where(found => found.Concerns(member))
+            .Where(found => cause.Kind != FaultKind.SendRefused || found.Subject == member || !IsOfProbe(found))
+            .DefaultIfEmpty(cause.Problems[^1]).ToList();
         var last = reports[^1];
         var stated = reports.LastOf(found => !IsOfProbe(found))?.At ?? TimeSpan.MinValue;
         var since = stated > last.At - Aftermath ? stated : last.At - Aftermath;

@@ -75,8 +75,8 @@ internal static class Reservations
         int[] others = [.. accused.Except(cause.Members).Order()];
         if (others.Length > 0 && facts.Authors.All(cause.Members.Contains))
         {
-            yield return $"The failure of {facts.NamesOf(others)} counts as a result of this fault. Only the log of "
-                + "another member can show that it is not real.";
+            yield return $"The failure of {facts.NamesOf(others)} can be a result of this fault, or real. Only the "
+                + "log of another member can tell.";
         }
 
         if (cause is { Kind: FaultKind.Rejected or FaultKind.KeyMismatch, Problems: [var first, ..] }

@@ -24,28 +24,30 @@ internal static class StaleReplicas
     public static IEnumerable<DataWarning> DescribeCutOff(LogFacts facts) => (
         from loss in facts.Log.Events
         where loss is { Kind: LogEventKind.LostMajority, Line: >= 0 } && IsOfPrimary(facts, loss)
+        let next = facts.By(loss.Author, loss.At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started)
+        where !HasKeptAll(facts, next)
         let near = facts.Within(loss.At - MaxDetection / 2, loss.At + MaxDetection / 2)
         where near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
             && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author)
         select new DataWarning(loss.At,
             $"Data may be lost: {facts.NameOf(loss.Author)}, a primary, was cut off before it began to refuse "
-            + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If clients wrote to it meanwhile, "
-            + DescribeWrites(facts, loss))).TakeLast(MaxTold);
+            + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If it took writes that did not reach the "
+            + $"replica, {DescribeWrites(facts, next)}")).TakeLast(MaxTold);
+
+    // Its successor accepts a partial resynchronization only if it has every write of the old primary.
+    private static bool HasKeptAll(LogFacts facts, LogEvent? next) =>
+        next is { Kind: LogEventKind.Synchronized, Line: >= 0 and var line }
+        && facts.Log.Program.IsPartialCopy?.Invoke(facts.Log.Texts[line]) == true;
 
     // It drops its keys for those of its successor, and a restart can have lost them before that.
-    private static string DescribeWrites(LogFacts facts, LogEvent loss)
+    private static string DescribeWrites(LogFacts facts, LogEvent? next) => next switch
     {
-        var next = facts.By(loss.Author, loss.At, facts.End)
-            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
-        return next switch
-        {
-            { Kind: LogEventKind.Synchronized } copy =>
-                $"those writes were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
-            { } start => $"only it had those writes, and it was restarted at {facts.TimeOf(start.At)}.",
-            null => "only it has those writes, and it drops them when it rejoins. To keep them, run SAVE there if it "
-                + "still runs, and copy its files before you repair the network.",
-        };
-    }
+        { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
+        { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
+        null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
+            + "and copy its files before you repair the network.",
+    };
 
     // A primary that rejects the password of its replica runs, and can take writes.
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts

@@ -57,7 +57,7 @@ public sealed class AftermathTests
 
     [Theory]
     [InlineData("redis8-replicas-lasting-partition", "copy its files before you repair the network.")]
-    [InlineData("redis8-replicas-partition", "those writes were gone when it had rejoined at 10:34:59.")]
+    [InlineData("redis8-replicas-partition", "they were gone when it had rejoined at 10:34:59.")]
     public void The_writes_of_a_primary_behind_a_cut_can_be_rescued_until_it_rejoins(string log, string end) =>
         Assert.EndsWith(end, Assert.Single(Diagnose(Read($"redis/{log}")).DataWarnings));
 
@@ -145,4 +145,20 @@ public sealed class AftermathTests
     public void While_nodes_refuse_commands_the_advice_is_to_start_those_that_are_down() => Assert.Contains(
         Of("redis-both-nodes-of-a-shard-down").Causes,
         one => one.Advice.Contains("then start them again", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_primary_that_rejoins_by_a_partial_resynchronization_has_lost_no_write() => Assert.DoesNotContain(
+        Of("redis-bus-of-a-primary-is-blocked").DataWarnings,
+        warning => warning.Contains("was cut off", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_end_of_a_leader_is_told_also_if_it_was_missed_before_its_port_refused() => Assert.StartsWith(
+        "s2, the leader, had ended by 09:28:37, and no election follows",
+        Of("consul-new-leader-killed-beside-a-firewall").Interruptions[0].Text);
+
+    [Fact]
+    public void A_verdict_on_a_dead_server_does_not_prolong_the_firewall_of_its_author() => Assert.EndsWith(
+        "until 09:28:49 at the latest, now over",
+        Of("consul-firewall-removed-beside-a-dead-server").Causes
+            .Single(one => one.Kind == FaultKind.SendRefused).Period.ToString());
 }

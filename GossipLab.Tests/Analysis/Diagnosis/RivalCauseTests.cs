@@ -74,7 +74,7 @@ public sealed class RivalCauseTests
     {
         var log = Regex.Split(Of("frozen-beside-blocked-udp"), "(?m)^(?===> )").Where(part => part.Length > 0).ToList();
 
-        Assert.Contains("The failure of server1 counts as a result", DoubtsOf(Diagnose(log[1])));
+        Assert.Contains("The failure of server1 can be a result", DoubtsOf(Diagnose(log[1])));
         Assert.DoesNotContain("counts as a result", DoubtsOf(Diagnose(log)));
     }
 
