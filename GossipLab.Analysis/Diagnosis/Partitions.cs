@@ -52,8 +52,12 @@ internal static class Partitions
         var parts = new List<List<LogEvent>>();
         foreach (var part in LogFacts.Split(losses, Detection / 2).Take(MaxIncidents))
         {
+            // The false reports that come with a repair are refuted at once, so a lasting one has a new cause.
+            var next = facts.Outages.FirstOrDefault(outage => outage.FirstFailure == part[0]
+                && (outage.IsOpen || outage.End - outage.From > Detection / 2));
+            var limit = next?.From > part[0].At - Detection / 3 ? next.From : part[0].At - Detection / 3;
             var isHealed = !facts.Outages.Any(outage => outage.IsFailed && outage.From <= parts.LastOrDefault()?[^1].At
-                && (outage.IsOpen || outage.End >= part[0].At - Detection / 3));
+                && (outage.IsOpen || outage.End >= limit));
             if (isHealed)
             {
                 parts.Add([]);
