@@ -84,7 +84,8 @@ internal static class WatchCommand
     {
         var command = new Command("watch", "Shows who believes whom dead in a running Serf, Consul, memberlist or "
             + "Redis cluster. Read-only: the cluster does not list GossipLab. Exit code 0: the cluster is healthy; "
-            + "3: members are down or disagree, or that is unknown.")
+            + "3: members are down or disagree, or that is unknown; 2: the input is wrong, or the address does not "
+            + "answer.")
         {
             Address, Redis, Once, Expect, Json, Metrics, AllowedHosts, Networks, Label, Keys, User, PasswordFile, Tls,
             CertificateFile,

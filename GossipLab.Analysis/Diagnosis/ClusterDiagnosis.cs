@@ -301,6 +301,7 @@ public sealed record ClusterDiagnosis
             notes.Add(repaired);
         }
 
+        notes.AddRange(ReplicationPeers.DescribeRepairedTimeouts(facts, incidents));
         if (isQuiet && LogHealth.DescribeFormer(facts) is { } former)
         {
             notes.Add(former);

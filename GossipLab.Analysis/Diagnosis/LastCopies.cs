@@ -11,7 +11,8 @@ internal static class LastCopies
         + "replica drops its keys when it connects to a primary that came back without them.";
 
     // Which of the two has the newer data is not known, so the advice is one that destroys neither.
-    private const string Rescue = "run SAVE on the replica, and copy the data files of both.";
+    private const string Rescue = "copy the data files of both. Then, if DBSIZE shows keys on the replica, run SAVE "
+        + "there and keep that file too.";
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
 

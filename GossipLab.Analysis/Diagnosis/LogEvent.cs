@@ -272,6 +272,12 @@ public enum LogEventKind
     /// <summary>The author, a leader, has begun to replicate to the port of Raft of the subject.</summary>
     RaftReached,
 
+    /// <summary>The author, a leader, has added the subject to Raft without a vote.</summary>
+    NonvoterAdded,
+
+    /// <summary>The author, a leader, has given the subject a vote.</summary>
+    VoterAdded,
+
     /// <summary>The author was told to forget the subject.</summary>
     Forgotten,
 

@@ -104,7 +104,10 @@ internal static class ReplicaCauses
             return null;
         }
 
-        var own = lines.FindAll(found => found.Author == member);
+        // What it says after it has replicated or served as a primary again is about another failure.
+        var recovery = facts.By(member, lines[0].At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted);
+        var own = lines.FindAll(found => found.Author == member && !(found.At > recovery?.At));
         var reason = own[^1].Kind == LogEventKind.ElectionLost ? "it got too few votes"
             : "it had been without a connection to its primary for too long";
         var end = facts.Next(member, LogEventKind.Available, own[^1].At)

@@ -12,8 +12,8 @@ internal static class StaleReplicas
     // Nodes ping each other at least every half timeout, so they miss a failed one within this time of each other.
     private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
 
-    // A replica gives up a silent connection only after this time, by default.
-    private static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
+    /// <summary>The time after which a replica gives up a silent connection, by default.</summary>
+    public static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Returns a warning for each of the last such takeovers.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []

@@ -11,7 +11,7 @@ internal static class StateRemarks
     {
         var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
-            .Concat(DescribeForgotten(facts, state));
+            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonvoters(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);
@@ -28,7 +28,7 @@ internal static class StateRemarks
             remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
                 .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
         }
-        else if (HasFault(causes, state) && !facts.Log.IsFiltered)
+        else if ((HasFault(causes, state) || facts.AllOutages.Count > 0) && !facts.Log.IsFiltered)
         {
             remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
         }

@@ -66,6 +66,9 @@ internal static class ConsulLog
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
             OfAddress("pipelining replication", LogEventKind.RaftReached) with { Read = ReadPeer },
+            OfAddress("command=AddNonvoter", LogEventKind.NonvoterAdded) with { Read = ReadAdded },
+            OfAddress("command=AddStaging", LogEventKind.VoterAdded) with { Read = ReadAdded },
+            OfAddress("command=AddVoter", LogEventKind.VoterAdded) with { Read = ReadAdded },
 
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
@@ -124,6 +127,12 @@ internal static class ConsulLog
     {
         var peer = after[..Math.Max(0, after.IndexOf('}'))];
         var address = LogAddress.At(peer[(peer.LastIndexOf(' ') + 1)..]);
+        return message with { Subject = address, Address = address };
+    }
+
+    private static LogMessage ReadAdded(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        var address = LogAddress.At(LogName.FindField(after, "server-addr"));
         return message with { Subject = address, Address = address };
     }
 

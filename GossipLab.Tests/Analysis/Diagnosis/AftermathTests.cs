@@ -12,6 +12,7 @@ public sealed class AftermathTests
     private const string Survivors = "redis-survivors-of-two-primaries";
     private const string WrongKey = "consul-wrong-key-while-a-server-starts";
     private const string CannotSend = "consul-quorum-lost-while-others-cannot-send";
+    private const string BlockedTwice = "valkey-failover-is-blocked-twice";
     private const string Rejecting = "valkey-firewall-rejects-a-primary-without-a-log";
 
     [Fact]
@@ -161,4 +162,26 @@ public sealed class AftermathTests
         "until 09:28:49 at the latest, now over",
         Of("consul-firewall-removed-beside-a-dead-server").Causes
             .Single(one => one.Kind == FaultKind.SendRefused).Period.ToString());
+
+    [Fact]
+    public void A_replica_that_cannot_take_over_twice_has_two_incidents() => Assert.Equal(
+        ["noticed at 09:39:57, until 09:40:08, now over", "noticed at 09:44:17, until 09:44:19, now over"],
+        Of(BlockedTwice).Incidents.Where(one => one.Title.Contains("r2 did not take over", StringComparison.Ordinal))
+            .Select(one => $"{one.Period}"));
+
+    [Fact]
+    public void A_replication_that_timed_out_is_still_told_after_its_repair() => Assert.Contains(
+        Of(BlockedTwice).Notes, note => note.Contains("until a timeout at 09:41:38", StringComparison.Ordinal));
+
+    [Fact]
+    public void An_old_failure_without_a_cause_does_not_hide_a_replication_that_is_broken_now() => Assert.Contains(
+        "r4 gave up its connection to its primary", Of("valkey-tails-of-a-replication-timeout").State!.Text);
+
+    [Fact]
+    public void A_server_that_returns_after_its_removal_has_no_vote_at_first() => Assert.Contains(
+        "srv1 was added to Raft without a vote at 16:22:33", Of("consul-killed-and-wiped").State!.Text);
+
+    [Fact]
+    public void A_server_that_was_promoted_after_its_return_has_its_vote() =>
+        Assert.DoesNotContain("s3 was added to Raft", Of("consul-shutdown-while-others-cannot-send").State!.Text);
 }

@@ -35,7 +35,8 @@ public sealed class NextStepTests
         var caution = Assert.Single(Of(recording).Cautions);
 
         Assert.Contains($"{replicas} may have the only copy of a shard", caution);
-        Assert.Contains($"{step}, run SAVE on the replica", caution);
+        Assert.Contains(
+            $"{step}, copy the data files of both. Then, if DBSIZE shows keys on the replica, run SAVE", caution);
     }
 
     [Fact]
