@@ -202,7 +202,7 @@ public sealed record ClusterDiagnosis
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
         var dated = LastingCuts.Amend(facts, Onsets.Amend(facts, incident));
-        return Reservations.WithTense(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
+        return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
     private static DiagnosisVerdict VerdictOf(bool isExplained, string? question, string? gap) =>

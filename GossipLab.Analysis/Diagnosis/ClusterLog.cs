@@ -38,7 +38,7 @@ public sealed record ClusterLog
     internal IReadOnlyList<LogEvent> VoteChanges { get; init; } = [];
 
     /// <summary>The requests to forget a node.</summary>
-    internal IReadOnlyList<LogEvent> Forgettings { get; init; } = [];
+    internal IReadOnlyList<LogEvent> ForgetRequests { get; init; } = [];
 
     /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
     internal IReadOnlyList<LogEvent> RaftConnections { get; init; } = [];

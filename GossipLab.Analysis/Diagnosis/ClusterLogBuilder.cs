@@ -221,9 +221,9 @@ internal sealed class ClusterLogBuilder
             Saves = [.. side.Where(found => found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved)],
             DiskLoads =
                 [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
-            Forgettings = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
+            ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             VoteChanges =
-                [.. side.Where(found => found.Kind is LogEventKind.NonvoterAdded or LogEventKind.VoterAdded)],
+                [.. side.Where(found => found.Kind is LogEventKind.NonVoterAdded or LogEventKind.VoterAdded)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -241,7 +241,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
-            || found.Kind is LogEventKind.Forgotten or LogEventKind.NonvoterAdded or LogEventKind.VoterAdded;
+            || found.Kind is LogEventKind.Forgotten or LogEventKind.NonVoterAdded or LogEventKind.VoterAdded;
     }
 
     // An id alone does not tell the reader where to look.

@@ -13,7 +13,7 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
     /// <summary>Whether it tells only what its members saw, and not what held for the cluster.</summary>
     internal bool IsOwnView { get; init; }
 
-    /// <summary>Time of the last line in which its members find no leader or no server; null for other kinds.</summary>
+    /// <summary>Time of the last line in which a member finds no leader or no server; null if it has none.</summary>
     public TimeSpan? LastMiss { get; internal init; }
 
     /// <summary>The same as sentences.</summary>

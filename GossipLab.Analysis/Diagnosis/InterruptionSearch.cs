@@ -340,6 +340,7 @@ internal static class InterruptionSearch
         return new Interruption(members, vacancy.From, vacancy.Election?.At, isOngoing)
         {
             Text = vacancy.Describe(facts),
+            LastMiss = covered.Max(gap => (TimeSpan?)gap.Last),
         };
     }
 

@@ -96,7 +96,7 @@ public enum FaultKind
     /// <summary>A script keeps a node from serving its clients.</summary>
     SlowScript,
 
-    /// <summary>A member was taken for failed, and the logs do not tell why.</summary>
+    /// <summary>A member was taken for failed, and no cause was found.</summary>
     Unknown,
 }
 

@@ -273,7 +273,7 @@ public enum LogEventKind
     RaftReached,
 
     /// <summary>The author, a leader, has added the subject to Raft without a vote.</summary>
-    NonvoterAdded,
+    NonVoterAdded,
 
     /// <summary>The author, a leader, has given the subject a vote.</summary>
     VoterAdded,

@@ -64,7 +64,7 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     internal Func<string, bool>? IsOfReplica { get; init; }
 
     /// <summary>Tells whether a line about a finished synchronization shows that the replica kept its data.</summary>
-    internal Func<string, bool>? IsPartialCopy { get; init; }
+    internal Func<string, bool>? IsPartialResync { get; init; }
 
     /// <summary>Its words for a member that others take for failed, as in "n1 was listed as failed".</summary>
     internal string FailedWord { get; init; } = "listed as failed";

@@ -10,9 +10,9 @@ internal static class RaftServers
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
     /// <summary>Says which servers take part in the gossip, but were last added to Raft without a vote.</summary>
-    public static IEnumerable<string> DescribeNonvoters(LogFacts facts, EndState state) =>
+    public static IEnumerable<string> DescribeNonVoters(LogFacts facts, EndState state) =>
         from last in facts.Log.VoteChanges.LatestFirst().DistinctBy(found => found.Subject)
-        where last.Kind == LogEventKind.NonvoterAdded && last.Subject < facts.MemberCount
+        where last.Kind == LogEventKind.NonVoterAdded && last.Subject < facts.MemberCount
             && state.Absent.All(one => one.Member != last.Subject)
             && !facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeadershipAcquired
                 && found.Author == last.Subject && found.At > last.At)

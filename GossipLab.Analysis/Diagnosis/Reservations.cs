@@ -13,7 +13,7 @@ internal static class Reservations
         : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
 
     /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>
-    public static LikelyCause WithTense(LikelyCause incident)
+    public static LikelyCause WithConditionalAdvice(LikelyCause incident)
     {
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
             or FaultKind.SecondPool or FaultKind.ReplicationBroken;

@@ -38,7 +38,7 @@ internal static class StaleReplicas
     // Its successor accepts a partial resynchronization only if it has every write of the old primary.
     private static bool HasKeptAll(LogFacts facts, LogEvent? next) =>
         next is { Kind: LogEventKind.Synchronized, Line: >= 0 and var line }
-        && facts.Log.Program.IsPartialCopy?.Invoke(facts.Log.Texts[line]) == true;
+        && facts.Log.Program.IsPartialResync?.Invoke(facts.Log.Texts[line]) == true;
 
     // It drops its keys for those of its successor, and a restart can have lost them before that.
     private static string DescribeWrites(LogFacts facts, LogEvent? next) => next switch

@@ -11,7 +11,7 @@ internal static class StateRemarks
     {
         var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
-            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonvoters(facts, state));
+            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);
@@ -54,7 +54,7 @@ internal static class StateRemarks
 
     private static IEnumerable<string> DescribeForgotten(LogFacts facts, EndState state) =>
         from absent in state.Absent
-        let requests = facts.Log.Forgettings
+        let requests = facts.Log.ForgetRequests
             .Where(found => found.Subject == absent.Member && found.At >= absent.Since.At).ToList()
         where requests.Count > 0
         let authors = facts.NamesOf([.. requests.Select(found => found.Author).Distinct().Order()])

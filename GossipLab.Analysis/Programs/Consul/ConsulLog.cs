@@ -66,7 +66,7 @@ internal static class ConsulLog
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
             OfAddress("pipelining replication", LogEventKind.RaftReached) with { Read = ReadPeer },
-            OfAddress("command=AddNonvoter", LogEventKind.NonvoterAdded) with { Read = ReadAdded },
+            OfAddress("command=AddNonvoter", LogEventKind.NonVoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddStaging", LogEventKind.VoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddVoter", LogEventKind.VoterAdded) with { Read = ReadAdded },
 

@@ -86,7 +86,7 @@ internal static class RedisLog
                     + "CLUSTER FAILOVER FORCE on its replica. Then run CLUSTER FORGET with the old id on every node, "
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) == 'S',
-                IsPartialCopy = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
+                IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
                 Advice = Advice,
             },
             new("Redis or Valkey without a cluster", MembershipOptions.Lan, [" is starting oO0O", "REPLICA sync"])

@@ -44,6 +44,11 @@ public sealed class AftermathTests
     }
 
     [Fact]
+    public void A_leader_is_also_missed_in_a_time_that_is_told_as_its_end() => Assert.NotNull(
+        Of(AllServersKilled).Interruptions
+            .Single(one => one.Text.Contains("stepped down at 07:59:04", StringComparison.Ordinal)).LastMiss);
+
+    [Fact]
     public void A_warning_that_ends_with_a_restart_is_not_called_unexplained() =>
         Assert.Contains("just after a member had returned", Of("consul-rolling-restart-and-leave").Summary);
 

@@ -77,7 +77,7 @@ public sealed partial class OutageTimeline
             from gap in Diagnosis.Interruptions
             where gap.LastMiss is not null
             let until = gap.IsOngoing ? end : gap.Until ?? gap.LastMiss.GetValueOrDefault()
-            select new MemberMark(MemberMarkKind.LeaderMissed, gap.From, until, MissedBy(gap.Members));
+            select new MemberMark(MemberMarkKind.LeaderMissed, gap.From, until);
         return [RowOf(DiagnoseText.NoLeader, [.. proved]), RowOf(DiagnoseText.LeaderMissed, [.. missed])];
     }
 
@@ -86,7 +86,7 @@ public sealed partial class OutageTimeline
         MemberMark[] marks =
         [
             .. bars.Take(MaxBars).OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
-                .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, MissedBy(bar.Witnesses))),
+                .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
             .. restarts.Take(MaxBars).Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
             .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)),
@@ -97,6 +97,6 @@ public sealed partial class OutageTimeline
         return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), marks);
     }
 
-    private string MissedBy(IReadOnlyList<int> witnesses) => witnesses.Count == 0 ? ""
-        : DiagnoseText.MissedBy([.. witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
+    private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""
+        : DiagnoseText.MissedBy([.. bar.Witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
 }
