@@ -36,7 +36,7 @@ internal static class DiagnoseText
     public const string Timeline = "Timeline";
     public const string TimelineLead =
         "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little. "
-        + "An empty place only means that no line shows a fault.";
+        + "An empty place does not prove health: a blocked port, for example, has no mark.";
 
     public const string Members = "Members";
     public const string Member = "Member";
