@@ -122,6 +122,7 @@ internal static class AbsenceSentences
             Absence.StillFlagged when same.Exists(absent => Recoveries.IsQuiet(facts, absent.Member)) =>
                 ($"was back, but is still {word}", $"were back, but are still {word}"),
             Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
+            Absence.Reset => ("was reset, and is outside the cluster", "were reset, and are outside the cluster"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined when same.Exists(absent => facts.Restarts.All(one => one.Author != absent.Member)) =>
                 ("has started, but has not joined", "have started, but have not joined"),

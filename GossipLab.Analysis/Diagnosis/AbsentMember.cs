@@ -50,6 +50,9 @@ public enum Absence
 
     /// <summary>It had left or was removed, but it ran later, or no log covers the time since.</summary>
     LeftEarlier,
+
+    /// <summary>It was told to forget its cluster, and no line shows it there since.</summary>
+    Reset,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>

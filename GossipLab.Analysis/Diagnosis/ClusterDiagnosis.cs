@@ -41,7 +41,7 @@ public sealed record ClusterDiagnosis
     /// <summary>All incidents as a report lists them: the ongoing faults first, and those that are over last.</summary>
     public IReadOnlyList<LikelyCause> OngoingFirst =>
     [
-        .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing)
+        .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
             .ThenBy(one => one.Period.Status == IncidentStatus.Over)
             .ThenByDescending(one => one.Period.LastSeen)
             .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing }),
@@ -198,6 +198,9 @@ public sealed record ClusterDiagnosis
         var check => this with { Check = check },
     };
 
+    // A shutdown after which service is lost, or a start fails, has other advice.
+    private static bool MayBePlanned(LikelyCause incident) => incident.Advice == StoppedProcesses.ShutdownAdvice;
+
     // Limits the start and the end of an incident to what its lines show.
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
@@ -246,6 +249,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(FailedStarts.Find(facts, causes));
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
+        causes.AddRange(UnassignedSlots.Find(facts));
     }
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)

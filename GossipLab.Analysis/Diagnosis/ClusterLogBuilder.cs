@@ -222,8 +222,7 @@ internal sealed class ClusterLogBuilder
             DiskLoads =
                 [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
             ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
-            VoteChanges =
-                [.. side.Where(found => found.Kind is LogEventKind.NonVoterAdded or LogEventKind.VoterAdded)],
+            VoteChanges = [.. side.Where(IsOfVote)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
             Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
             Events = [.. log.Events.Where(found => !IsSideEvent(found))],
@@ -231,6 +230,9 @@ internal sealed class ClusterLogBuilder
 
         static bool IsOfLeader(LogEvent found) =>
             found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
+
+        static bool IsOfVote(LogEvent found) =>
+            found.Kind is LogEventKind.NonVoterAdded or LogEventKind.VoterAdded or LogEventKind.PeerRemoved;
 
         static bool IsSideEvent(LogEvent found) => IsOfLeader(found) || FailedRequests.IsSign(found.Kind)
             || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected or LogEventKind.Rejoining
@@ -241,7 +243,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
-            || found.Kind is LogEventKind.Forgotten or LogEventKind.NonVoterAdded or LogEventKind.VoterAdded;
+            || found.Kind is LogEventKind.Forgotten || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.
@@ -363,10 +365,11 @@ internal sealed class ClusterLogBuilder
         return false;
     }
 
-    private int TextOf((LogEventKind, int, int) key, TimeSpan at, ReadOnlySpan<char> line)
+    private int TextOf((LogEventKind Kind, int, int) key, TimeSpan at, ReadOnlySpan<char> line)
     {
-        if (_texts.Count == ClusterLogReader.MaxTexts
-            || (_lastTexts.TryGetValue(key, out var last) && (at - last).Duration() < TextInterval))
+        // Only its text tells the winner of an election.
+        if (_texts.Count == ClusterLogReader.MaxTexts || (key.Kind != LogEventKind.LeaderElected
+            && _lastTexts.TryGetValue(key, out var last) && (at - last).Duration() < TextInterval))
         {
             return -1;
         }

@@ -98,7 +98,9 @@ internal static class Consequences
             .LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
         if (first is not { } loss)
         {
-            return $"{text}. A node is flagged only after it has been silent for cluster-node-timeout.";
+            // Valkey flags an id at once if another one answers at its address.
+            return facts.Within(flagged - Reload, flagged).Any(found => found.Kind == LogEventKind.Identified)
+                ? $"{text}." : $"{text}. A node is flagged only after it has been silent for cluster-node-timeout.";
         }
 
         var delay = won.At - loss.At;

@@ -31,6 +31,7 @@ internal static class DataLosses
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
         warnings.AddRange(StaleReplicas.Describe(facts));
         warnings.AddRange(StaleReplicas.DescribeCutOff(facts));
+        warnings.AddRange(EmptyServers.DescribeLoss(facts));
         return warnings;
     }
 

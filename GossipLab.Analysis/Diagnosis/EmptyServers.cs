@@ -41,6 +41,22 @@ internal static class EmptyServers
         };
     }
 
+    /// <summary>Warns if all servers came back without their state, and none ran on to hand it to another.</summary>
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts)
+    {
+        var starts = facts.Restarts.Where(start => HasLostState(facts, start)).LatestFirst()
+            .DistinctBy(start => start.Author).ToList();
+        if (starts.Count == 0 || facts.Servers.Except(starts.Select(start => start.Author)).Any()
+            || starts.Exists(start => facts.By(start.Author, starts[^1].At, start.At).Any(one => one.At < start.At)))
+        {
+            yield break;
+        }
+
+        yield return new DataWarning(starts, $"Data is lost if {facts.NamesOf(facts.Servers)} are all the servers: "
+            + $"each came back without the state of Raft, {facts.Between(starts[^1].At, starts[0].At)}. They then form "
+            + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
+    }
+
     // A server that has never known a leader has nothing to lose.
     private static bool HasLostState(LogFacts facts, LogEvent start) => start.Number == 0
         && facts.Log.Elections.Any(found => found.IsElection && found.Author == start.Author && found.At < start.At);

@@ -14,6 +14,19 @@ internal static class EndRemarks
             yield return LoneRefusals.Reservation;
         }
 
+        if (ends.TrueForAll(end => end is { IsUnheard: true, MayHang: true, Until: null })
+            && UnassignedSlots.CanExplain(facts, ends[0].From))
+        {
+            yield return "A running primary that the others were told to forget looks the same.";
+        }
+
+        // A process that hangs accepts connections, but not if its machine stands still, or if it is cut off too.
+        if (facts.Log.Program.ReportsProbes
+            && ends.TrueForAll(end => end is { Kind: EndKind.Stopped, IsRefusing: false, EndedAt: null }))
+        {
+            yield return "A machine that is down or paused leaves the same lines.";
+        }
+
         // A node reports a cut only once, so an excerpt that begins just after that line is empty too.
         if (!facts.Log.Program.ReportsProbes
             && ends.Exists(end => end.MayHang && facts.Log.Members[end.Member].Last is null))

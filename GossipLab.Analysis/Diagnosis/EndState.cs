@@ -56,9 +56,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent.AddRange(UnjoinedMembers.Find(facts, absent));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         absent.AddRange(TotalOutages.FindUnstarted(facts, absent));
-        var flagged = Recoveries.FindStillFlagged(facts, absent);
-        absent.RemoveAll(one => flagged.Exists(other => other.Member == one.Member));
-        absent.AddRange(flagged);
+        List<AbsentMember> running = [.. Resets.FindOutside(facts, causes)];
+        running.AddRange(Recoveries.FindStillFlagged(facts, absent));
+        absent = [.. absent.ExceptBy(running.Select(one => one.Member), one => one.Member), .. running];
         var listed = LastEvidence.FindListed(facts, absent);
         absent.AddRange(listed);
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
@@ -173,6 +173,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             remarks.Add(Limit);
         }
 
+        remarks.AddRange(UnassignedSlots.FindReservations(facts, refusing));
         if (facts.AllOutages.Any(outage => LoneRefusals.MayBeRemovals(facts, outage)))
         {
             remarks.Add("If those that refuse commands were removed (del-node, CLUSTER RESET) or are only cut off from "

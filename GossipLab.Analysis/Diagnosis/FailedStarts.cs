@@ -48,8 +48,15 @@ internal static class FailedStarts
             return cause;
         }
 
-        var steps = cause.Members.Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold);
-        return cause with { Advice = string.Join(' ', steps.Append(cause.Advice)) };
+        var steps = cause.Members.Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold).ToList();
+
+        // A shutdown is no longer planned work if the start after it fails.
+        if (steps.Count == 0 || cause.Advice != StoppedProcesses.ShutdownAdvice)
+        {
+            steps.Add(cause.Advice);
+        }
+
+        return cause with { Advice = string.Join(' ', steps) };
     }
 
     /// <summary>Returns the errors of the members that are in no incident that lasts.</summary>
@@ -58,7 +65,21 @@ internal static class FailedStarts
         .Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold);
 
     private static string? Describe(LogFacts facts, int member) => FindError(facts, member) is { } error
-        ? $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\"." : null;
+        ? $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\"."
+        : DescribeEarlyStart(facts, member);
+
+    // The new process cannot have the port or the files while the old one shuts down.
+    private static string? DescribeEarlyStart(LogFacts facts, int member)
+    {
+        if (OwnLines.FindFinalShutdown(facts, member) is not { } stop
+            || facts.Next(member, LogEventKind.StartFailed, OwnLines.BeginOf(facts, stop).At) is not { } failure)
+        {
+            return null;
+        }
+
+        return $"Start {facts.NameOf(member)} again once its old process has ended: its start at "
+            + $"{facts.TimeOf(failure.At)} failed, and no later one follows.";
+    }
 
     // A port or a file that is in use shows that an earlier process still runs.
     private static string? FindError(LogFacts facts, int member)

@@ -20,9 +20,9 @@ internal sealed class IncidentSearch(LogFacts facts)
     private static readonly Func<LogFacts, Explanation?>[] Specific =
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
-        MemberCauses.SingleInstance, MergedClusters.Find, WrongAddresses.Find, ReplicaCauses.WrongAnnouncement,
-        ReplicaCauses.OldAddresses, SwappedAddresses.Find, ReplicaCauses.ReplicationBroken,
-        ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
+        MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find,
+        ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
+        ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
         SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
         StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find, ManySides.Find,
@@ -107,9 +107,9 @@ internal sealed class IncidentSearch(LogFacts facts)
             [.. facts.AllOutages.Where(one => EndState.HasNewId(facts, one)).Select(one => one.Member).Distinct()];
         if (replaced.Length > 0)
         {
-            yield return $"{facts.NamesOf(replaced)} started without the saved state of the cluster, under a new id. "
-                + "The old id stays failed until it is removed (CLUSTER FORGET), which no line reports. The new one is "
-                + "a member only after it was added. A later failure of it can appear as part of the first.";
+            yield return $"{NewIdentities.DescribeOrigin(facts, replaced)} The old id stays failed until it is removed "
+                + "(CLUSTER FORGET), which Redis does not log. The new one is a member only after it was added. A "
+                + "later failure of it can appear as part of the first.";
         }
 
         if (NewIdentities.Describe(facts) is { } unflagged)

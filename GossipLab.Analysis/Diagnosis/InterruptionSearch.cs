@@ -297,7 +297,8 @@ internal static class InterruptionSearch
     }
 
     // A node that has just learned of a failure refuses commands for a reason that holds for all.
-    private static bool IsForAll(Report report) => report is { First.Kind: LogEventKind.Unavailable, IsCutOff: false };
+    private static bool IsForAll(Report report) =>
+        report is { First: { Kind: LogEventKind.Unavailable, IsForSlots: false }, IsCutOff: false };
 
     // Nodes that are declared failed meanwhile are on the side without the majority.
     private static bool IsWide(LogFacts facts, List<Report> same)

@@ -38,6 +38,15 @@ internal static class LastCopies
                 + "be replaced when that one returns. Copy them, and start the primary.";
         }
 
+        int[] empty = [.. NewIdentities.FindOutside(facts).Select(one => one.Member).Except(gone)];
+        int[] down = [.. gone.Where(member => !ReplicaCauses.IsPrimary(facts, member))];
+        if (empty.Length > 0 && down.Length > 0 && state.MayLackMembers)
+        {
+            yield return $"If {facts.NamesOf(down)} replicated {facts.NamesOf(empty)} before that got a new id, its "
+                + "files may be the only copy of the shard. Copy them, and stop the node with the new id before you "
+                + "start the replica: it drops its keys when it connects there.";
+        }
+
         int[] rejected =
         [
             .. causes.Where(cause => cause.Kind == FaultKind.ReplicationBroken && HasSeenRestart(facts, cause))

@@ -31,6 +31,9 @@ internal sealed class LateElections
 
     private EventIndex StartsAndStops => field ??= new(_log, found => found.Author, OwnLines.IsStartOrStop);
 
+    private EventIndex Reports => field ??= new(_log with { Events = _log.Elections }, found => found.Author,
+        found => found.Kind == LogEventKind.LeaderElected);
+
     private EventIndex Listings => field ??= new(_log, found => found.Subject,
         found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined));
 
@@ -53,7 +56,8 @@ internal sealed class LateElections
             return false;
         }
 
-        var term = _terms.Of(winner, TimeSpan.MinValue, report.At + MaxSkew).LastOrNull();
+        var skew = IsRepeated(winner, report) ? TimeSpan.Zero : MaxSkew;
+        var term = _terms.Of(winner, TimeSpan.MinValue, report.At + skew).LastOrNull();
         if (term is { Kind: LogEventKind.LeadershipAcquired } won && report.At - won.At <= Ending)
         {
             return false;
@@ -62,6 +66,10 @@ internal sealed class LateElections
         return HasTermEnded(winner, term, report.At) || IsSilentAndFailed(winner, report.At)
             || StaysFailedForAuthor(winner, report);
     }
+
+    // A member reports each election once. So of two reports, only the second is about one that follows the first.
+    private bool IsRepeated(int winner, LogEvent report) => Reports.Of(report.Author, report.At, report.At + Ending)
+        .Any(found => found.At > report.At && FindWinner(found) == winner);
 
     // The line ends with the name of the winner.
     private int? FindWinner(LogEvent report) => report is { Kind: LogEventKind.LeaderElected, Line: >= 0 }

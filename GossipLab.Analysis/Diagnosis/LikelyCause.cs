@@ -96,6 +96,12 @@ public enum FaultKind
     /// <summary>A script keeps a node from serving its clients.</summary>
     SlowScript,
 
+    /// <summary>A node was told to forget its cluster.</summary>
+    NodeReset,
+
+    /// <summary>Some slots belong to no node, so that commands are refused while all nodes run.</summary>
+    UnassignedSlots,
+
     /// <summary>A member was taken for failed, and no cause was found.</summary>
     Unknown,
 }

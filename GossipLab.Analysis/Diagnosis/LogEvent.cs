@@ -35,6 +35,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a loss of the majority that no other log confirms.</summary>
     internal bool IsUnconfirmed { get; init; }
 
+    /// <summary>Whether the line is a refusal for slots without an owner. Others can still know an owner.</summary>
+    internal bool IsForSlots { get; init; }
+
     /// <summary>
     /// Whether it is a return that the author has not reported, and only the subject's log shows, or a shutdown of
     /// which the log has only the last line.
@@ -277,6 +280,9 @@ public enum LogEventKind
 
     /// <summary>The author, a leader, has given the subject a vote.</summary>
     VoterAdded,
+
+    /// <summary>The author, a leader, was told to remove the subject from Raft.</summary>
+    PeerRemoved,
 
     /// <summary>The author was told to forget the subject.</summary>
     Forgotten,

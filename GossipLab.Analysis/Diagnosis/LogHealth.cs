@@ -309,8 +309,8 @@ internal static class LogHealth
 
         var needsMajority = facts.Log.Events.Any(found => found.Kind == LogEventKind.Available);
         var link = needsMajority ? " A cut link between just two nodes can leave no line at all, and so can a pause "
-            + "or a blocked port on which no majority agrees, a replica that announces a wrong address, or a failure "
-            + "of all nodes at once." : "";
+            + "or a blocked port on which no majority agrees, a replica that announces a wrong address or was "
+            + "forgotten, or a failure of all nodes at once." : "";
 
         // Without probes, the lines do not even tell how many nodes there are.
         return facts.Authors.Count == facts.MemberCount && facts.Log.Program.ReportsProbes ? ""

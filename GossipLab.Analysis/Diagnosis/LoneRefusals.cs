@@ -31,11 +31,6 @@ internal sealed class LoneRefusals(ClusterLog log)
     {
         var name = facts.NameOf(loss.Author);
         var at = facts.TimeOf(loss.At);
-        if (facts.By(loss.Author, loss.At - Moment, loss.At + Moment).Any(found => found.Kind == LogEventKind.Reset))
-        {
-            return $"{name} was taken out of the cluster at {at} (CLUSTER RESET).";
-        }
-
         if (LastEvidence.HasRefusingAddress(facts, []))
         {
             return $"The nodes that refuse connections can have taken the majority from {name} at {at}. It may also "

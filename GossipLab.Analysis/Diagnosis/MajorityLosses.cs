@@ -87,9 +87,10 @@ internal static class MajorityLosses
             .Take(1).Any(verdict => !reasons.Of(verdict.Author, reason.At - Together, verdict.At).Any());
     }
 
-    // A node that refuses requests without having just learned of a failure has lost the majority.
+    // A node that refuses requests without a failure just before, or another reason, has lost the majority.
     private static LogEvent[] Classify(ClusterLog log)
     {
+        var forSlots = UnassignedSlots.FindRefusals(log);
         var lastFailure = new TimeSpan?[log.Members.Count];
         LogEvent[] events = [.. log.Events];
         foreach (ref var found in events.AsSpan())
@@ -97,6 +98,10 @@ internal static class MajorityLosses
             if (found.IsFailure)
             {
                 lastFailure[found.Author] = found.At;
+            }
+            else if (found.Kind == LogEventKind.Unavailable && forSlots.Contains(found))
+            {
+                found = found with { IsForSlots = true };
             }
             else if (found.Kind == LogEventKind.Unavailable && !(found.At - lastFailure[found.Author] < Moment))
             {

@@ -9,6 +9,11 @@ internal static class NewIdentities
     private const string Advice = "Add the node to the cluster again, make it a replica if it was one (CLUSTER "
         + "REPLICATE), and remove its old id.";
 
+    // Seen with Redis 8.8.0: a replica copies whatever answers at the address of its primary.
+    private const string Rescue = "If it was a primary and no replica has taken over, stop it first: its replica would "
+        + "copy it and drop all keys. Copy the data files of that replica, start it if it is down, check its DBSIZE, "
+        + "and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
+
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the nodes that no line shows in the cluster since such a start.</summary>
@@ -29,10 +34,14 @@ internal static class NewIdentities
                where !facts.OutagesOf(start.Author).Any(outage => EndState.HasNewId(facts, outage))
                select start.Author,
         ];
-        return members.Length == 0 ? null
-            : $"{facts.NamesOf(members)} started without the saved state of the cluster, under a new id. "
-                + facts.Log.Program.UnflaggedOldId;
+        return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {facts.Log.Program.UnflaggedOldId}";
     }
+
+    /// <summary>Says how some members got their new ids.</summary>
+    public static string DescribeOrigin(LogFacts facts, int[] members) =>
+        FindStarts(facts).Any(start => members.Contains(start.Author) && Resets.FindAt(facts, start) is not null)
+            ? $"{facts.NamesOf(members)} lost the state of the cluster, and got a new id."
+            : $"{facts.NamesOf(members)} started without the saved state of the cluster, under a new id.";
 
     /// <summary>Says which nodes are members again, but neither have a primary nor have served a replica.</summary>
     public static IEnumerable<string> DescribeIdle(LogFacts facts)
@@ -85,15 +94,26 @@ internal static class NewIdentities
         }
 
         int[] members = [.. outside.Select(start => start.Author)];
+        var advice = outside.Exists(start => MayOwnSlots(facts, start, cause)) ? $"{Rescue} {Advice}" : Advice;
         return cause with
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no known line shows that it "
                 + "joined the cluster again.",
-            Advice = cause.Kind == FaultKind.Shutdown ? Advice : $"{Advice} {cause.Advice}",
+            Advice = cause.Kind == FaultKind.Shutdown ? advice : $"{advice} {cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = null, IsFlagHeld = false },
             Returned = [.. cause.Members.Except(members)],
             For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", outside.Contains)],
         };
+    }
+
+    // With several failures, a failover can be that of another shard.
+    private static bool MayOwnSlots(LogFacts facts, LogEvent start, LikelyCause cause)
+    {
+        var role = facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found => found.Kind
+            is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.ReplicaConnected);
+        var isReplaced = facts.Within(cause.Period.From, facts.End).Any(found => found.Kind == LogEventKind.Promoted)
+            && !facts.AllOutages.Any(outage => outage.Member != start.Author && outage.To >= cause.Period.From);
+        return role?.Kind != LogEventKind.Following && !isReplaced;
     }
 
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) => facts.Log.Program.UnflaggedOldId is null

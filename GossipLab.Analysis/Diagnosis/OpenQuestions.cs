@@ -214,7 +214,8 @@ internal static class OpenQuestions
         if (losses.Count > 0)
         {
             return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "
-                + "primaries. If these are the logs of all primaries and they all ran, the network was divided. ";
+                + "primaries, or some slots had no owner. If these are the logs of all primaries, they all ran, and no "
+                + "slots were removed (CLUSTER FORGET, DELSLOTS), the network was divided. ";
         }
 
         int[] replicas =

@@ -27,7 +27,10 @@ internal sealed class ProcessStarts
         TimeSpan? lastLoss = null;
         foreach (var found in log.Events)
         {
-            if (found.Kind == LogEventKind.Started && !(found.IsLateStart && withEarlyStart.Contains(found.Author)))
+            // A server can be started again as a client, which writes only the late line.
+            var isRepetition = found.IsLateStart && withEarlyStart.Contains(found.Author)
+                && stops[found.Author] is null;
+            if (found.Kind == LogEventKind.Started && !isRepetition)
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
                     || (found.At - lastLoss <= MaxDowntime && IsResumed(found));

@@ -9,16 +9,19 @@ internal static class RaftServers
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
-    /// <summary>Says which servers take part in the gossip, but were last added to Raft without a vote.</summary>
+    /// <summary>Says which servers take part in the gossip, but were last told that they have no vote.</summary>
     public static IEnumerable<string> DescribeNonVoters(LogFacts facts, EndState state) =>
         from last in facts.Log.VoteChanges.LatestFirst().DistinctBy(found => found.Subject)
-        where last.Kind == LogEventKind.NonVoterAdded && last.Subject < facts.MemberCount
+        where last.Kind != LogEventKind.VoterAdded && last.Subject < facts.MemberCount
             && state.Absent.All(one => one.Member != last.Subject)
             && !facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeadershipAcquired
                 && found.Author == last.Subject && found.At > last.At)
-        select $"{facts.NameOf(last.Subject)} was added to Raft without a vote at {facts.TimeOf(last.At)}, and no "
-            + "known line gives it one. That usually takes up to 30 s. Check that it is a voter before you stop "
-            + "another server.";
+        let change = last.Kind == LogEventKind.PeerRemoved
+            ? $"was removed from Raft on request (remove-peer) at {facts.TimeOf(last.At)}, and no known line adds it "
+                + "again. The leader does that within a minute if the server still runs."
+            : $"was added to Raft without a vote at {facts.TimeOf(last.At)}, and no known line gives it one. That "
+                + "usually takes up to 30 s."
+        select $"{facts.NameOf(last.Subject)} {change} Check that it is a voter before you stop another server.";
 
     /// <summary>Returns the members that the lines show as servers. Logs without their start can lack some.</summary>
     /// <remarks>Only servers are in the second pool. Those of other data centers are not in the first.</remarks>

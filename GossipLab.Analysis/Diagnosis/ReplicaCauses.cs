@@ -305,6 +305,12 @@ internal static class ReplicaCauses
                 + "logs of the other nodes, from some minutes before and after.";
         }
 
+        if (facts.Log.ForgetRequests.LastOf(request => MayRunOutside(facts, request)) is { } forgotten)
+        {
+            return $"CLUSTER FORGET was run for {facts.NameOf(forgotten.Subject)} at {facts.TimeOf(forgotten.At)}, and "
+                + "no known line shows that it ended. Check with CLUSTER NODES whether the others list it.";
+        }
+
         if (FindWithoutReplica(facts) is [_, ..] primaries)
         {
             return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no known line shows that it "
@@ -331,6 +337,10 @@ internal static class ReplicaCauses
                 .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
         ];
     }
+
+    private static bool MayRunOutside(LogFacts facts, LogEvent request) =>
+        facts.Log.Members[request.Subject] is { HasFile: true, IsRenamed: false }
+        && OwnLines.FindFinalShutdown(facts, request.Subject) is null;
 
     private static bool IsEndOfLinkFault(LogEvent found) =>
         found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted;

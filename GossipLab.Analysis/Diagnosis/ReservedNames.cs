@@ -19,12 +19,15 @@ internal static class ReservedNames
         var name = facts.NameOf(own[0].Author);
         var last = refusals[^1].At;
         var accepted = own.FirstOf(found => found.Kind == LogEventKind.Registered && found.At > last);
+        var duplicate = facts.About(own[0].Author).Any(found => found.Kind == LogEventKind.AddressConflict)
+            ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
         return new LikelyCause(FaultKind.Rejected, [own[0].Author])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "
                 + "ID, as after the loss of the data directory.",
-            Advice = $"Let {name} leave (consul leave) and start it again; for a server, check first that the others "
-                + "keep a majority. A client can also be started with the ID that has reserved the name (-node-id).",
+            Advice = $"{duplicate}Let {name} leave (consul leave) and start it again; for a server, check first that "
+                + "the others keep a majority. A client can also be started with the ID that has reserved the name "
+                + "(-node-id).",
             IsStated = true,
             From = refusals[0].At,
             To = last,

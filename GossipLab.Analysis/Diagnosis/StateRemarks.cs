@@ -58,8 +58,10 @@ internal static class StateRemarks
             .Where(found => found.Subject == absent.Member && found.At >= absent.Since.At).ToList()
         where requests.Count > 0
         let authors = facts.NamesOf([.. requests.Select(found => found.Author).Distinct().Order()])
-        select $"CLUSTER FORGET was run for {facts.NameOf(absent.Member)} on {authors}, first at "
-            + $"{facts.TimeOf(requests[0].At)}, so it seems to have been removed on purpose.";
+        let place = $"on {authors}, first at {facts.TimeOf(requests[0].At)}"
+        let name = facts.NameOf(absent.Member)
+        select facts.Log.Members[absent.Member].IsRenamed ? $"CLUSTER FORGET was run for an id of {name} {place}."
+            : $"CLUSTER FORGET was run for {name} {place}, so it seems to have been removed on purpose.";
 
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)

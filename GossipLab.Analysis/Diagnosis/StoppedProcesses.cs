@@ -6,6 +6,9 @@ internal static class StoppedProcesses
     public const string Advice = "Find out why the process ended: look at the last lines of its log, at its exit code, "
         + "and for a kill by the operating system when memory ran out.";
 
+    public const string ShutdownAdvice =
+        "If you planned it, nothing is wrong. A member that leaves first is not missed.";
+
     public const string LateLog =
         "A log that begins with the restart, or just before, does not tell whether a crash or a shutdown came first.";
 
@@ -211,7 +214,7 @@ internal static class StoppedProcesses
             {
                 FaultKind.StoppedOrHung => "Look whether the process still exists. If it does, it hangs or its machine "
                     + "stands still. If not, look at its exit code, and for a kill when memory ran out.",
-                FaultKind.Shutdown => "If you planned it, nothing is wrong. A member that leaves first is not missed.",
+                FaultKind.Shutdown => ShutdownAdvice,
                 _ => Advice,
             },
         };
@@ -296,7 +299,8 @@ internal static class StoppedProcesses
             {
                 var settled = BeforeNextOutage(facts, start, BeforeNextRestart(restarts, start, start.At + notice));
                 var back = settled > outage.To ? settled : outage.To;
-                yield return end with { To = back, Restart = start, Shutdown = facts.Starts.ShutdownBefore(start) };
+                LogEvent? begin = facts.Starts.ShutdownBefore(start) is { } stop ? OwnLines.BeginOf(facts, stop) : null;
+                yield return end with { To = back, Restart = start, Shutdown = begin };
             }
             else if (restart is null && ShutdownBefore(facts, outage) is { } shutdown)
             {

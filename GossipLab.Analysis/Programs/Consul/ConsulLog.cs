@@ -69,6 +69,7 @@ internal static class ConsulLog
             OfAddress("command=AddNonvoter", LogEventKind.NonVoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddStaging", LogEventKind.VoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddVoter", LogEventKind.VoterAdded) with { Read = ReadAdded },
+            OfAddress("Removed Raft peer: peer=", LogEventKind.PeerRemoved) with { Read = ReadPeerAfter },
 
             // Without the quote, it can be the error of a server that has passed the request on.
             OfAddress("\"rpc error getting client: failed to get conn: dial", LogEventKind.RequestTimeout),
@@ -135,6 +136,9 @@ internal static class ConsulLog
         var address = LogAddress.At(LogName.FindField(after, "server-addr"));
         return message with { Subject = address, Address = address };
     }
+
+    private static LogMessage ReadPeerAfter(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Subject = LogAddress.At(after), Address = LogAddress.At(after) };
 
     // The name stands before the address: server="n1 (Addr: tcp/10.0.0.1:8300) (DC: dc1)".
     private static LogMessage ReadRemoved(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)

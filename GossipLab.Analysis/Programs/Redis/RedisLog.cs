@@ -123,6 +123,7 @@ internal static class RedisLog
             OfAuthor("Unresolved Configuration(s) Detected", LogEventKind.StartFailed),
             OfAuthor("FATAL CONFIG FILE ERROR", LogEventKind.ConfigurationRejected),
             OfAuthor("configuration found, I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
+            OfAuthor("Node hard reset, now I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
             OfAuthor("configuration loaded, I'm ", LogEventKind.Resumed) with { Read = ReadOwnId },
             OfId(" as failing (quorum", LogEventKind.DeclaredFailed) with { IsOnce = true },
             OfId("FAIL message received from", LogEventKind.Failed) with { IsOnce = true },
@@ -238,6 +239,9 @@ internal static class RedisLog
         new(Source, "Disconnecting timedout replica", ActOnIt,
             "This primary has heard nothing from a replica for repl-timeout. One of the two stood still or was cut "
             + "off."),
+        new(Source, "for overcoming of output buffer limits", ActOnIt,
+            "The node closed a connection that read too slowly. With flags=S it was a replica, which then needs a new "
+            + "synchronization, and can fail again at the same limit. See client-output-buffer-limit."),
         new(Source, "Address updated for node <id>", Harmless,
             "That node announces a new address. If nobody can reach it there, it may still count as healthy, because "
             + "its own connections to the others work."),

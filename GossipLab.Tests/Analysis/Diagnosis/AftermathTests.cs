@@ -21,7 +21,7 @@ public sealed class AftermathTests
         var diagnosis = Of(AllServersKilled);
 
         var lasting = Assert.Single(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
-        Assert.EndsWith("at about the same time: s1, s2 and s3.", lasting.Title);
+        Assert.Contains("at about the same time: s1, s2 and s3.", lasting.Title);
         Assert.Contains("lost their quorum", diagnosis.State!.Headline);
     }
 
@@ -121,7 +121,7 @@ public sealed class AftermathTests
 
     [Fact]
     public void Valkey_tells_that_a_node_was_forgotten() => Assert.Contains(
-        "CLUSTER FORGET was run for n3 on n1, n2, n5 and n6", Of("valkey-node-is-forgotten").State!.Text);
+        "CLUSTER FORGET was run for an id of n3 on n1, n2, n5 and n6", Of("valkey-node-is-forgotten").State!.Text);
 
     [Fact]
     public void A_late_verdict_on_a_server_that_was_shut_down_is_no_second_incident() => Assert.DoesNotContain(

@@ -103,8 +103,8 @@ public sealed class ConsistencyTests
     [Theory]
     [InlineData("redis-removed-then-crash", "n1 seems to be down (noticed at 10:19:39). If the log of n1 was "
         + "copied before the others, it may only be cut off. n6 refused commands as of its last line at 10:18:24.")]
-    [InlineData("redis-reset-then-crash", "n1 seems to be down (noticed at 10:17:04).")]
-    [InlineData("redis-reset-then-crash", "n6 was taken out of the cluster at 10:16:52 (CLUSTER RESET).")]
+    [InlineData("redis-reset-then-crash", "n1 seems to be down (noticed at 10:17:04);")]
+    [InlineData("redis-reset-then-crash", "n6 was reset, and is outside the cluster (since 10:16:52).")]
     public void A_removal_does_not_date_a_later_crash(string log, string state) =>
         Assert.Contains(state, Of(log).State?.Text);
 

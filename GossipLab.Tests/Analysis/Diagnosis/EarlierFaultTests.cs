@@ -35,7 +35,7 @@ public sealed class EarlierFaultTests
     [InlineData("consul-late-verdict-of-a-cut-off-client", "n2")]
     [InlineData("consul-quiet-client-is-listed-by-half", "n6")]
     public void A_quiet_member_has_not_stopped_because_members_behind_a_cut_list_it(string log, string quiet) =>
-        Assert.DoesNotContain(Of(log).Causes, cause => cause.Title == $"{quiet} probably stopped.");
+        Assert.DoesNotContain(Of(log).Causes, cause => cause.Title.StartsWith($"{quiet} probably stopped."));
 
     [Fact]
     public void A_closed_connection_is_tied_to_neither_of_two_logs_that_may_be_swapped() => Assert.DoesNotContain(

@@ -1,0 +1,55 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds nodes that were told to forget their cluster. Such a node writes the lines of a lost majority, and after a
+/// hard reset Valkey 9.1.0 flags its old id at once. Redis 8.8.0 reports only a hard reset.
+/// </summary>
+internal static class Resets
+{
+    private const string Advice = "If you meant to remove it, check that its slots have an owner and its shard a "
+        + "replica. If not, and its old id has slots, run CLUSTER FAILOVER FORCE on its replica. Then add the node "
+        + "again (CLUSTER MEET, CLUSTER REPLICATE), and remove an old id that is still listed (CLUSTER FORGET).";
+
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns the first reset after which a node refused commands, with the verdicts on its old id.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        if (facts.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority && FindAt(facts, found) is not null)
+            is not { Author: var member } refusal)
+        {
+            return null;
+        }
+
+        var reset = FindAt(facts, refusal).GetValueOrDefault();
+        var back = facts.Next(member, LogEventKind.Available, refusal.At);
+        var outage = facts.Outages.FirstOrDefault(one => one.Member == member && one.From >= reset.At - Moment
+            && one.From <= reset.At + MajorityLosses.Together && !(one.From > back?.At));
+        var cause = new LikelyCause(FaultKind.NodeReset, [member])
+        {
+            Title = $"{facts.NameOf(member)} was taken out of the cluster on request (CLUSTER RESET or del-node).",
+            Advice = back is null ? Advice : "If you did not plan it, find out who ran the command. CLUSTER NODES "
+                + "shows whether the node has its old role again, and whether an old id is left.",
+            IsStated = true,
+            Period = new IncidentPeriod(reset.At, back?.At) { Basis = TimeBasis.Exact },
+            For =
+            [
+                facts.Cite("It says so itself.", found => found == reset),
+                .. outage is null ? [] : Consequences.Of(facts, [member], outage.From),
+            ],
+        };
+        return new Explanation(cause, found => found == refusal
+            || (found.Subject == member && found.IsFailure && outage?.Contains(found.At) == true));
+    }
+
+    /// <summary>Returns the nodes that no line shows in the cluster since their reset, or as shut down.</summary>
+    public static IEnumerable<AbsentMember> FindOutside(LogFacts facts, IReadOnlyList<LikelyCause> causes) =>
+        from cause in causes
+        where cause is { Kind: FaultKind.NodeReset, Period.Until: null }
+        where OwnLines.FindFinalShutdown(facts, cause.Members[0]) is null
+        select new AbsentMember(cause.Members[0], Absence.Reset, cause.Period.Start);
+
+    /// <summary>Returns the reset that the author of a line reports at that moment; null if there is none.</summary>
+    public static LogEvent? FindAt(LogFacts facts, LogEvent line) => facts
+        .By(line.Author, line.At - Moment, line.At + Moment).FirstOf(found => found.Kind == LogEventKind.Reset);
+}

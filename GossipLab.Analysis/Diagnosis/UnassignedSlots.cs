@@ -1,0 +1,92 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds slots that belong to no node, as after CLUSTER DELSLOTS, or CLUSTER FORGET of a primary. Valkey 9.1.0 gives
+/// that as its reason to refuse commands. Redis 8.8.0 writes the same line as without a majority.
+/// </summary>
+internal static class UnassignedSlots
+{
+    private const string Reservation = "Slots without an owner, as after CLUSTER FORGET of a primary or DELSLOTS, "
+        + "cause the same lines while all nodes run: CLUSTER INFO then shows fewer than 16384 slots assigned.";
+
+    private const int MaxIncidents = 10;
+    private const string Advice = "CLUSTER NODES on a node that refuses commands shows which slots it lacks. If their "
+        + "primary runs and was forgotten, wait a minute, then run CLUSTER MEET there with its address. Otherwise run "
+        + "CLUSTER ADDSLOTS on the primary that has their keys.";
+
+    private static readonly TimeSpan SameStep = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    // A command is run on one node after the other.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
+
+    /// <summary>Returns the refusals for slots that are not served, although their author knows no failure.</summary>
+    public static HashSet<LogEvent> FindRefusals(ClusterLog log)
+    {
+        if (log.UnservedSlots.Count == 0)
+        {
+            return [];
+        }
+
+        var written = new EventIndex(log, found => found.Author);
+        var outages = LogOutage.Find(log);
+        return
+        [
+            .. from reason in log.UnservedSlots
+               where log.Members[reason.Author].First < reason.At - Moment
+               where !outages.Any(one => one.From <= reason.At + Moment && (one.IsOpen || one.End >= reason.At))
+               where !written.Of(reason.Author, reason.At - Moment, reason.At).Any(IsOtherReason)
+               from refusal in written.Of(reason.Author, reason.At - SameStep, reason.At)
+               where refusal.Kind == LogEventKind.Unavailable
+               select refusal,
+        ];
+
+        static bool IsOtherReason(LogEvent found) => found.Kind is LogEventKind.Reset or LogEventKind.LateVerdict;
+    }
+
+    /// <summary>Returns an incident for each time with such refusals.</summary>
+    public static IEnumerable<LikelyCause> Find(LogFacts facts) => LogFacts
+        .Split(facts.Log.UnservedSlots.Count == 0 ? [] : facts.Log.Events.Where(found => found.IsForSlots), MaxPause)
+        .TakeLast(MaxIncidents).Select(refusals => Describe(facts, refusals));
+
+    /// <summary>Returns the reservation if nothing but the refusals of some members shows a fault.</summary>
+    public static IEnumerable<string> FindReservations(LogFacts facts, IEnumerable<int> refusing)
+    {
+        var last = refusing.Select(member => facts.By(member).Last(MajorityLosses.IsRefusal)).ToList();
+        if (last.TrueForAll(found => found.Kind == LogEventKind.LostMajority)
+            && CanExplain(facts, last.Min(found => found.At)))
+        {
+            yield return Reservation;
+        }
+    }
+
+    /// <summary>Returns whether no line from shortly before a time on points to a node or to the network.</summary>
+    public static bool CanExplain(LogFacts facts, TimeSpan from) => !facts
+        .Within(from - MajorityLosses.Together, facts.End).Any(found => found.Kind is LogEventKind.Failed
+            or LogEventKind.DeclaredFailed or LogEventKind.PossiblyFailing or LogEventKind.PrimaryRefused
+            or LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
+            or LogEventKind.Stopped or LogEventKind.Reset);
+
+    private static LikelyCause Describe(LogFacts facts, List<LogEvent> refusals)
+    {
+        int[] members = [.. refusals.Select(found => found.Author).Distinct().Order()];
+        var ends = refusals.ConvertAll(refusal => facts.Next(refusal.Author, LogEventKind.Available, refusal.At)?.At);
+        var until = ends.Contains(null) ? null : ends.Max();
+        var from = refusals[0].At;
+        var forgotten = facts.Log.ForgetRequests.Where(found => found.At >= from - Moment && found.At <= from)
+            .Select(found => $" CLUSTER FORGET had just been run for {facts.NameOf(found.Subject)}.");
+        var reasons = facts.Log.UnservedSlots.Where(found => found.At >= from && members.Contains(found.Author));
+        return new LikelyCause(FaultKind.UnassignedSlots, members)
+        {
+            Title = $"{facts.NamesOf(members)} refused commands because some slots had no primary, although no known "
+                + $"line flags a node as failed then.{forgotten.FirstOrDefault()}",
+            Advice = until is null ? Advice : "Look for a CLUSTER DELSLOTS, FORGET or SETSLOT at that time.",
+            IsStated = true,
+            From = from,
+            To = refusals[^1].At,
+            Period = new IncidentPeriod(from, until) { Basis = TimeBasis.Exact },
+            Returned = [.. members.Where(one => !MajorityLosses.WasUnavailable(facts.By(one), TimeSpan.MaxValue))],
+            For = [new LogEvidence("That is the reason in the logs.", RaftPort.LinesOf(facts, [.. reasons]))],
+        };
+    }
+}
