@@ -62,7 +62,9 @@ internal static class Consequences
             .TakeLast(MaxTold).Where(won => !IsTold(won)).ToList();
         if (untold.Count > 0 && incidents.Count > 0)
         {
-            yield return $"Took over as a primary: {DataLosses.ListWithTimes(facts, untold)}.";
+            var total = facts.Log.Events.Count(found => found.Kind == LogEventKind.Promoted);
+            var others = total > untold.Count ? $" The logs have {LogFacts.Count(total, "failover")} in all." : "";
+            yield return $"Took over as a primary: {DataLosses.ListWithTimes(facts, untold)}.{others}";
         }
 
         bool IsTold(LogEvent won) =>

@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 {
     private const int MaxAttempts = 200;
+    private const string OverBySilence = "It counts as over because an agent sends a request every 15 to 30 s, and "
+        + "none has failed in this way for minutes. A port can still be blocked if the requests go to another server.";
+
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(30);
 
     // One request that fails is reported in several lines.
@@ -57,9 +60,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
                 + "for TCP. Check also that the servers run.",
+            Against = FindEnd(facts) is null ? [] : [new(OverBySilence, [])],
             From = From,
             To = Attempts[^1].At,
-            Period = new IncidentPeriod(From, Until: null) { LastSeen = Attempts[^1].At },
+            Period = new IncidentPeriod(From, FindEnd(facts)) { LastSeen = Attempts[^1].At },
             For = [new("No connection could be made.", RaftPort.LinesOf(facts, Attempts))],
         };
     }
@@ -81,6 +85,18 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "
                 + $"{facts.Between(From, last)}. {end}{writes}",
         };
+    }
+
+    // Only an agent that goes on to run, and to know its servers, would have reported further failures.
+    private TimeSpan? FindEnd(LogFacts facts)
+    {
+        var last = Attempts[^1].At;
+        var silentUntil = last + 2 * MaxStall;
+        var isShown = Array.TrueForAll(Authors, author => facts.Log.Members[author].Last > silentUntil
+            && !facts.Log.FailedRequests.Any(found => found.Author == author && found.Kind == Attempts[0].Kind
+                && found.At > last && found.At <= silentUntil && !IsExplained(facts, found))
+            && !facts.OutagesOf(author).Any(outage => outage.IsOpen && outage.From <= silentUntil));
+        return isShown ? last : null;
     }
 
     private static bool AreSeveral(List<LogEvent> attempts) => attempts[^1].At - attempts[0].At >= MinSpan

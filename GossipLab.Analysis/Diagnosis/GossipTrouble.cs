@@ -77,12 +77,13 @@ internal static class GossipTrouble
         return center.Concerns(other) ? null : other;
     }
 
-    // It lists the member as gone at that time, or accuses it at about that time.
+    // It lists the member as gone at that time, or gets no answer from it over UDP at about that time.
     private static bool Misses(LogFacts facts, int author, int member, TimeSpan at)
     {
         var lines = facts.About(member, TimeSpan.MinValue, at + Together)
             .Where(found => found.Author == author && !found.IsSecondPool
-                && (IsAccusation(found) || found.Kind is LogEventKind.Left or LogEventKind.Joined))
+                && (IsAccusation(found)
+                    || found.Kind is LogEventKind.Left or LogEventKind.Joined or LogEventKind.OnlyTcpAnswered))
             .ToList();
         return lines.Exists(found => found.Kind != LogEventKind.Joined && found.At >= at - Together)
             || lines.LastOf(found => found.At <= at) is { Kind: LogEventKind.Failed or LogEventKind.Left };

@@ -407,7 +407,8 @@ internal static class InterruptionSearch
     {
         var verdict = facts.By(refusal.Author, refusal.At - Moment, refusal.At).LastOf(found => found.IsFailure);
         if (verdict is { Subject: var primary } && facts.By(primary, TimeSpan.MinValue, refusal.At)
-            .LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Stopped } stop)
+            .LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Stopped } stop
+            && StaleReplicas.IsOfPrimary(facts, stop))
         {
             return $"; the slots of {facts.NameOf(primary)} had been without a primary for "
                 + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since its shutdown";

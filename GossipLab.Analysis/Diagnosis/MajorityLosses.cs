@@ -22,7 +22,11 @@ internal static class MajorityLosses
 
         var current = Recoveries.WithoutLateVerdicts(log with { Events = Classify(log) });
         var classified = new LoneRefusals(current).Mark();
-        LogEvent[] inferred = [.. new UnheardNodes(classified).Find(), .. FindUnreportedReturns(classified)];
+        LogEvent[] inferred =
+        [
+            .. new UnheardNodes(classified).Find(), .. FindUnreportedReturns(classified),
+            .. FindReturnsUnderNewIds(classified),
+        ];
         return classified with { Events = LogClocks.InOrder([.. classified.Events, .. inferred]) };
     }
 
@@ -110,6 +114,27 @@ internal static class MajorityLosses
         }
 
         return events;
+    }
+
+    // Nobody clears the flag of an old id. A second verdict of the same process is therefore about the new one.
+    private static IEnumerable<LogEvent> FindReturnsUnderNewIds(ClusterLog log)
+    {
+        var written = new EventIndex(log, found => found.Author);
+        return
+            from member in Enumerable.Range(0, log.MemberCount)
+            where log.Members[member].IsRenamed
+            let verdicts = log.Events.Where(found => found.IsFailure && found.Subject == member).ToList()
+            let states = written.Of(member, TimeSpan.MinValue, TimeSpan.MaxValue)
+                .Where(found => found.Kind is LogEventKind.Identified or LogEventKind.Available).ToList()
+            from step in states.Zip(states.Skip(1))
+            where step is { First.Kind: LogEventKind.Identified, Second.Kind: LogEventKind.Available }
+            where verdicts.Exists(verdict => IsSecond(verdict, step.Second.At))
+            from lister in verdicts.Where(one => one.At < step.Second.At).Select(one => one.Author).Distinct()
+            select step.Second with { Kind = LogEventKind.Joined, Author = lister, IsInferred = true };
+
+        bool IsSecond(LogEvent verdict, TimeSpan back) => verdict.At > back + Moment
+            && ListsAsFailed(written.Of(verdict.Author, TimeSpan.MinValue, back), verdict.Subject)
+            && written.Of(verdict.Author, back, verdict.At).All(found => found.Kind != LogEventKind.Started);
     }
 
     // A node that serves again is reached by a majority, also if those that declared it failed write nothing more.

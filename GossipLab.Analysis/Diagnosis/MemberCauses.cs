@@ -43,8 +43,9 @@ internal static class MemberCauses
                 ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) : default,
             Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice.",
             Advice = "After a crash or a shutdown without a leave, the others accept a new address after 30 s at the "
-                + $"earliest (LAN default). Let {name} leave before a planned move. If two members have the name, "
-                + "give each its own.",
+                + "earliest (LAN default). An agent that writes \"minority in name conflict resolution\" has quit the "
+                + $"gossip, and returns only if you restart it after that time. Let {name} leave before a planned "
+                + "move. If two members have the name, give each its own.",
             For =
             [
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
@@ -60,7 +61,7 @@ internal static class MemberCauses
     /// <summary>Finds members whose encryption key or label differs.</summary>
     public static Explanation? KeyMismatch(LogFacts facts)
     {
-        var refused = facts.Problems.Where(IsMismatch).ToList();
+        var refused = FirstOccurrence.UntilAccepted(facts, facts.Problems.FindAll(IsMismatch));
         if (refused.Count == 0)
         {
             return null;
@@ -83,7 +84,7 @@ internal static class MemberCauses
             [
                 facts.Cite("A wrong or missing key or label is reported in "
                     + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
-                    found => IsMismatch(found) && Concerns(found)),
+                    found => IsMismatch(found) && Concerns(found) && found.At >= refused[0].At),
             ],
         }, found => Concerns(found) && exclusion.Contains(found))
         {
@@ -109,7 +110,7 @@ internal static class MemberCauses
         }
 
         // The newcomer is the one whose join fails. Without its log, it is the one that the others name.
-        var lines = all.FindAll(found => found.Kind == kind);
+        var lines = FirstOccurrence.UntilAccepted(facts, all.FindAll(found => found.Kind == kind));
         var member = lines.Where(found => found.IsJoin).Select(found => found.Author)
             .FirstOrDefault(lines.CountBy(found => found.Subject).MaxBy(one => one.Value).Key);
         var own = lines.FindAll(found => found.Concerns(member));
@@ -193,7 +194,8 @@ internal static class MemberCauses
     /// <summary>Finds members whose operating system refuses to send.</summary>
     public static Explanation? SendRefused(LogFacts facts)
     {
-        var refusals = facts.Problems.Where(found => found.Kind == LogEventKind.SendRefused).ToList();
+        var all = facts.Problems.FindAll(found => found.Kind == LogEventKind.SendRefused);
+        var refusals = FirstOccurrence.UntilPause(all);
         if (refusals.Count < MinRefusals)
         {
             return null;
@@ -204,6 +206,7 @@ internal static class MemberCauses
         var times = refusals.GroupBy(found => found.Author)
             .ToDictionary(own => own.Key, own => (From: own.First().At - lead, To: own.Last().At + Aftermath));
         int[] members = [.. times.Keys.Order()];
+        var next = all.Skip(refusals.Count).FirstOrNull()?.At;
         var later = facts.Outages.Where(IsLaterFault).ToLookup(outage => outage.Member);
         return new Explanation(new LikelyCause(FaultKind.SendRefused, members)
         {
@@ -216,9 +219,9 @@ internal static class MemberCauses
             For =
             [
                 facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",
-                    found => found.Kind == LogEventKind.SendRefused),
+                    found => found.Kind == LogEventKind.SendRefused && found.At >= refusals[0].At),
             ],
-        }, found => (IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At))
+        }, found => (IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At)) && !(found.At >= next)
             && !later[found.Subject].Any(outage => found.At >= outage.From - lead && found.Author != found.Subject))
         {
             Recurrence = new(Recovery.ReturnOrSilence,

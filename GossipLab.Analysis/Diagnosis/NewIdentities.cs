@@ -106,13 +106,15 @@ internal static class NewIdentities
         };
     }
 
-    // With several failures, a failover can be that of another shard.
+    // A failover can be that of another shard. But nodes serve again only when no flagged id has slots.
     private static bool MayOwnSlots(LogFacts facts, LogEvent start, LikelyCause cause)
     {
         var role = facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found => found.Kind
             is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.ReplicaConnected);
-        var isReplaced = facts.Within(cause.Period.From, facts.End).Any(found => found.Kind == LogEventKind.Promoted)
-            && !facts.AllOutages.Any(outage => outage.Member != start.Author && outage.To >= cause.Period.From);
+        var flagged = facts.OutagesOf(start.Author).LastOrDefault(outage => outage.IsOpen)?.From;
+        var won = facts.Within(cause.Period.From, facts.End).FirstOf(found => found.Kind == LogEventKind.Promoted);
+        var isReplaced = won is { At: var at } && flagged <= at
+            && facts.Within(at, facts.End).Any(found => found.Kind == LogEventKind.Available);
         return role?.Kind != LogEventKind.Following && !isReplaced;
     }
 

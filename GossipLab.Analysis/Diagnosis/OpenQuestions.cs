@@ -414,6 +414,11 @@ internal static class OpenQuestions
             + "members, if there are any, and look at the machines at that time: exit codes, kernel log and network.";
     }
 
+    // The others do not vote for a node that they keep flagged.
+    private static bool IsElectedDuring(LogFacts facts, int candidate, int failed) => facts.OutagesOf(failed)
+        .Any(outage => outage.IsOpen
+            && facts.Next(candidate, LogEventKind.Promoted, outage.From) is { IsForced: false });
+
     // No member accuses itself. And a file server1.log beside a member server2 is named after its member.
     private static string AskForLog(LogFacts facts, int member)
     {
@@ -426,7 +431,8 @@ internal static class OpenQuestions
             int[] unnamed =
             [
                 .. Enumerable.Range(0, facts.MemberCount).Except(accusers)
-                    .Where(other => facts.Log.Members[other] is { HasFile: true, IsAnonymous: true }),
+                    .Where(other => facts.Log.Members[other] is { HasFile: true, IsAnonymous: true })
+                    .Where(other => !IsElectedDuring(facts, other, member)),
             ];
             var oneOf = unnamed.Length > 1 ? "one of " : "";
             return unnamed.Length == 0 ? request

@@ -10,6 +10,8 @@ internal static class RaftPort
     // A leader tries a server again after 10 s at the latest.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
 
+    private static readonly TimeSpan MaxPauseOfBlock = TimeSpan.FromSeconds(90);
+
     // A server waits for up to 10 s until it starts an election.
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(12);
 
@@ -135,9 +137,12 @@ internal static class RaftPort
     }
 
     /// <summary>Returns the servers with which connections time out without trouble of the gossip, if any.</summary>
-    public static IEnumerable<LikelyCause> FindBlocked(LogFacts facts)
+    public static IEnumerable<LikelyCause> FindBlocked(LogFacts facts) => LogFacts
+        .Split(facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsListed(facts, one)), MaxPauseOfBlock)
+        .SelectMany(listed => FindBlocked(facts, listed));
+
+    private static IEnumerable<LikelyCause> FindBlocked(LogFacts facts, List<LogEvent> listed)
     {
-        var listed = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsListed(facts, one)).ToList();
         var timeouts = listed.FindAll(one => !GossipTrouble.IsNear(facts, one, MaxPause));
         if (timeouts.Count < MinTimeouts)
         {

@@ -198,7 +198,8 @@ internal static class ReplicaCauses
             return null;
         }
 
-        var own = lines.FindAll(found => found.Author == member);
+        var repair = facts.By(member, lines[0].At, facts.End).FirstOf(IsEndOfLinkFault);
+        var own = lines.FindAll(found => found.Author == member && !(found.At > repair?.At));
         var end = facts.By(member, own[^1].At, facts.End)
             .FirstOf(found => IsEndOfLinkFault(found) || found.Kind == LogEventKind.Started);
         return new Explanation(new LikelyCause(FaultKind.ReplicationBroken, [member])

@@ -12,6 +12,9 @@ internal static class StaleReplicas
     // Nodes ping each other at least every half timeout, so they miss a failed one within this time of each other.
     private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(10);
 
+    // Nodes that fail together are flagged within this time of each other.
+    private static readonly TimeSpan MinLead = TimeSpan.FromSeconds(3);
+
     /// <summary>The time after which a replica gives up a silent connection, by default.</summary>
     public static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
 
@@ -53,8 +56,9 @@ internal static class StaleReplicas
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts
         .By(won.Author, loss.At + Moment, won.At).Any(found => found.Kind == LogEventKind.ReplicationRefused);
 
-    private static bool IsOfPrimary(LogFacts facts, LogEvent line) =>
-        facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[line.Line]) == false;
+    /// <summary>Returns whether a line is known to be that of a primary.</summary>
+    public static bool IsOfPrimary(LogFacts facts, LogEvent line) => line.Line >= 0
+        && facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[line.Line]) == false;
 
     private static DataWarning? Describe(LogFacts facts, LogEvent won)
     {
@@ -62,6 +66,11 @@ internal static class StaleReplicas
             .SkipWhile(found => found != won).Skip(1)
             .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Started
                 or LogEventKind.Promoted or LogEventKind.Reset)).ToList();
+        if (FindOwnAbsence(facts, won) is { } away)
+        {
+            return Warn(facts, won, $"had itself been missed from {facts.TimeOf(away.From)} until its primary failed");
+        }
+
         if (apart.LastOf(found => found.Kind == LogEventKind.PrimaryLost) is not { } loss)
         {
             return DescribeEarlyMiss(facts, won, apart);
@@ -81,6 +90,17 @@ internal static class StaleReplicas
 
         var when = isDropped ? $"long before its timeout at {facts.TimeOf(loss.At)}" : facts.TimeOf(loss.At);
         return Warn(facts, won, $"had got nothing from its primary since {when}");
+    }
+
+    // The replica was away before its primary, and got no chance to catch up.
+    private static LogOutage? FindOwnAbsence(LogFacts facts, LogEvent won)
+    {
+        var primary = facts.AllOutages.LastOrDefault(one => one.Member != won.Author && one.From <= won.At
+            && one.Contains(won.At) && one.First.Kind != LogEventKind.Unheard);
+        return facts.OutagesOf(won.Author).LastOrDefault(own => own.First.Kind != LogEventKind.Unheard
+            && own.From < primary?.From - MinLead && own.End >= primary?.From && own.End <= won.At
+            && !facts.By(won.Author, own.From, won.At).Any(found => found.Kind
+                is LogEventKind.Synchronized or LogEventKind.Started));
     }
 
     // Valkey reports the suspicion of a single node. All nodes miss one that has failed at about the same time.

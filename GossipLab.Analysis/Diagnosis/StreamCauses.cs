@@ -47,8 +47,9 @@ internal static class StreamCauses
 
     private static (int Member, List<LogEvent> Failures)? FindMember(LogFacts facts, LogEventKind kind)
     {
-        var failures = facts.Problems.Where(found => found.IsSync && found.Kind == kind && !IsSuspected(facts, found))
+        var all = facts.Problems.Where(found => found.IsSync && found.Kind == kind && !IsSuspected(facts, found))
             .Where(found => !CannotSend(facts, found)).ToList();
+        var failures = FirstOccurrence.UntilOtherMember(all);
         if (facts.Log.Program.SendsOverTcp || failures.Count < MinFailures)
         {
             return null;

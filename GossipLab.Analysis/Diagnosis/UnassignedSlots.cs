@@ -17,9 +17,6 @@ internal static class UnassignedSlots
     private static readonly TimeSpan SameStep = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
-    // A command is run on one node after the other.
-    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
-
     /// <summary>Returns the refusals for slots that are not served, although their author knows no failure.</summary>
     public static HashSet<LogEvent> FindRefusals(ClusterLog log)
     {
@@ -45,9 +42,22 @@ internal static class UnassignedSlots
     }
 
     /// <summary>Returns an incident for each time with such refusals.</summary>
-    public static IEnumerable<LikelyCause> Find(LogFacts facts) => LogFacts
-        .Split(facts.Log.UnservedSlots.Count == 0 ? [] : facts.Log.Events.Where(found => found.IsForSlots), MaxPause)
-        .TakeLast(MaxIncidents).Select(refusals => Describe(facts, refusals));
+    public static IEnumerable<LikelyCause> Find(LogFacts facts)
+    {
+        var times = new List<List<LogEvent>>();
+        var refusals = facts.Log.UnservedSlots.Count == 0 ? [] : facts.Log.Events.Where(found => found.IsForSlots);
+        foreach (var refusal in refusals)
+        {
+            if (times.Count == 0 || FindEnd(facts, times[^1]) < refusal.At)
+            {
+                times.Add([]);
+            }
+
+            times[^1].Add(refusal);
+        }
+
+        return times.TakeLast(MaxIncidents).Select(same => Describe(facts, same));
+    }
 
     /// <summary>Returns the reservation if nothing but the refusals of some members shows a fault.</summary>
     public static IEnumerable<string> FindReservations(LogFacts facts, IEnumerable<int> refusing)
@@ -67,11 +77,16 @@ internal static class UnassignedSlots
             or LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
             or LogEventKind.Stopped or LogEventKind.Reset);
 
+    private static TimeSpan? FindEnd(LogFacts facts, List<LogEvent> refusals)
+    {
+        var ends = refusals.ConvertAll(refusal => facts.Next(refusal.Author, LogEventKind.Available, refusal.At)?.At);
+        return ends.Contains(null) ? null : ends.Max();
+    }
+
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> refusals)
     {
         int[] members = [.. refusals.Select(found => found.Author).Distinct().Order()];
-        var ends = refusals.ConvertAll(refusal => facts.Next(refusal.Author, LogEventKind.Available, refusal.At)?.At);
-        var until = ends.Contains(null) ? null : ends.Max();
+        var until = FindEnd(facts, refusals);
         var from = refusals[0].At;
         var forgotten = facts.Log.ForgetRequests.Where(found => found.At >= from - Moment && found.At <= from)
             .Select(found => $" CLUSTER FORGET had just been run for {facts.NameOf(found.Subject)}.");

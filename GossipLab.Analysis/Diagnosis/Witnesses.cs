@@ -58,7 +58,7 @@ internal static class Witnesses
     private static bool RestsOnOthers(LogFacts facts, AbsentMember absent) => absent.Kind switch
     {
         Absence.Left or Absence.LeftOrRemoved or Absence.Removed or Absence.LeftEarlier or Absence.GoneFromSecondPool
-            or Absence.Replaced or Absence.NotRejoined or Absence.Silent or Absence.Suspected => false,
+            or Absence.Replaced or Absence.NotRejoined or Absence.Silent or Absence.Suspected or Absence.Reset => false,
         Absence.Down => OwnLines.FindFinalShutdown(facts, absent.Member) is null
             && !facts.By(absent.Member).LastOrDefault().IsLoadFailure,
         _ => true,

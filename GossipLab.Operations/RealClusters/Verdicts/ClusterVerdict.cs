@@ -82,7 +82,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             [
                 .. new[]
                 {
-                    facts.Doubt, MissingNote(facts, missing), facts.Outage,
+                    facts.Doubt, CutOffNote(members), MissingNote(facts, missing), facts.Outage,
                     facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
                     Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
                     Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:",
@@ -102,6 +102,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
                 + $"{(missing == 1 ? "is" : "are")} missing."),
+            { Disputed.Count: > 0 } when down > 0 =>
+                (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or cut off."),
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off."),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
@@ -133,6 +135,17 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string Share(int count, int all, string singular, string plural) =>
         $"{count:N0} of {all:N0} members {(count == 1 ? singular : plural)}";
+
+    // A member that is cut off doubts all others, so they are all disputed.
+    private static string? CutOffNote(IReadOnlyList<MemberReading> members)
+    {
+        var others = members.Count(member => member.Answers) - 1;
+        var disputed = members.Where(member => member.Condition == MemberCondition.Disputed).ToList();
+        return disputed.Count > 1 && disputed.FindAll(member => member.Doubters > 1) is [var only]
+            && only.Doubters == others
+            ? $"Only {only.Name} is doubted by all others that answer, so it seems to be the one that is cut off."
+            : null;
+    }
 
     private static string? MissingNote(ClusterFacts facts, int missing)
     {

@@ -95,7 +95,8 @@ public sealed class SecondFaultTests
 
     [Fact]
     public void A_failover_that_no_incident_quotes_is_named() =>
-        Assert.Contains("Took over as a primary: r1 at 04:51:12.", Of(TwoPrimaries).Notes);
+        Assert.Contains(Of(TwoPrimaries).Notes,
+            note => note.StartsWith("Took over as a primary: r1 at 04:51:12. The logs have "));
 
     [Fact]
     public void A_replica_that_its_primary_had_rejected_takes_over_without_the_last_writes() => Assert.StartsWith(
@@ -132,7 +133,7 @@ public sealed class SecondFaultTests
     [Fact]
     public void A_replica_that_missed_its_primary_long_before_the_others_lacks_the_last_writes() => Assert.StartsWith(
         "Data may be lost: n5 took over at 05:10:58, but had missed n2 at 05:10:43, 15.3 s before the majority did.",
-        Assert.Single(Of("valkey-link-is-cut-before-a-kill").DataWarnings));
+        Assert.Single(Of("valkey-link-is-cut-before-a-kill").DataWarnings, text => text.Contains("n5 took over")));
 
     [Fact]
     public void Requests_are_not_said_to_fail_now_after_the_election_of_a_server_that_had_reached_nobody()

@@ -50,6 +50,21 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void A_member_that_all_doubt_is_told_from_those_that_only_it_doubts()
+    {
+        MemberReading[] members =
+        [
+            new("n0", MemberCondition.Disputed) { Doubters = 1 }, new("n1", MemberCondition.Disputed) { Doubters = 1 },
+            new("n2", MemberCondition.Disputed) { Doubters = 2 }, new("n3", MemberCondition.Down),
+        ];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts());
+
+        Assert.Equal("At least 1 of 4 members is down or cut off.", verdict.Headline);
+        Assert.StartsWith("Only n2 is doubted by all others that answer", Assert.Single(verdict.Notes));
+    }
+
+    [Fact]
     public void A_suspect_that_is_removed_between_two_answers_has_failed()
     {
         Round([Third with { State = MemberState.Suspect }]);

@@ -1,0 +1,87 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Separates the first fault of a kind from a later one, whose lines would keep it going on. Each function takes lines
+/// in the order of time, and returns those of the first fault.
+/// </summary>
+internal static class FirstOccurrence
+{
+    private const int MinDense = 10;
+    private const int MinToName = 2;
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LongPause = TimeSpan.FromMinutes(1);
+
+    // A member exchanges its list every 30 s, and a connection takes 10 s to time out.
+    private static readonly TimeSpan MaxPauseOfSync = TimeSpan.FromSeconds(45);
+
+    /// <summary>For members that refuse each other: up to a pause in which two of them accept each other.</summary>
+    public static List<LogEvent> UntilAccepted(LogFacts facts, List<LogEvent> lines)
+    {
+        var first = new List<LogEvent>();
+        var common = new HashSet<int>();
+        var involved = new HashSet<int>();
+        foreach (var run in LogFacts.Split(lines, Pause))
+        {
+            if (first.Count == 0)
+            {
+                common = [run[0].Author, run[0].Subject];
+            }
+            else if (facts.Within(first[^1].At, run[0].At - Pause).Any(IsAcceptance))
+            {
+                break;
+            }
+
+            first.AddRange(run);
+            common.RemoveWhere(member => !run.TrueForAll(found => found.Concerns(member)));
+            involved.UnionWith(run.SelectMany(found => new[] { found.Author, found.Subject }));
+        }
+
+        return first;
+
+        bool IsAcceptance(LogEvent found) => found.Kind == LogEventKind.Joined && found.Author != found.Subject
+            && common.Contains(found.Subject) && involved.Contains(found.Author);
+    }
+
+    /// <summary>For frequent lines: up to a long pause, or to one after which others write them.</summary>
+    /// <remarks>Single lines with pauses between them are one fault, such as a table that is full at times.</remarks>
+    public static List<LogEvent> UntilPause(List<LogEvent> lines)
+    {
+        var runs = LogFacts.Split(lines, Pause);
+        var first = runs.FirstOrDefault([]).ToList();
+        var authors = first.Select(found => found.Author).ToHashSet();
+        foreach (var (before, run) in runs.Zip(runs.Skip(1)))
+        {
+            var isNew = run[0].At - before[^1].At > LongPause || !run.Exists(found => authors.Contains(found.Author));
+            if (isNew && first.Count >= MinDense && run.Count >= MinDense)
+            {
+                break;
+            }
+
+            first.AddRange(run);
+            authors.UnionWith(run.Select(found => found.Author));
+        }
+
+        return first;
+    }
+
+    /// <summary>For failed exchanges: up to a pause after which all lines are about another member.</summary>
+    public static List<LogEvent> UntilOtherMember(List<LogEvent> lines)
+    {
+        var count = 0;
+        foreach (var run in LogFacts.Split(lines, MaxPauseOfSync))
+        {
+            if (count >= MinToName && lines.Count - count >= MinToName && CommonOf(lines[..count]) is [_, ..] earlier
+                && CommonOf(lines[count..]) is [_, ..] later && !earlier.Intersect(later).Any())
+            {
+                break;
+            }
+
+            count += run.Count;
+        }
+
+        return lines[..count];
+    }
+
+    private static int[] CommonOf(List<LogEvent> lines) => Array.FindAll(
+        [lines[0].Author, lines[0].Subject], member => lines.TrueForAll(found => found.Concerns(member)));
+}
