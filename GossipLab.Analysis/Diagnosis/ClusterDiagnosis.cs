@@ -93,9 +93,9 @@ public sealed record ClusterDiagnosis
             return WithoutEvents(log);
         }
 
-        if (MixedAuthors.Describe(log) is { } mixed)
+        if ((log.ClockChange ?? MixedAuthors.Describe(log)) is { } reason)
         {
-            return WithoutUsableLog(log, mixed);
+            return WithoutUsableLog(log, reason);
         }
 
         var facts = new LogFacts(log);
@@ -250,6 +250,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(UnassignedSlots.Find(facts));
+        causes.AddRange(FullReplicaBuffers.Find(facts));
     }
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
@@ -327,7 +328,7 @@ public sealed record ClusterDiagnosis
 
     private static ClusterDiagnosis WithoutUsableLog(ClusterLog log, string summary) => new()
     {
-        Log = log with { Events = [] }, // Their authors are wrong.
+        Log = log with { Events = [] }, // Their authors or their times are wrong.
         Verdict = DiagnosisVerdict.Unclear,
         Summary = summary,
         Notes = log.Omissions,

@@ -40,6 +40,12 @@ public sealed record ClusterLog
     /// <summary>The requests to forget a node.</summary>
     internal IReadOnlyList<LogEvent> ForgetRequests { get; init; } = [];
 
+    /// <summary>The lines with which a primary drops a replica at the limit of its output buffer.</summary>
+    internal IReadOnlyList<LogEvent> FullReplicaBuffers { get; init; } = [];
+
+    /// <summary>Why the times of the lines do not tell the order of the events; null if they do.</summary>
+    internal string? ClockChange { get; init; }
+
     /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
     internal IReadOnlyList<LogEvent> RaftConnections { get; init; } = [];
 

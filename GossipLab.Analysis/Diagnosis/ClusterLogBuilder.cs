@@ -117,9 +117,10 @@ internal sealed class ClusterLogBuilder
     public ClusterLog Build(IReadOnlyList<LogSource> sources, LogProgram program)
     {
         string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
+        var steps = ClockStep.Find(sources);
         JoinRotated(sources);
         var log = Link(sources, _events, assumptions, program);
-        return WithoutMixedLogs(log, sources, assumptions) ?? log;
+        return ClockStep.Check(WithoutMixedLogs(log, sources, assumptions) ?? log, steps);
     }
 
     private void KeepLabel(LogMessage message, int subject, bool isSecondPool)
@@ -221,6 +222,7 @@ internal sealed class ClusterLogBuilder
             Saves = [.. side.Where(found => found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved)],
             DiskLoads =
                 [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
+            FullReplicaBuffers = [.. side.Where(found => found.Kind == LogEventKind.ReplicaBufferFull)],
             ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             VoteChanges = [.. side.Where(IsOfVote)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
@@ -243,7 +245,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
-            || found.Kind is LogEventKind.Forgotten || IsOfVote(found);
+            || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.

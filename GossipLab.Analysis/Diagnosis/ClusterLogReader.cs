@@ -242,7 +242,11 @@ public sealed class ClusterLogReader
 
     private LogSource BeginSource(int path)
     {
-        var source = new LogSource(_sources.Count, _latest[path].Path);
+        var before = _latest[path];
+        var source = new LogSource(_sources.Count, before.Path)
+        {
+            Follows = before.Now is { } last ? (before, last) : null,
+        };
         _latest[path] = source;
         _sources.Add(source);
         return source;

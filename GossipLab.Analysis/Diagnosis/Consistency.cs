@@ -122,7 +122,7 @@ internal static class Consistency
         }
 
         var accusers = facts.NamesOf([.. suspect.Select(found => found.Author).Distinct().Order()]);
-        return $" {accusers} also missed {facts.NameOf(suspect.Key)}: check the network between them.";
+        return $" {accusers} also missed {facts.NameOf(suspect.Key)}: check that it runs, and the network to it.";
     }
 
     // A member that shuts down without a leave will be declared failed, unless all others end too.

@@ -8,38 +8,34 @@ internal static class FirstOccurrence
 {
     private const int MinDense = 10;
     private const int MinToName = 2;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LongPause = TimeSpan.FromMinutes(1);
 
     // A member exchanges its list every 30 s, and a connection takes 10 s to time out.
     private static readonly TimeSpan MaxPauseOfSync = TimeSpan.FromSeconds(45);
 
-    /// <summary>For members that refuse each other: up to a pause in which two of them accept each other.</summary>
+    /// <summary>For a member that others refuse: up to a pause in which they accept it.</summary>
     public static List<LogEvent> UntilAccepted(LogFacts facts, List<LogEvent> lines)
     {
         var first = new List<LogEvent>();
         var common = new HashSet<int>();
-        var involved = new HashSet<int>();
         foreach (var run in LogFacts.Split(lines, Pause))
         {
             if (first.Count == 0)
             {
                 common = [run[0].Author, run[0].Subject];
             }
-            else if (facts.Within(first[^1].At, run[0].At - Pause).Any(IsAcceptance))
+            else if (common.Any(member => FindAcceptance(facts, member, first) < run[0].At - Pause))
             {
                 break;
             }
 
             first.AddRange(run);
             common.RemoveWhere(member => !run.TrueForAll(found => found.Concerns(member)));
-            involved.UnionWith(run.SelectMany(found => new[] { found.Author, found.Subject }));
         }
 
         return first;
-
-        bool IsAcceptance(LogEvent found) => found.Kind == LogEventKind.Joined && found.Author != found.Subject
-            && common.Contains(found.Subject) && involved.Contains(found.Author);
     }
 
     /// <summary>For frequent lines: up to a long pause, or to one after which others write them.</summary>
@@ -80,6 +76,15 @@ internal static class FirstOccurrence
         }
 
         return lines[..count];
+    }
+
+    // In one attempt to join, some members can accept what others refuse.
+    private static TimeSpan? FindAcceptance(LogFacts facts, int member, List<LogEvent> lines)
+    {
+        var last = lines[^1].At;
+        var accepted = Exclusion.Of(facts, member, lines).AcceptedAt;
+        return accepted - last > Moment || facts.Next(member, LogEventKind.Started, last)?.At <= accepted
+            ? accepted : null;
     }
 
     private static int[] CommonOf(List<LogEvent> lines) => Array.FindAll(

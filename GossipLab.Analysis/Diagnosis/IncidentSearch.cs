@@ -105,7 +105,7 @@ internal sealed class IncidentSearch(LogFacts facts)
 
         int[] replaced =
             [.. facts.AllOutages.Where(one => EndState.HasNewId(facts, one)).Select(one => one.Member).Distinct()];
-        if (replaced.Length > 0)
+        if (replaced.Except(facts.Log.ForgetRequests.Select(found => found.Subject)).Any())
         {
             yield return $"{NewIdentities.DescribeOrigin(facts, replaced)} The old id stays failed until it is removed "
                 + "(CLUSTER FORGET), which Redis does not log. The new one is a member only after it was added. A "

@@ -96,6 +96,9 @@ public enum FaultKind
     /// <summary>A script keeps a node from serving its clients.</summary>
     SlowScript,
 
+    /// <summary>A primary drops a replica that does not read its writes fast enough.</summary>
+    ReplicaBufferFull,
+
     /// <summary>A node was told to forget its cluster.</summary>
     NodeReset,
 

@@ -398,6 +398,9 @@ public enum LogEventKind
     /// <summary>The author closes a connection to its primary or to a replica, which has been silent.</summary>
     ReplicationDropped,
 
+    /// <summary>The author closes the connection to a replica, because too much data waits for it.</summary>
+    ReplicaBufferFull,
+
     /// <summary>The servers do not register the author, because its name belongs to another node ID.</summary>
     NameTaken,
 

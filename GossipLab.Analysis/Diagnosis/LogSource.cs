@@ -37,6 +37,9 @@ internal sealed class LogSource(int index, string path)
     /// </summary>
     public string? LikelyName { get; set; }
 
+    /// <summary>The log before it in the same file, with the time of its last line; null if there is none.</summary>
+    public (LogSource Source, TimeSpan Last)? Follows { get; init; }
+
     /// <summary>Whether it has a line that a filter for trouble would have dropped.</summary>
     public bool IsUnfiltered { get; set; }
 

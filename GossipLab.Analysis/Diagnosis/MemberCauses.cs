@@ -19,7 +19,7 @@ internal static class MemberCauses
 
         var member = conflicts.CountBy(found => found.Subject).MaxBy(one => one.Value).Key;
         var name = facts.NameOf(member);
-        conflicts.RemoveAll(found => found.Subject != member);
+        conflicts = FirstOccurrence.UntilAccepted(facts, conflicts.FindAll(found => found.Subject == member));
         var exclusion = Exclusion.Of(facts, member, conflicts);
         LogEvent[] lines = [.. conflicts];
 
@@ -49,7 +49,8 @@ internal static class MemberCauses
             For =
             [
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
-                    found => found.Kind == LogEventKind.AddressConflict && found.Subject == member),
+                    found => found.Kind == LogEventKind.AddressConflict && found.Subject == member
+                        && found.At >= exclusion.From),
             ],
         }, Explains)
         {

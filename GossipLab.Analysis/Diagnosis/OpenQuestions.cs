@@ -39,7 +39,7 @@ internal static class OpenQuestions
         if (DescribeMissingLeader(log) is { } missing)
         {
             return (DiagnosisVerdict.Unclear, $"{missing} No cause was found. Use longer parts of the logs, "
-                + "and add those of all servers.");
+                + "of all servers.");
         }
 
         if (log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0
@@ -62,6 +62,11 @@ internal static class OpenQuestions
         if (accused is [var first, ..] && HasRecovered(facts, first))
         {
             accused = [.. accused.OrderByDescending(member => StaysFailed(facts, member))];
+            if (!StaysFailed(facts, accused[0]) && FindSuspectsSince(facts, first) is [_, ..] suspects)
+            {
+                return $"The logs report problems, but no cause was found. {OfSuspects(facts, suspects)}"
+                    + "Look whether they run, and add their logs.";
+            }
         }
 
         if (Apart(facts) is null && DescribePossibleWork(facts, accused) is { } work)
@@ -108,8 +113,13 @@ internal static class OpenQuestions
         }
 
         string[] names = [.. misses.Select(found => found.Author).Distinct().Order().Select(NameOf)];
+        var others = log.Elections.LastOf(RaftServers.IsOfLeader) is { Kind: LogEventKind.LeadershipAcquired } won
+            ? $" {NameOf(won.Author)} was elected at {log.Times.Write(won.At)}, and may still lead the others." : "";
+        var refused = log.RaftRefusals.LastOrNull() is { Address: >= 0 } last
+            ? $" Connections of {NameOf(last.Author)} to {log.Addresses[last.Address]} were refused, last at "
+                + $"{log.Times.Write(last.At)}." : "";
         return $"{LogFacts.List(names)} found no leader {log.Times.Between(misses[^1].At, misses[0].At)}, and no "
-            + "election follows. Writes fail there while that lasts.";
+            + $"election follows. Writes fail there while that lasts.{others}{refused}";
 
         string NameOf(int member) => log.Members[member].Name;
     }
@@ -121,6 +131,20 @@ internal static class OpenQuestions
     private static bool LacksLeaderSince(LogFacts facts, int member) =>
         facts.Log.Elections is [.., { Kind: LogEventKind.LeaderMissing } miss]
         && facts.OutagesOf(member).All(outage => miss.At - outage.End > UsualSuspicion);
+
+    // A failure that was over before the majority was lost would point away from the present problem.
+    private static int[] FindSuspectsSince(LogFacts facts, int recovered)
+    {
+        var later = facts.Within(facts.OutagesOf(recovered).Last().End, facts.End).ToList();
+        var isLost = later.Exists(found => found.Kind == LogEventKind.LostMajority
+            && facts.Next(found.Author, LogEventKind.Available, found.At) is null);
+        var suspicions = later.Where(found => isLost && found.Kind == LogEventKind.PossiblyFailing);
+        return [.. suspicions.Select(found => found.Subject).Distinct().Order()];
+    }
+
+    private static string OfSuspects(LogFacts facts, int[] suspects) =>
+        "Nodes refused commands, because they could not reach a majority of the primaries. They called "
+        + $"{facts.NamesOf(suspects)} \"possibly failing\", which a cut of the network causes too. ";
 
     private static bool StaysFailed(LogFacts facts, int member) => facts.OutagesOf(member).Any(outage =>
         outage is { IsOpen: true, First.IsSecondPool: false } && Onsets.HasCredibleWitness(facts, outage)
@@ -207,8 +231,7 @@ internal static class OpenQuestions
         ];
         if (suspects.Length > 0)
         {
-            return "Nodes refused commands, because they could not reach a majority of the primaries. They called "
-                + $"{facts.NamesOf(suspects)} \"possibly failing\", which a cut of the network causes too. ";
+            return OfSuspects(facts, suspects);
         }
 
         if (losses.Count > 0)
@@ -426,6 +449,11 @@ internal static class OpenQuestions
         var accusers = facts.About(member).Where(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)
             .Select(found => found.Author);
         var request = $"Add the log of {name} from the same time.";
+        if (NewIdentities.FindOutside(facts).Find(log => AbsenceSentences.CanBeSame(facts, log, member)) is { } same)
+        {
+            return $"It can be the old id of {facts.NameOf(same.Member)}, which started under a new one. {request}";
+        }
+
         if (facts.Log.Program.UnknownNode is not null)
         {
             int[] unnamed =

@@ -34,7 +34,7 @@ internal sealed class ProcessStarts
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
                     || (found.At - lastLoss <= MaxDowntime && IsResumed(found));
-                if (isKnown && started[found.Author] < found.At - StartDuration)
+                if (isKnown && IsOfNewProcess(found, started[found.Author]))
                 {
                     Add(found, stops[found.Author]);
                 }
@@ -114,6 +114,17 @@ internal sealed class ProcessStarts
         {
             _crashes.Add(restart);
         }
+    }
+
+    // Several lines can report one start. But a process introduces itself only once, also in a fast crash loop.
+    private bool IsOfNewProcess(LogEvent start, TimeSpan previous)
+    {
+        return previous < start.At - StartDuration
+            || (_facts.By(start.Author, previous, start.At).Any(found => found.At < start.At && IsIntroduction(found))
+                && _facts.By(start.Author, start.At, start.At + StartDuration).Any(IsIntroduction));
+
+        static bool IsIntroduction(LogEvent found) => found.Kind is LogEventKind.Resumed or LogEventKind.Identified
+            || (found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author == found.Subject);
     }
 
     // A member can return from a leave, and end again, before its log begins.

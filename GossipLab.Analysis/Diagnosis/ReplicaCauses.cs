@@ -77,7 +77,7 @@ internal static class ReplicaCauses
         var attempts = facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable).ToList();
         var accused = facts.Accused();
         foreach (var change in facts.Log.Events.Where(found => found.Kind == LogEventKind.AddressChanged)
-            .Reverse().DistinctBy(found => found.Subject))
+            .Reverse().DistinctBy(found => (found.Subject, found.Address)))
         {
             var member = change.Subject;
             var address = facts.AddressOf(change);
@@ -423,9 +423,11 @@ internal static class ReplicaCauses
         var member = change.Subject;
         var address = facts.AddressOf(change);
         var runs = facts.Log.Members[member].Last is { } last && last > change.At ? " runs, but it" : "";
+        var correction = facts.About(member, change.At, facts.End)
+            .FirstOf(found => found.Kind == LogEventKind.AddressChanged && found.Address != change.Address);
         LogEvidence[] evidence =
         [
-            facts.Cite($"It has announced this address since {facts.TimeOf(change.At)}.", found => found == change),
+            facts.Cite($"It announced this address at {facts.TimeOf(change.At)}.", found => found == change),
             facts.Cite("Its replica finds no way to it.", IsAttempt),
             facts.Cite($"It was {facts.Log.Program.FailedWord}.", found => IsAfter(found) && found.IsFailure),
             facts.Cite("It reaches the others itself.", found => IsAfter(found) && found.Author == member
@@ -433,14 +435,18 @@ internal static class ReplicaCauses
         ];
         return new Explanation(new LikelyCause(FaultKind.WrongAddress, [member])
         {
-            Title = $"{facts.NameOf(member)}{runs} announces {address}, where the others do not reach it.",
+            Title = correction is { } next
+                ? $"{facts.NameOf(member)} announced {address}, where its replica did not reach it, and then "
+                    + $"{facts.AddressOf(next)}."
+                : $"{facts.NameOf(member)}{runs} announces {address}, where the others do not reach it.",
             Advice = "Check the address that it announces.",
             IsStated = true,
-            Period = new IncidentPeriod(change.At, Until: null),
+            Period = new IncidentPeriod(change.At, correction?.At),
             For = [.. evidence.Where(one => one.Lines.Count > 0)],
         }, found => IsAttempt(found) || (IsAfter(found) && found.IsFailure && IsRunning()));
 
-        bool IsAfter(LogEvent found) => found.Subject == member && found.At >= change.At;
+        bool IsAfter(LogEvent found) => found.Subject == member && found.At >= change.At
+            && !(found.At > correction?.At);
 
         // A crash after the change is another incident.
         bool IsRunning() => facts.AllOutages.Any(outage => outage.Member == member && outage.From > change.At

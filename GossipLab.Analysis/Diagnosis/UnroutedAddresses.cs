@@ -44,6 +44,8 @@ internal static class UnroutedAddresses
             .. Enumerable.Range(0, facts.MemberCount).Except(senders)
                 .Where(member => facts.Log.Members[member].Addresses.Select(LogAddress.Host).Contains(host)),
         ];
+        var move = owners.SelectMany(owner => facts.About(owner, lines[0].At, facts.End)).FirstOf(IsMove);
+        lines = lines.FindAll(found => !(found.At > move?.At + Margin));
         var target = owners.Length == 0 ? host : $"{host}, the address of {facts.NamesOf(owners)}";
         var names = facts.NamesOf(senders);
         var own = lines.ToHashSet();
@@ -55,6 +57,7 @@ internal static class UnroutedAddresses
         {
             Title = $"{names} cannot send to {target}. {Reasons("is")}",
             Advice = Advice,
+            Period = move is null ? default : new IncidentPeriod(lines[0].At, move?.At),
             For = [facts.Cite($"{LogFacts.Count(lines.Count, "packet")} to it did not leave.", own.Contains)],
         };
         return new Explanation(cause, found => own.Contains(found) || IsResult(found) || IsUnanswered(found))
@@ -64,6 +67,9 @@ internal static class UnroutedAddresses
 
         static string Reasons(string @is) =>
             $"Either that address {@is} wrong or gone, or the route to it {@is} missing or blocked.";
+
+        bool IsMove(LogEvent found) => found is { Kind: LogEventKind.Joined, IsAnnouncement: true, IsSecondPool: false }
+            && senders.Contains(found.Author) && LogAddress.Host(facts.AddressOf(found)) != host;
 
         // The answers to its pings go to the same address.
         bool IsUnanswered(LogEvent found) => owners.Contains(found.Author)

@@ -162,6 +162,10 @@ internal static class RedisLog
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
             OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
             OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with { Read = ReadReplicaLost },
+            OfAuthor(" flags=S", LogEventKind.ReplicaBufferFull) with
+            {
+                Condition = rest => rest.Contains("overcoming of output buffer limits", StringComparison.Ordinal),
+            },
             OfAuthor("Disconnecting timedout replica", LogEventKind.ReplicationDropped),
             OfAuthor(" timeout: no data nor PING received", LogEventKind.ReplicationDropped),
             OfAuthor(" asks for synchronization", LogEventKind.ReplicaConnected) with { Read = ReadAddressBefore },

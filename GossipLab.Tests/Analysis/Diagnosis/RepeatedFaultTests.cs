@@ -14,6 +14,10 @@ public sealed class RepeatedFaultTests
     [InlineData("consul-wrong-key-at-two-clients-in-turn", FaultKind.KeyMismatch, "c1", "c2")]
     [InlineData("consul-two-members-cannot-send-in-turn", FaultKind.SendRefused, "c1", "s1")]
     [InlineData("consul-tcp-blocked-at-two-members-in-turn", FaultKind.BlockedTcp, "c1", "s1")]
+    [InlineData("consul-wrong-data-center-twice", FaultKind.Rejected, "c1", "c1")]
+    [InlineData("consul-new-address-twice", FaultKind.NameConflict, "c1", "c1")]
+    [InlineData("consul-wrong-address-twice", FaultKind.WrongAddress, "c1", "c1")]
+    [InlineData("redis-wrong-announcements-in-turn", FaultKind.WrongAddress, "r1", "r2")]
     [InlineData("redis-wrong-password-twice", FaultKind.ReplicationBroken, "r5", "r5")]
     [InlineData("valkey-slots-deleted-twice", FaultKind.UnassignedSlots, "r1", "r2")]
     public void The_first_of_two_faults_of_one_kind_is_over_before_the_second_begins(
@@ -27,6 +31,31 @@ public sealed class RepeatedFaultTests
         Assert.True(incidents[0].Period.Until < incidents[1].Period.From);
         Assert.NotEqual(IncidentStatus.Over, incidents[1].Period.Status);
     }
+
+    [Theory]
+    [InlineData("redis-replica-in-a-fast-crash-loop", "r5 started 4 times without a shutdown")]
+    [InlineData("consul-client-in-a-fast-crash-loop", "c1 started 5 times without a shutdown")]
+    public void Starts_that_are_only_seconds_apart_each_count(string log, string title) =>
+        Assert.StartsWith(title, Assert.Single(Of(log).Incidents).Title);
+
+    [Fact]
+    public void A_replica_that_is_dropped_again_and_again_is_an_incident_although_nobody_is_flagged()
+    {
+        var incident = Assert.Single(Of("redis-replica-buffer-overflows").Incidents);
+
+        Assert.StartsWith("r1 dropped a replica 3 times at the limit of its output buffer.", incident.Title);
+        Assert.Equal(IncidentStatus.Unknown, incident.Period.Status);
+    }
+
+    [Fact]
+    public void An_old_failure_does_not_stand_for_a_later_loss_of_the_majority() => Assert.Contains(
+        "They called 269de4c6 (10.61.4.1:6379) and 40583e07 (10.61.4.2:6379) \"possibly failing\"",
+        Of("valkey-two-logs-of-a-freeze-and-two-kills").Summary);
+
+    [Fact]
+    public void One_server_without_a_leader_does_not_hide_the_leader_of_the_others() => Assert.Contains(
+        "s1 was elected at 12:13:52, and may still lead the others. Connections of s1 to 10.61.2.3:8300 were refused",
+        Of("consul-rotated-before-a-port-is-rejected").Summary);
 
     [Fact]
     public void Blocks_of_the_port_of_Raft_that_are_minutes_apart_each_name_their_server()

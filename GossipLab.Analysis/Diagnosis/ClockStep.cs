@@ -1,0 +1,67 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// A place at which the time goes back within one file. The parts are sorted by time, which is right for rotated files
+/// that were joined newest first, and wrong if the clock was changed. Redis writes local time without a zone.
+/// </summary>
+/// <param name="Before">The part before that place.</param>
+/// <param name="After">The part after it.</param>
+/// <param name="From">Time of the last line before it.</param>
+/// <param name="To">Time of the first line after it.</param>
+internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan From, TimeSpan To)
+{
+    private const string Remedy = "Give only the lines before that place or after it, from all logs.";
+    private static readonly TimeSpan MinStep = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    private string Place => $"In the log of {After.Name}, the time goes back from {TimeFormat.Dated.Write(From)} to "
+        + $"{TimeFormat.Dated.Write(To)}";
+
+    // Europe ends it on the last Sunday of October, North America and Australia on the first of November and April.
+    private bool EndsSummerTime => LogTime.HasYear(From) && From - To <= Hour && From.Hours is >= 1 and <= 3
+        && DateOnly.FromDayNumber(From.Days)
+            is { DayOfWeek: DayOfWeek.Sunday } and ({ Month: 10, Day: >= 25 } or { Month: 4 or 11, Day: <= 7 });
+
+    /// <summary>Returns the steps in some logs, before their parts are joined.</summary>
+    public static List<ClockStep> Find(IEnumerable<LogSource> sources) =>
+    [
+        .. from source in sources
+           where source.HasTimes && source.Follows?.Last - source.First > MinStep
+           let before = source.Follows.GetValueOrDefault()
+           select new ClockStep(before.Source, source, before.Last, source.First),
+    ];
+
+    /// <summary>Returns the log with a note on the steps, or with the reason why its times cannot be used.</summary>
+    /// <param name="log">The log, with its parts joined.</param>
+    /// <param name="steps">The steps that its files had.</param>
+    public static ClusterLog Check(ClusterLog log, List<ClockStep> steps)
+    {
+        if (steps.Find(step => step.EndsSummerTime) is { } change)
+        {
+            return log with
+            {
+                ClockChange = $"{change.Place}, in a night in which daylight saving time ends. So the order of the "
+                    + $"events is not known. {Remedy} If several members wrote this file, give one file for each.",
+            };
+        }
+
+        // A part that was appended to another has no times left.
+        if (steps.Find(step => !step.Before.HasTimes) is not { } joined)
+        {
+            return log;
+        }
+
+        if (log.Members.Any(member => member.Shift != TimeSpan.Zero))
+        {
+            return log with
+            {
+                ClockChange = $"{joined.Place}, and the logs seem to be in different time zones. So that member may "
+                    + $"have changed its zone there, and the order of the events is not known. {Remedy}",
+            };
+        }
+
+        var note = $"{joined.Place}. Its parts were read in the order of their times, as rotated files. If the clock "
+            + $"or the time zone changed there, this answer is wrong. {Remedy}";
+        return log with { Assumptions = [note, .. log.Assumptions] };
+    }
+}

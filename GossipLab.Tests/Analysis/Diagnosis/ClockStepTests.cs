@@ -1,0 +1,45 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Redis 8.8.0 and Valkey 9.1.0 write local time without a zone, so the time in a log can go back.</summary>
+public sealed class ClockStepTests
+{
+    private const string Recording = "sequences/redis-wrong-password-twice";
+
+    [Fact]
+    public void A_node_that_restarts_in_another_time_zone_gives_no_invented_outage()
+    {
+        var diagnosis = Of("valkey-restart-in-another-time-zone");
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Empty(diagnosis.Incidents);
+        Assert.StartsWith("In the log of r4, the time goes back from 2026-12-31 12:11:15", diagnosis.Summary);
+    }
+
+    [Theory]
+    [InlineData("25 Oct 2026")]
+    [InlineData("01 Nov 2026")]
+    public void Logs_across_the_end_of_daylight_saving_time_are_not_sorted_by_their_times(string day)
+    {
+        var diagnosis = Diagnose(WithStepBack(day));
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains("in a night in which daylight saving time ends", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void On_another_day_the_parts_count_as_rotated_files_and_a_note_says_so() => Assert.Contains(
+        Diagnose(WithStepBack("26 Oct 2026")).Notes, note => note.Contains("If the clock or the time zone changed"));
+
+    // The recording runs from 11:46 to 11:48. Here its last minute follows 02:59 as 02:00.
+    private static string WithStepBack(string day) => Regex.Replace(Read(Recording), @"31 Dec 2026 11:4(\d)",
+        time => time.Groups[1].Value switch
+        {
+            "6" => $"{day} 02:58",
+            "7" => $"{day} 02:59",
+            _ => $"{day} 02:00",
+        });
+}
