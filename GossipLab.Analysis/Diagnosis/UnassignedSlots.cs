@@ -30,13 +30,17 @@ internal static class UnassignedSlots
         return
         [
             .. from reason in log.UnservedSlots
-               where log.Members[reason.Author].First < reason.At - Moment
+               where written.Of(reason.Author, TimeSpan.MinValue, reason.At - Moment).Any(IsAtLevelOfVerdicts)
                where !outages.Any(one => one.From <= reason.At + Moment && (one.IsOpen || one.End >= reason.At))
                where !written.Of(reason.Author, reason.At - Moment, reason.At).Any(IsOtherReason)
                from refusal in written.Of(reason.Author, reason.At - SameStep, reason.At)
                where refusal.Kind == LogEventKind.Unavailable
                select refusal,
         ];
+
+        // A log with only warnings has the refusal, but not the verdict before it.
+        static bool IsAtLevelOfVerdicts(LogEvent found) => found.Kind
+            is LogEventKind.Available or LogEventKind.Synchronized or LogEventKind.ReplicaConnected;
 
         static bool IsOtherReason(LogEvent found) => found.Kind is LogEventKind.Reset or LogEventKind.LateVerdict;
     }

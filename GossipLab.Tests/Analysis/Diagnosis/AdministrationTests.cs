@@ -20,6 +20,16 @@ public sealed class AdministrationTests
     }
 
     [Fact]
+    public void Logs_with_only_warnings_lack_the_verdicts_and_so_do_not_show_slots_without_an_owner()
+    {
+        var lines = LinesOf("sequences/valkey-replica-shut-down-as-a-primary-is-cut-off");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => line.Text.Contains(" # "))));
+
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Kind == FaultKind.UnassignedSlots);
+    }
+
+    [Fact]
     public void A_node_that_alone_lacks_a_slot_does_not_make_the_cluster_unavailable()
     {
         var effect = Assert.Single(Of("valkey-slot-deleted-at-its-owner").Interruptions);
