@@ -11,7 +11,8 @@ internal static class KeyFile
     /// <summary>Creates the option for the file.</summary>
     public static Option<string?> Option() => new("--key-file")
     {
-        Description = "File with the encryption key of a Serf or Consul cluster, in Base64; one key per line",
+        Description = "File with the encryption key of a Serf or Consul cluster, in Base64; one key per line, "
+            + "the one in use first",
         HelpName = "FILE",
     };
 

@@ -251,13 +251,14 @@ public sealed record ClusterDiagnosis
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
+        causes.AddRange(OpenFileLimits.Find(facts));
     }
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var amended = causes.ConvertAll(cause => FailedStarts.Amend(facts, NewIdentities.Amend(facts, cause)));
         amended = LostService.Amend(facts, amended, state);
-        amended = amended.ConvertAll(StoppedProcesses.WithFirewall);
+        amended = amended.ConvertAll(cause => OwnReports.WithPanics(facts, StoppedProcesses.WithFirewall(cause)));
         return amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
     }
 

@@ -43,6 +43,12 @@ public sealed record ClusterLog
     /// <summary>The lines with which a primary drops a replica at the limit of its output buffer.</summary>
     internal IReadOnlyList<LogEvent> FullReplicaBuffers { get; init; } = [];
 
+    /// <summary>The lines with which a member reports that it has no file descriptor left.</summary>
+    internal IReadOnlyList<LogEvent> OpenFileErrors { get; init; } = [];
+
+    /// <summary>The first lines of panics, with the time of the line before each.</summary>
+    internal IReadOnlyList<LogEvent> Panics { get; init; } = [];
+
     /// <summary>Why the times of the lines do not tell the order of the events; null if they do.</summary>
     internal string? ClockChange { get; init; }
 

@@ -223,6 +223,8 @@ internal sealed class ClusterLogBuilder
             DiskLoads =
                 [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
             FullReplicaBuffers = [.. side.Where(found => found.Kind == LogEventKind.ReplicaBufferFull)],
+            OpenFileErrors = [.. side.Where(found => found.Kind == LogEventKind.OutOfFiles)],
+            Panics = [.. side.Where(found => found.Kind == LogEventKind.Panic)],
             ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             VoteChanges = [.. side.Where(IsOfVote)],
             Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
@@ -245,7 +247,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
-            || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull || IsOfVote(found);
+            || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull or LogEventKind.OutOfFiles
+            || found.Kind is LogEventKind.Panic || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.

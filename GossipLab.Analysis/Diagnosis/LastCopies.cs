@@ -25,6 +25,7 @@ internal static class LastCopies
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
         var running = facts.Authors.Except(gone).ToList();
         var refused = running.Where(member => IsStillRefused(facts, member))
+            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member))
             .ToLookup(member => HasStartedEmpty(facts, member));
         if (refused.Contains(false))
         {
@@ -38,7 +39,7 @@ internal static class LastCopies
                 + "be replaced when that one returns. Copy them, and start the primary.";
         }
 
-        int[] empty = [.. NewIdentities.FindOutside(facts).Select(one => one.Member).Except(gone)];
+        int[] empty = [.. NewIdentities.FindUnreplaced(facts).Except(gone)];
         int[] down = [.. gone.Where(member => !ReplicaCauses.IsPrimary(facts, member))];
         if (empty.Length > 0 && down.Length > 0 && state.MayLackMembers)
         {

@@ -99,6 +99,9 @@ public enum FaultKind
     /// <summary>A primary drops a replica that does not read its writes fast enough.</summary>
     ReplicaBufferFull,
 
+    /// <summary>A process has reached its limit of open files.</summary>
+    OpenFileLimit,
+
     /// <summary>A node was told to forget its cluster.</summary>
     NodeReset,
 

@@ -401,6 +401,12 @@ public enum LogEventKind
     /// <summary>The author closes the connection to a replica, because too much data waits for it.</summary>
     ReplicaBufferFull,
 
+    /// <summary>The author cannot accept a connection, because it has no file descriptor left.</summary>
+    OutOfFiles,
+
+    /// <summary>The runtime of Go reports an error that ends the author. The line has no time of its own.</summary>
+    Panic,
+
     /// <summary>The servers do not register the author, because its name belongs to another node ID.</summary>
     NameTaken,
 

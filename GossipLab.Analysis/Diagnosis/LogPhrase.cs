@@ -25,6 +25,10 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static readonly PhraseSearch Refusals =
         new(["operation not permitted", "invalid argument", "no buffer space available", "network is unreachable"]);
 
+    // Such an attempt never leaves the machine, so it tells nothing about the network or the other end.
+    private static readonly PhraseSearch LocalLimits = new(
+        ["too many open files", "cannot assign requested address", "cannot allocate memory", "address already in use"]);
+
     // Without the data of cultures, Contains is slow if it ignores case.
     private static readonly PhraseSearch Refused = new(["refused"]);
     private static readonly PhraseSearch Dialing = new(["dial tcp"]);
@@ -187,7 +191,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     {
         _ when AllKeyErrors.IsIn(text) => LogEventKind.KeyMismatch,
         _ when Refused.IsIn(text) => LogEventKind.ConnectionRefused,
-        _ when Dialing.IsIn(text) => LogEventKind.ConnectionTimeout,
+        _ when Dialing.IsIn(text) => LocalLimits.IsIn(text) ? null : LogEventKind.ConnectionTimeout,
 
         // Another protocol answers.
         _ when OtherProtocol.IsIn(text) => LogEventKind.ConnectionSilent,

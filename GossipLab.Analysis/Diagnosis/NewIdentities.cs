@@ -24,6 +24,10 @@ internal static class NewIdentities
            select new AbsentMember(start.Author, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
     ];
 
+    /// <summary>Returns those of them whose old id may still have slots.</summary>
+    public static IEnumerable<int> FindUnreplaced(LogFacts facts) => FindStarts(facts)
+        .Where(start => FindJoin(facts, start) is null && MayOwnSlots(facts, start)).Select(start => start.Author);
+
     /// <summary>Returns what follows for former members whose old id is not flagged; null if there are none.</summary>
     public static string? Describe(LogFacts facts)
     {
@@ -94,7 +98,7 @@ internal static class NewIdentities
         }
 
         int[] members = [.. outside.Select(start => start.Author)];
-        var advice = outside.Exists(start => MayOwnSlots(facts, start, cause)) ? $"{Rescue} {Advice}" : Advice;
+        var advice = outside.Exists(start => MayOwnSlots(facts, start)) ? $"{Rescue} {Advice}" : Advice;
         return cause with
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no known line shows that it "
@@ -107,14 +111,13 @@ internal static class NewIdentities
     }
 
     // A failover can be that of another shard. But nodes serve again only when no flagged id has slots.
-    private static bool MayOwnSlots(LogFacts facts, LogEvent start, LikelyCause cause)
+    private static bool MayOwnSlots(LogFacts facts, LogEvent start)
     {
         var role = facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found => found.Kind
             is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.ReplicaConnected);
-        var flagged = facts.OutagesOf(start.Author).LastOrDefault(outage => outage.IsOpen)?.From;
-        var won = facts.Within(cause.Period.From, facts.End).FirstOf(found => found.Kind == LogEventKind.Promoted);
-        var isReplaced = won is { At: var at } && flagged <= at
-            && facts.Within(at, facts.End).Any(found => found.Kind == LogEventKind.Available);
+        var isReplaced = facts.OutagesOf(start.Author).LastOrDefault(outage => outage.IsOpen) is { } flagged
+            && facts.Within(flagged.From, facts.End).SkipWhile(found => found.Kind != LogEventKind.Promoted)
+                .Any(found => found.Kind == LogEventKind.Available);
         return role?.Kind != LogEventKind.Following && !isReplaced;
     }
 

@@ -53,6 +53,26 @@ internal static class OwnReports
         return lines.Count == 0 ? [] : [facts.Cite($"It reports {what} itself.", lines.Contains)];
     }
 
+    /// <summary>Adds to the end of processes the panics that those processes wrote.</summary>
+    public static LikelyCause WithPanics(LogFacts facts, LikelyCause cause)
+    {
+        var panics = facts.Log.Panics.Where(found => cause.Members.Contains(found.Author)
+            && !(found.At >= cause.Period.Until)
+            && !(facts.Next(found.Author, LogEventKind.Started, found.At)?.At < cause.Period.From - Moment)).ToList();
+        if (panics.Count == 0 || !(Consistency.IsEnd(cause) || cause.Kind == FaultKind.CrashLoop))
+        {
+            return cause;
+        }
+
+        var names = facts.NamesOf([.. panics.Select(found => found.Author).Distinct().Order()]);
+        return cause with
+        {
+            Title = $"{cause.Title} The log of {names} has a panic.",
+            Advice = $"Read the panic first: what it names can end the next process too. {cause.Advice}",
+            For = [new LogEvidence("It reports a panic itself.", RaftPort.LinesOf(facts, panics)), .. cause.For],
+        };
+    }
+
     /// <summary>Returns the first node that reports slow scripts.</summary>
     public static Explanation? SlowScript(LogFacts facts)
     {

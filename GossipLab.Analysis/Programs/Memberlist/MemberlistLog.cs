@@ -43,6 +43,8 @@ internal static class MemberlistLog
             OfAddress("Failed to receive remote state: EOF", LogEventKind.EmptyConnection),
             OfAddress("stream label header: EOF", LogEventKind.EmptyConnection),
             OfAddress("invalid msgType (", LogEventKind.HttpRequest),
+            OfAuthor("accept4: too many open files", LogEventKind.OutOfFiles),
+            OfAuthor("panic: ", LogEventKind.Panic),
             OfAuthor("memberlist.health.score", LogEventKind.HealthScore),
             OfAuthor("handler queue full, dropping message", LogEventKind.QueueFull),
         ],
