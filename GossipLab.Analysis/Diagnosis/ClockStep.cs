@@ -48,7 +48,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
         // A part that was appended to another has no times left.
         if (steps.Find(step => !step.Before.HasTimes) is not { } joined)
         {
-            return log;
+            return log with { ClockChange = DescribeStepAhead(log) };
         }
 
         if (log.Members.Any(member => member.Shift != TimeSpan.Zero))
@@ -64,4 +64,10 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
             + $"or the time zone changed there, this answer is wrong. {Remedy}";
         return log with { Assumptions = [note, .. log.Assumptions] };
     }
+
+    private static string? DescribeStepAhead(ClusterLog log) => LogClocks.FindLineAhead(log) is var (line, shift)
+        ? $"{log.Members[line.Author].Name} reports a failure at {TimeFormat.Dated.Write(line.At)} that others report "
+            + $"{LogFacts.Duration(shift)} earlier. So it seems to have changed its time zone within its log, and the "
+            + "order of the events is not known. Leave out that log, or its lines before the change."
+        : null;
 }

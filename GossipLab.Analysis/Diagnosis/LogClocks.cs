@@ -8,6 +8,7 @@ internal static class LogClocks
 
     private static readonly TimeSpan MaxOffset = TimeSpan.FromHours(26);
     private static readonly TimeSpan JoinTolerance = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan VerdictTolerance = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(45);
 
     /// <summary>Sorts events by time, then by author, so that the order of the files does not matter.</summary>
@@ -54,6 +55,34 @@ internal static class LogClocks
             Members = [.. log.Members.Select((member, index) => Shifted(member, shifts[index]))],
             Events = InOrder(log.Events.Select(found => found with { At = found.At + shifts[found.Author] })),
         };
+    }
+
+    /// <summary>
+    /// Returns a verdict in the log that ends last, long after most, which another log has a multiple of 15 minutes
+    /// earlier, and none at its own time. Returns null if there is none, or if that log has no time with the others.
+    /// </summary>
+    public static (LogEvent Line, TimeSpan Shift)? FindLineAhead(ClusterLog log)
+    {
+        var logs = log.Members.Index().Where(one => one.Item.HasLog).OrderBy(one => one.Item.Last).ToList();
+        if (logs is not [_, _, .., var (author, member)])
+        {
+            return null;
+        }
+
+        var usualEnd = logs[logs.Count / 2].Item.Last;
+        if (member.Last - usualEnd < ZoneStep / 2 || member.First > usualEnd
+            || log.Events.LastOf(found => found.IsFailure && found.Author == author) is not { } line)
+        {
+            return null;
+        }
+
+        var distances = log.Events.Where(found => found.IsFailure && found.Subject == line.Subject)
+            .Where(found => found.Author != author).Select(found => line.At - found.At).ToList();
+        var shifts = distances.Where(distance => (distance - InSteps(distance)).Duration() <= VerdictTolerance);
+        return distances.TrueForAll(distance => distance > ZoneStep / 2)
+            && shifts.Select(InSteps).ToList() is [var shift, ..] && shift <= MaxOffset ? (line, shift) : null;
+
+        static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
     }
 
     // Two members see each other join at the same moment. Failures are less exact, so they count only for logs that

@@ -94,6 +94,7 @@ public sealed class LogOutage
         var latest = new LogOutage?[2 * log.Members.Count]; // For each pool.
         var connections = new LogEvent?[latest.Length];
         var wakings = new LogSilence?[log.Members.Count];
+        var refusals = new TimeSpan?[log.Members.Count];
         var outages = new List<LogOutage>();
         var freshStarts = new FreshStarts(log);
         var verdicts = new Lazy<EventIndex>(() => new EventIndex(log, one => one.Subject, one => one.IsFailure));
@@ -131,6 +132,12 @@ public sealed class LogOutage
                 case LogEventKind.Joined or LogEventKind.OnlyTcpAnswered:
                     latest[place]?.Return(found.At);
                     break;
+                case LogEventKind.SendRefused:
+                    refusals[found.Author] = found.At;
+                    break;
+                case LogEventKind.Refutation when found.At - refusals[found.Author] <= Moment
+                    && latest[pool + found.Author] is { IsOpen: true }:
+                    break; // Nobody hears a member that cannot send.
                 case LogEventKind.Refutation:
                     wakings[found.Author] = FindSilenceBefore(log, found) ?? wakings[found.Author];
                     latest[pool + found.Author]?.Return(found.At);

@@ -169,7 +169,17 @@ internal static class Onsets
             .Where(found => (found.Kind == LogEventKind.Suspicion || found.IsFailure)
                 && found.IsSecondPool == outage.First.IsSecondPool);
         var runs = LogFacts.Split(accusations, Noticing);
-        return runs.FindLast(run => run.Exists(found => found.IsFailure))?[0].At ?? outage.From;
+        var verdicts = runs.FindAll(run => run.Exists(found => found.IsFailure));
+
+        // After a return, those that had listed it before would report the new failure too.
+        if (verdicts is [.., var earlier, var later] && earlier.Exists(found => found.IsFailure
+            && facts.Log.Members[found.Author].Last > later[^1].At + Noticing
+            && !later.Exists(other => other.Author == found.Author)))
+        {
+            return earlier[0].At;
+        }
+
+        return verdicts.LastOrDefault()?[0].At ?? outage.From;
     }
 
     // A member that runs can refute without a line. The others then stop to suspect it, and reach no verdict.
@@ -355,10 +365,15 @@ internal static class Onsets
     // A connection also ends after a timeout. Then the next attempt is not refused.
     private static bool IsClosedAt(LogFacts facts, LikelyCause cause, TimeSpan at) =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart
-        && facts.Within(at, at).Where(found => CanBeAbout(facts, found, cause)).Any(found =>
+        && facts.Within(at, at).Where(found => CanBeAbout(facts, found, cause) && !MayWakeUp(facts, found)).Any(found =>
             found.Kind == LogEventKind.ReplicaLost
             || (found.Kind == LogEventKind.PrimaryLost
                 && facts.Next(found.Author, LogEventKind.PrimaryRefused, at)?.At - at <= Moment));
+
+    // A node that has stood still learns only now of a connection that was closed long before.
+    private static bool MayWakeUp(LogFacts facts, LogEvent line) => facts.AllOutages.Any(outage => !outage.IsOpen
+        && (outage.End - line.At).Duration() <= Moment / 2 && outage.From < line.At - Moment
+        && (outage.Member == line.Author || !facts.Log.Members[outage.Member].HasFile));
 
     private static bool EndsTotalOutage(LogFacts facts, LikelyCause cause, TimeSpan at) =>
         cause.Kind == FaultKind.MassRestart && facts.StartsAfterTotalOutages.Exists(starts => starts[0].At == at);

@@ -120,11 +120,11 @@ internal static class Partitions
             && !IsOfOwnSide(found) && !gone.Unplaced.Contains(found.Subject));
 
         // A connection takes longer to time out than a probe, so one that fails before all probes has another cause.
-        bool IsOfItsTime(LogEvent found) => found.At >= from && !(found.IsSync && found.At < suspicions[0].At - Lead)
+        bool IsOfItsTime(LogEvent found) => found.At >= from && !(found.IsSync && found.At < suspicions[0].At)
             && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found)));
 
         bool IsOfItsKind(LogEvent found) => !found.IsJoin && found.Concerns(only ?? found.Author)
-            && (!found.IsSecondPool || side.Contains(found.Author) != side.Contains(found.Subject))
+            && (!(found.IsSecondPool || found.IsSync) || side.Contains(found.Author) != side.Contains(found.Subject))
             && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started);
 
         HashSet<int> FindSide() => only is { } member ? [member]

@@ -152,7 +152,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         if (facts.MissingServers > 0)
         {
             var overlap = facts.Failed.Count > 0 ? " Members that are down can be among them."
-                : " A server that was removed leaves no name in the list: look for it in the logs.";
+                : " A server that has left counts as missing. One that was removed leaves no name in the list: look "
+                    + "for it in the logs.";
             return $"The cluster lists {Fewer(facts.MissingServers, "server")} than its bootstrap_expect.{overlap}";
         }
 

@@ -19,6 +19,15 @@ public sealed class ClockStepTests
         Assert.StartsWith("In the log of r4, the time goes back from 2026-12-31 12:11:15", diagnosis.Summary);
     }
 
+    [Fact]
+    public void A_node_that_restarts_in_a_zone_further_east_is_noticed_by_its_verdicts()
+    {
+        var diagnosis = Of("valkey-restart-two-hours-ahead");
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains("that others report 2 h 0 min earlier", diagnosis.Summary);
+    }
+
     [Theory]
     [InlineData("25 Oct 2026")]
     [InlineData("01 Nov 2026")]

@@ -25,6 +25,10 @@ public sealed class LocalFaultTests
     }
 
     [Fact]
+    public void A_refutation_that_cannot_be_sent_is_no_return() => Assert.EndsWith(
+        "c5 is listed as failed (since 12:55:08 or earlier).", Of("consul-refutation-is-not-sent").State!.Headline);
+
+    [Fact]
     public void A_panic_at_the_end_of_a_log_is_quoted_with_the_end_of_its_process()
     {
         var lines = LinesOf("sequences/consul-client-falls-silent").Append(("client5", "panic: an example"));

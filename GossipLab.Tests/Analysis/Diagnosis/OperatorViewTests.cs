@@ -17,7 +17,7 @@ public sealed class OperatorViewTests
 
     [Theory]
     [InlineData("valkey-killed-at-a-repair", "n4 is down (noticed at 02:29:15)")]
-    [InlineData("valkey-killed-beside-a-frozen-replica", "n1 is down (since 02:33:41 at the latest)")]
+    [InlineData("valkey-killed-beside-a-frozen-replica", "n1 is down (noticed at 02:33:41)")]
     [InlineData("consul-suspected-then-rejecting", "n4 is listed as failed (noticed at 02:34:20)")]
     [InlineData("consul-all-servers-dead", "n1, n2 and n3 missed pings and wrote nothing after 02:35:26, and may be")]
     [InlineData("consul-warnings-of-a-partition", "these logs may be filtered")]

@@ -58,6 +58,19 @@ public sealed class RepeatedFaultTests
         Of("consul-rotated-before-a-port-is-rejected").Summary);
 
     [Fact]
+    public void An_exchange_that_fails_within_one_side_does_not_date_a_partition()
+    {
+        var diagnosis = Of("consul-tcp-blocked-just-before-a-partition");
+
+        Assert.StartsWith("noticed at 12:36:52",
+            diagnosis.Describe(Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.Partition)));
+    }
+
+    [Fact]
+    public void A_replica_that_wakes_up_does_not_date_the_end_of_its_primary() => Assert.NotEqual(
+        TimeBasis.Latest, Assert.Single(Of("redis-primary-ends-while-its-replica-is-frozen").Causes).Period.Basis);
+
+    [Fact]
     public void Blocks_of_the_port_of_Raft_that_are_minutes_apart_each_name_their_server()
     {
         var diagnosis = Of("consul-raft-blocked-at-two-servers-in-turn");

@@ -113,7 +113,8 @@ public sealed class ClusterVerdictTests
         var server = Third with { Servers = new ServerGroup("dc1", 3) };
 
         Assert.Equal("Down: 2 of 5 members are down or cut off. The cluster lists 2 fewer servers than its "
-            + "bootstrap_expect. A server that was removed leaves no name in the list: look for it in the logs.",
+            + "bootstrap_expect. A server that has left counts as missing. One that was removed leaves no name in the "
+            + "list: look for it in the logs.",
             TextOf(Round([server], answering: server)));
     }
 
