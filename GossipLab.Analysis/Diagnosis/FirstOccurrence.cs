@@ -8,6 +8,7 @@ internal static class FirstOccurrence
 {
     private const int MinDense = 10;
     private const int MinToName = 2;
+    private const int MaxRuns = 200; // Each is compared with all lines.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LongPause = TimeSpan.FromMinutes(1);
@@ -26,7 +27,7 @@ internal static class FirstOccurrence
             {
                 common = [run[0].Author, run[0].Subject];
             }
-            else if (common.Any(member => FindAcceptance(facts, member, first) < run[0].At - Pause))
+            else if (common.Any(member => IsAcceptedBy(run[0].At - Pause, facts, member, first)))
             {
                 break;
             }
@@ -64,27 +65,32 @@ internal static class FirstOccurrence
     public static List<LogEvent> UntilOtherMember(List<LogEvent> lines)
     {
         var count = 0;
-        foreach (var run in LogFacts.Split(lines, MaxPauseOfSync))
+        foreach (var run in LogFacts.Split(lines, MaxPauseOfSync).Take(MaxRuns))
         {
             if (count >= MinToName && lines.Count - count >= MinToName && CommonOf(lines[..count]) is [_, ..] earlier
                 && CommonOf(lines[count..]) is [_, ..] later && !earlier.Intersect(later).Any())
             {
-                break;
+                return lines[..count];
             }
 
             count += run.Count;
         }
 
-        return lines[..count];
+        return lines;
     }
 
     // In one attempt to join, some members can accept what others refuse.
-    private static TimeSpan? FindAcceptance(LogFacts facts, int member, List<LogEvent> lines)
+    private static bool IsAcceptedBy(TimeSpan time, LogFacts facts, int member, List<LogEvent> lines)
     {
         var last = lines[^1].At;
+        if (!facts.Within(last, time).Any(found => found.Kind == LogEventKind.Joined && found.Concerns(member)))
+        {
+            return false; // Most pauses have no join, and the search for one reads all later lines.
+        }
+
         var accepted = Exclusion.Of(facts, member, lines).AcceptedAt;
-        return accepted - last > Moment || facts.Next(member, LogEventKind.Started, last)?.At <= accepted
-            ? accepted : null;
+        return accepted < time
+            && (accepted - last > Moment || facts.Next(member, LogEventKind.Started, last)?.At <= accepted);
     }
 
     private static int[] CommonOf(List<LogEvent> lines) => Array.FindAll(

@@ -7,8 +7,9 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class Resets
 {
     private const string Advice = "If you meant to remove it, check that its slots have an owner and its shard a "
-        + "replica. If not, and its old id has slots, run CLUSTER FAILOVER FORCE on its replica. Then add the node "
-        + "again (CLUSTER MEET, CLUSTER REPLICATE), and remove an old id that is still listed (CLUSTER FORGET).";
+        + "replica. If it was a mistake, and its old id still has slots, run CLUSTER FAILOVER FORCE on its replica. "
+        + "Then add the node again (CLUSTER MEET, CLUSTER REPLICATE), and remove an old id that is still listed "
+        + "(CLUSTER FORGET).";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
