@@ -18,7 +18,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
         + $"{TimeFormat.Dated.Write(To)}";
 
     // Europe ends it on the last Sunday of October, North America and Australia on the first of November and April.
-    private bool EndsSummerTime => LogTime.HasYear(From) && From - To <= Hour && From.Hours is >= 1 and <= 3
+    private bool EndsDaylightSaving => LogTime.HasYear(From) && From - To <= Hour && From.Hours is >= 1 and <= 3
         && DateOnly.FromDayNumber(From.Days)
             is { DayOfWeek: DayOfWeek.Sunday } and ({ Month: 10, Day: >= 25 } or { Month: 4 or 11, Day: <= 7 });
 
@@ -36,7 +36,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
     /// <param name="steps">The steps that its files had.</param>
     public static ClusterLog Check(ClusterLog log, List<ClockStep> steps)
     {
-        if (steps.Find(step => step.EndsSummerTime) is { } change)
+        if (steps.Find(step => step.EndsDaylightSaving) is { } change)
         {
             return log with
             {

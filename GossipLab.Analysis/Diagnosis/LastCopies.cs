@@ -43,9 +43,9 @@ internal static class LastCopies
         int[] down = [.. gone.Where(member => !ReplicaCauses.IsPrimary(facts, member))];
         if (empty.Length > 0 && down.Length > 0 && state.MayLackMembers)
         {
-            yield return $"If {facts.NamesOf(down)} replicated {facts.NamesOf(empty)} before that got a new id, its "
-                + "files may be the only copy of the shard. Copy them, and stop the node with the new id before you "
-                + "start the replica: it drops its keys when it connects there.";
+            yield return $"If {facts.NamesOf(down)} was a replica of {facts.NamesOf(empty)}, its files may be the only "
+                + "copy of the shard. Copy them, and stop the node with the new id before you start the replica: it "
+                + "drops its keys when it connects there.";
         }
 
         int[] rejected =

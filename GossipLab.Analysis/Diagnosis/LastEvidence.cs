@@ -167,7 +167,7 @@ internal static class LastEvidence
 
     /// <summary>Returns whether a replica is refused by a primary that ran on after the first refusal.</summary>
     public static bool IsRefusedByRunning(LogFacts facts, int replica) =>
-        FindRefusal(facts, replica) is { } refusal && FindLifeAfter(facts, refusal) is not null;
+        FindRefusal(facts, replica) is { } refusal && FindLaterLine(facts, refusal) is not null;
 
     private static bool Lasts(LogFacts facts, Refusal refusal) => facts.End - refusal.Last <= MaxPause;
 
@@ -199,7 +199,7 @@ internal static class LastEvidence
             ? facts.NameOf(named.Member) : NameOf(facts, refusal));
         var what = (Lasts(facts, same[0]), same.Count) switch
         {
-            (true, 1) when FindLifeAfter(facts, same[0]) is { } ran =>
+            (true, 1) when FindLaterLine(facts, same[0]) is { } ran =>
                 $"refuses connections, but still ran at {facts.TimeOf(ran)}: a firewall seems to reject them",
             (true, 1) when IsUnflagged(facts, same[0]) && same[0].Last - same[0].First.At > UsualDetection =>
                 "refuses connections, but is not flagged as failed: a firewall may reject them, or it is down",
@@ -214,7 +214,7 @@ internal static class LastEvidence
     }
 
     // The process at that address wrote on after the first refusal, and nobody has missed it since.
-    private static TimeSpan? FindLifeAfter(LogFacts facts, Refusal refusal) => refusal.Owner is { } owner
+    private static TimeSpan? FindLaterLine(LogFacts facts, Refusal refusal) => refusal.Owner is { } owner
         && facts.Log.Members[owner].Last is { } last && last > refusal.First.At + MaxPause
         && !facts.By(owner, refusal.First.At - MaxPause, last).Any(one => OwnLines.IsStartOrStop(one) || one.IsCrash)
         && !facts.OutagesOf(owner).Any(outage => outage.IsOpen) ? last : null;
@@ -365,7 +365,7 @@ internal static class LastEvidence
 
     private static LikelyCause Describe(LogFacts facts, Refusal refusal) => new(FaultKind.Unknown, [])
     {
-        Title = $"Connections to {NameOf(facts, refusal)} are refused" + (FindLifeAfter(facts, refusal) is null
+        Title = $"Connections to {NameOf(facts, refusal)} are refused" + (FindLaterLine(facts, refusal) is null
             ? ": no process listens there, unless a firewall rejects them."
             : ", although its process ran on after the first refusal. So a firewall seems to reject them."),
         Advice = $"Look whether the process at {refusal.Address} runs. If it does, check its firewall and its bind "

@@ -24,7 +24,7 @@ internal static class NewIdentities
            select new AbsentMember(start.Author, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
     ];
 
-    /// <summary>Returns those of them whose old id may still have slots.</summary>
+    /// <summary>Returns the nodes that are outside the cluster, and whose old id may still have slots.</summary>
     public static IEnumerable<int> FindUnreplaced(LogFacts facts) => FindStarts(facts)
         .Where(start => FindJoin(facts, start) is null && MayOwnSlots(facts, start)).Select(start => start.Author);
 

@@ -21,7 +21,8 @@ public sealed class AftermathTests
         var diagnosis = Of(AllServersKilled);
 
         var lasting = Assert.Single(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
-        Assert.Contains("at about the same time: s1, s2 and s3.", lasting.Title);
+        Assert.EndsWith("at about the same time: s1, s2 and s3. A machine that is down or paused leaves the same "
+            + "lines.", lasting.Title);
         Assert.Contains("lost their quorum", diagnosis.State!.Headline);
     }
 

@@ -95,8 +95,8 @@ public sealed class SecondFaultTests
 
     [Fact]
     public void A_failover_that_no_incident_quotes_is_named() =>
-        Assert.Contains(Of(TwoPrimaries).Notes,
-            note => note.StartsWith("Took over as a primary: r1 at 04:51:12. The logs have "));
+        Assert.Contains(
+            "Took over as a primary: r1 at 04:51:12. The logs have 4 failovers in all.", Of(TwoPrimaries).Notes);
 
     [Fact]
     public void A_replica_that_its_primary_had_rejected_takes_over_without_the_last_writes() => Assert.StartsWith(
@@ -131,9 +131,11 @@ public sealed class SecondFaultTests
         cause => cause.Title.Contains("flagged only 18.6 s after the first refusal, and others within 7.8 s"));
 
     [Fact]
-    public void A_replica_that_missed_its_primary_long_before_the_others_lacks_the_last_writes() => Assert.StartsWith(
-        "Data may be lost: n5 took over at 05:10:58, but had missed n2 at 05:10:43, 15.3 s before the majority did.",
-        Assert.Single(Of("valkey-link-is-cut-before-a-kill").DataWarnings, text => text.Contains("n5 took over")));
+    public void A_replica_that_missed_its_primary_long_before_the_others_lacks_the_last_writes() => Assert.Collection(
+        Of("valkey-link-is-cut-before-a-kill").DataWarnings,
+        text => Assert.StartsWith("Data may be lost: n6 took over at 05:10:12, but had itself been missed", text),
+        text => Assert.StartsWith("Data may be lost: n5 took over at 05:10:58, but had missed n2 at 05:10:43, 15.3 s "
+            + "before the majority did.", text));
 
     [Fact]
     public void Requests_are_not_said_to_fail_now_after_the_election_of_a_server_that_had_reached_nobody()
