@@ -12,23 +12,26 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
 {
     private const string Remedy = "Give only the lines before that place or after it, from all logs.";
     private static readonly TimeSpan MinStep = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxRestart = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
     private string Place => $"In the log of {After.Name}, the time goes back from {TimeFormat.Dated.Write(From)} to "
         + $"{TimeFormat.Dated.Write(To)}";
 
-    // Europe ends it on the last Sunday of October, North America and Australia on the first of November and April.
-    private bool EndsDaylightSaving => LogTime.HasYear(From) && From - To <= Hour && From.Hours is >= 1 and <= 3
-        && DateOnly.FromDayNumber(From.Days)
-            is { DayOfWeek: DayOfWeek.Sunday } and ({ Month: 10, Day: >= 25 } or { Month: 4 or 11, Day: <= 7 });
+    private bool EndsDaylightSaving => From - To <= Hour && DaylightSaving.CanEndAt(From);
+
+    private bool IsOfNewZone { get; init; }
 
     /// <summary>Returns the steps in some logs, before their parts are joined.</summary>
-    public static List<ClockStep> Find(IEnumerable<LogSource> sources) =>
+    public static List<ClockStep> Find(IReadOnlyList<LogSource> sources) =>
     [
         .. from source in sources
            where source.HasTimes && source.Follows?.Last - source.First > MinStep
            let before = source.Follows.GetValueOrDefault()
-           select new ClockStep(before.Source, source, before.Last, source.First),
+           select new ClockStep(before.Source, source, before.Last, source.First)
+           {
+               IsOfNewZone = FitsZone(before.Last - source.First) && PrecedesAll(source, sources),
+           },
     ];
 
     /// <summary>Returns the log with a note on the steps, or with the reason why its times cannot be used.</summary>
@@ -51,7 +54,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
             return log with { ClockChange = DescribeStepAhead(log) };
         }
 
-        if (log.Members.Any(member => member.Shift != TimeSpan.Zero))
+        if (joined.IsOfNewZone || log.Members.Any(member => member.Shift != TimeSpan.Zero))
         {
             return log with
             {
@@ -64,6 +67,17 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
             + $"or the time zone changed there, this answer is wrong. {Remedy}";
         return log with { Assumptions = [note, .. log.Assumptions] };
     }
+
+    // The time goes back by the difference of the zones, less the time that the restart takes.
+    private static bool FitsZone(TimeSpan step)
+    {
+        var difference = Math.Ceiling(step / LogClocks.ZoneStep) * LogClocks.ZoneStep;
+        return difference <= LogClocks.MaxOffset && difference - step <= MaxRestart;
+    }
+
+    // A part that was rotated has times in common with the logs of other members, or ends just before the next part.
+    private static bool PrecedesAll(LogSource part, IReadOnlyList<LogSource> sources) => sources
+        .All(other => other == part || !other.HasTimes || other.First - part.Last > LogClocks.ZoneStep / 2);
 
     private static string? DescribeStepAhead(ClusterLog log) => LogClocks.FindLineAhead(log) is var (line, shift)
         ? $"{log.Members[line.Author].Name} reports a failure at {TimeFormat.Dated.Write(line.At)} that others report "

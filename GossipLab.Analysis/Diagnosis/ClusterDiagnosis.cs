@@ -127,7 +127,7 @@ public sealed record ClusterDiagnosis
         causes = WithAftermath(facts, causes, state);
         AddUnnamed(facts, causes, state, unexplained);
         state = StateRemarks.Add(facts, causes, state);
-        var interruptions = InterruptionSearch.Find(facts, causes, state);
+        var interruptions = InterruptionSearch.Find(facts, state);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
         question ??= UnexplainedLines.Describe(facts);
@@ -252,6 +252,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(OpenFileLimits.Find(facts));
+        causes.AddRange(FailedStores.Find(facts));
     }
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
@@ -308,6 +309,11 @@ public sealed record ClusterDiagnosis
         }
 
         notes.AddRange(ReplicationPeers.DescribeRepairedTimeouts(facts, incidents));
+        if (DaylightSaving.FindNote(facts) is { } skipped)
+        {
+            notes.Add(skipped);
+        }
+
         if (isQuiet && LogHealth.DescribeFormer(facts) is { } former)
         {
             notes.Add(former);

@@ -46,6 +46,9 @@ public sealed record ClusterLog
     /// <summary>The lines with which a member reports that it has no file descriptor left.</summary>
     internal IReadOnlyList<LogEvent> OpenFileErrors { get; init; } = [];
 
+    /// <summary>The lines with which a server reports that it could not write the log of Raft.</summary>
+    internal IReadOnlyList<LogEvent> StoreErrors { get; init; } = [];
+
     /// <summary>The first lines of panics, with the time of the line before each.</summary>
     internal IReadOnlyList<LogEvent> Panics { get; init; } = [];
 

@@ -224,6 +224,7 @@ internal sealed class ClusterLogBuilder
                 [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
             FullReplicaBuffers = [.. side.Where(found => found.Kind == LogEventKind.ReplicaBufferFull)],
             OpenFileErrors = [.. side.Where(found => found.Kind == LogEventKind.OutOfFiles)],
+            StoreErrors = [.. side.Where(found => found.Kind == LogEventKind.StoreFailed)],
             Panics = [.. side.Where(found => found.Kind == LogEventKind.Panic)],
             ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             VoteChanges = [.. side.Where(IsOfVote)],
@@ -248,7 +249,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
             || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull or LogEventKind.OutOfFiles
-            || found.Kind is LogEventKind.Panic || IsOfVote(found);
+            || found.Kind is LogEventKind.Panic or LogEventKind.StoreFailed || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.

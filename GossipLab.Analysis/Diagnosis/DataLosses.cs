@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds replicas that copied an empty primary, or took over without its data.</summary>
 internal static class DataLosses
 {
+    private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
 
@@ -35,7 +36,7 @@ internal static class DataLosses
         return warnings;
     }
 
-    /// <summary>Returns a note on empty copies that can be harmless; empty if there are none.</summary>
+    /// <summary>Returns notes on copies that can be harmless; empty if there are none.</summary>
     public static IEnumerable<string> DescribeUnsure(LogFacts facts)
     {
         var unsure = facts.Authors.Except(Find(facts).Select(load => load.Author))
@@ -48,11 +49,32 @@ internal static class DataLosses
             yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard. "
                 + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
         }
+
+        var copies = facts.Authors.SelectMany(member => FindUnexplainedCopies(facts, member).TakeLast(1));
+        foreach (var (loss, load) in copies.Take(MaxTold))
+        {
+            yield return $"{facts.NameOf(loss.Author)} lost its primary at {facts.TimeOf(loss.At)}, and replaced all "
+                + $"its keys with a new copy at {facts.TimeOf(load.At)}. If that primary had restarted without its "
+                + "latest data, both have lost it. Check DBSIZE, and add the log of the primary.";
+        }
     }
 
     /// <summary>Returns the authors of some lines with their times, as a list in a sentence.</summary>
     public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
         LogFacts.List(lines.ConvertAll(line => $"{facts.NameOf(line.Author)} at {facts.TimeOf(line.At)}"));
+
+    // A primary that has run on lets its replica continue after a short break. One that has taken a write since its
+    // restart sends a copy with keys.
+    private static IEnumerable<(LogEvent Loss, LogEvent Load)> FindUnexplainedCopies(LogFacts facts, int member) =>
+        from loss in facts.By(member)
+        where loss.Kind == LogEventKind.PrimaryLost && !ReplicationPeers.IsDropped(facts.Log, loss)
+        let next = facts.By(member, loss.At, loss.At + MaxReconnect)
+            .FirstOf(found => IsChangeOfData(found) || found.Kind == LogEventKind.Promoted)
+        where next?.Kind == LogEventKind.LoadedKeys
+        let load = next.GetValueOrDefault()
+        where !FindSources(facts, load).Any() && !facts.By(member, loss.At - Moment, load.At)
+            .Any(found => found.IsFailure || found.Kind == LogEventKind.Mentioned)
+        select (loss, load);
 
     // A replica that restarts has only what it had saved, until it has copied a primary that ran on.
     private static IEnumerable<LogEvent> FindAfterRestarts(LogFacts facts, int member)

@@ -16,6 +16,9 @@ internal static class FirstOccurrence
     // A member exchanges its list every 30 s, and a connection takes 10 s to time out.
     private static readonly TimeSpan MaxPauseOfSync = TimeSpan.FromSeconds(45);
 
+    // Its members are probed every 5 s, so a fault that lasts leaves a line well within this time.
+    private static readonly TimeSpan PauseOfSecondPool = TimeSpan.FromSeconds(30);
+
     /// <summary>For a member that others refuse: up to a pause in which they accept it.</summary>
     public static List<LogEvent> UntilAccepted(LogFacts facts, List<LogEvent> lines)
     {
@@ -69,6 +72,26 @@ internal static class FirstOccurrence
         {
             if (count >= MinToName && lines.Count - count >= MinToName && CommonOf(lines[..count]) is [_, ..] earlier
                 && CommonOf(lines[count..]) is [_, ..] later && !earlier.Intersect(later).Any())
+            {
+                return lines[..count];
+            }
+
+            count += run.Count;
+        }
+
+        return lines;
+    }
+
+    /// <summary>For the second pool: up to a pause that begins when all members that it had lost are back.</summary>
+    public static List<LogEvent> UntilAllReturned(LogFacts facts, List<LogEvent> lines)
+    {
+        var failures = facts.Outages.Where(outage => outage is { IsFailed: true, First.IsSecondPool: true }).ToList();
+        var count = 0;
+        foreach (var run in LogFacts.Split(lines, PauseOfSecondPool).Take(MaxRuns))
+        {
+            var earlier = failures.FindAll(outage => outage.From < run[0].At);
+            if (count > 0 && earlier.Count > 0
+                && earlier.TrueForAll(outage => !outage.IsOpen && outage.End < run[0].At - PauseOfSecondPool))
             {
                 return lines[..count];
             }

@@ -23,11 +23,10 @@ internal static class InterruptionSearch
 
     /// <summary>Returns the interruptions that last, then the others, by start; of very many, the longest.</summary>
     /// <param name="facts">The log.</param>
-    /// <param name="causes">Its causes.</param>
     /// <param name="state">Who is missing at its end.</param>
-    public static List<Interruption> Find(LogFacts facts, IEnumerable<LikelyCause> causes, EndState state) =>
+    public static List<Interruption> Find(LogFacts facts, EndState state) =>
         Interruption.InOrder(FindReported(facts, state)
-            .Concat(FailedRequests.Find(facts, causes).Select(one => one.ToInterruption(facts))));
+            .Concat(FailedRequests.Find(facts, []).Select(one => one.ToInterruption(facts))));
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>
     public static IEnumerable<Interruption> FindReported(LogFacts facts, EndState state)
@@ -410,8 +409,8 @@ internal static class InterruptionSearch
             .LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Stopped } stop
             && StaleReplicas.IsOfPrimary(facts, stop))
         {
-            return $"; the slots of {facts.NameOf(primary)} had been without a primary for "
-                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since its shutdown";
+            return $"; the slots of {facts.NameOf(primary)} had taken no writes for "
+                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since its shutdown began";
         }
 
         return "; requests to the failed primary may have failed before that";

@@ -36,7 +36,13 @@ internal static class LastCopies
         {
             yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
                 + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
-                + "be replaced when that one returns. Copy them, and start the primary.";
+                + "be replaced when that one returns. Copy them, and start the primary. Force a failover only if they "
+                + "are lost.";
+        }
+
+        foreach (var warning in StaleReplicas.DescribeAway(facts, causes, state))
+        {
+            yield return warning;
         }
 
         int[] empty = [.. NewIdentities.FindUnreplaced(facts).Except(gone)];

@@ -102,6 +102,9 @@ public enum FaultKind
     /// <summary>A process has reached its limit of open files.</summary>
     OpenFileLimit,
 
+    /// <summary>A server cannot write the log of Raft, for example because its disk is full.</summary>
+    DiskWriteFailed,
+
     /// <summary>A node was told to forget its cluster.</summary>
     NodeReset,
 

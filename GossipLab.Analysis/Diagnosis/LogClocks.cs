@@ -6,7 +6,9 @@ internal static class LogClocks
     /// <summary>The offset of each time zone is a multiple of this.</summary>
     public static readonly TimeSpan ZoneStep = TimeSpan.FromMinutes(15);
 
-    private static readonly TimeSpan MaxOffset = TimeSpan.FromHours(26);
+    /// <summary>The largest difference between two time zones.</summary>
+    public static readonly TimeSpan MaxOffset = TimeSpan.FromHours(26);
+
     private static readonly TimeSpan JoinTolerance = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan VerdictTolerance = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(45);

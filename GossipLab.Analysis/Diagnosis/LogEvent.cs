@@ -404,6 +404,9 @@ public enum LogEventKind
     /// <summary>The author cannot accept a connection, because it has no file descriptor left.</summary>
     OutOfFiles,
 
+    /// <summary>The author, a server, could not write new entries of Raft to its disk.</summary>
+    StoreFailed,
+
     /// <summary>The runtime of Go reports an error that ends the author. The line has no time of its own.</summary>
     Panic,
 

@@ -33,7 +33,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static readonly PhraseSearch Refused = new(["refused"]);
     private static readonly PhraseSearch Dialing = new(["dial tcp"]);
     private static readonly PhraseSearch OtherProtocol = new(["expected pushPullMsg"]);
-    private static readonly PhraseSearch TimedOut = new(["i/o timeout"]);
+    private static readonly PhraseSearch TimedOut = new(["i/o timeout", "connection timed out"]);
     private static readonly PhraseSearch Reading = new(["read tcp"]);
     private static readonly PhraseSearch Writing = new(["write tcp"]);
 

@@ -33,6 +33,9 @@ internal sealed record LogVocabulary
     /// <summary>Texts of the warnings that all members write when the name of one is refused.</summary>
     public IReadOnlyList<string> NameRefusals { get; init; } = [];
 
+    /// <summary>Parts of the errors that pass on the failure of a server to write the log of Raft.</summary>
+    public IReadOnlyList<string> StoreErrorMarks { get; init; } = [];
+
     /// <summary>Texts of errors about a connection whose other end has ended since its last use.</summary>
     public IReadOnlyList<string> ClosedConnections { get; init; } = [];
 

@@ -19,9 +19,11 @@ internal sealed class LostConnections(LogFacts facts)
     private List<LogEvent> Refusals => field ??=
         [.. facts.Authors.SelectMany(FindFirstRefusals).OrderBy(found => found.At).TakeLast(MaxLosses)];
 
-    /// <summary>Returns whether a failed member without a log had refused the replica that replaced it.</summary>
-    public bool HasEndedWithoutLog(LogOutage outage) =>
-        outage.IsOpen && !facts.Log.Members[outage.Member].HasFile && FindRefusalOfSuccessor(outage) is not null;
+    /// <summary>Returns whether the logs of others show the end of a failed member, where its own log cannot.</summary>
+    /// <remarks>A node that refuses commands writes nothing more, whether it runs or not.</remarks>
+    public bool ShowsEnd(LogOutage outage) => outage.IsOpen && (facts.Log.Members[outage.Member].HasFile
+        ? MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue) && IsIdentified(outage)
+        : FindRefusalOfSuccessor(outage) is not null);
 
     /// <summary>Returns whether the end of a process rests on its address or its role, not on times alone.</summary>
     public bool IsIdentified(LogOutage outage) => FindIdentified(outage) is not null;
@@ -195,10 +197,17 @@ internal sealed class LostConnections(LogFacts facts)
         return
             from loss in Refusals.Concat(closed).OrderBy(one => one.At).TakeLast(MaxLosses)
             where !reasons.Of(0, loss.At - Moment, loss.At + Moment).Any(reason => IsReason(reason, loss))
-                && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3)
-                    .Any(next => next.Kind is LogEventKind.Synchronized or LogEventKind.ReplicaConnected)
+                && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3).Any(next => IsRepair(next, loss))
                 && !ReplicationPeers.IsDropped(facts.Log, loss) && !IsTimeout(loss)
             select loss;
+
+        // A spare replica moves to a primary that has lost all of its own.
+        bool IsRepair(LogEvent next, LogEvent loss) => next.Kind == LogEventKind.Synchronized
+            || (next.Kind == LogEventKind.ReplicaConnected && !IsOfOtherReplica(next, loss));
+
+        bool IsOfOtherReplica(LogEvent next, LogEvent loss) => loss is { Kind: LogEventKind.ReplicaLost, Address: >= 0 }
+            && next.Address >= 0 && next.Address != loss.Address && facts.NodeAt(facts.AddressOf(next)) is { } other
+            && facts.NodeAt(facts.AddressOf(loss)) is { } lost && other != lost;
 
         static bool IsReason(LogEvent reason, LogEvent loss) =>
             loss.Kind == LogEventKind.ReplicaLost || reason.Kind == LogEventKind.Stopped;

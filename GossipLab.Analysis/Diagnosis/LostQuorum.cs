@@ -25,11 +25,45 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return null;
         }
 
-        return FindByMissingServers(facts, causes, state) ?? FindByFailedElections(facts, state);
+        return FindByMissingServers(facts, causes, state) ?? FindByFailedStores(facts, causes, state)
+            ?? FindByFailedElections(facts, causes, state);
     }
 
+    // A server is removed from the voters by a write, so only a removal before the first failed write counts.
+    private static LostQuorum? FindByFailedStores(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
+    {
+        if (FailedStores.FindLasting(causes) is not [_, ..] faults)
+        {
+            return null;
+        }
+
+        var since = faults.Min(fault => fault.From);
+        int[] unable = [.. faults.SelectMany(fault => fault.Members).Order()];
+        var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Removed).Select(one => one.Member)
+            .Intersect(facts.Servers).Except(unable).ToLookup(server => WasRemovedBy(facts, server, since));
+        var left = state.Absent.Count(one => one.Kind == Absence.Left && facts.Servers.Contains(one.Member));
+        var voters = facts.Servers.Count - gone[true].Count() - left;
+        int[] down = [.. gone[false].Order()];
+        if (facts.Servers.Count < RaftServers.UsualMinimum || 2 * (unable.Length + down.Length) < voters)
+        {
+            return null;
+        }
+
+        var verb = down.Length == 1 ? "is" : "are";
+        var missing = down.Length == 0 ? "" : $", and {facts.NamesOf(down)} {verb} missing";
+        return new LostQuorum(
+            $"Too few servers can store new entries{ConditionOf(facts)}: writes fail or hang.",
+            $"Of {facts.Servers.Count} servers, {facts.NamesOf(unable)} cannot write the log of Raft{missing}.",
+            IsCertain: true);
+    }
+
+    private static bool WasRemovedBy(LogFacts facts, int server, TimeSpan time) => facts
+        .About(server, TimeSpan.MinValue, time)
+        .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
+        is { Kind: LogEventKind.Left };
+
     // Servers that run can be cut off from each other. A server without a leader starts an election every 5 to 10 s.
-    private static LostQuorum? FindByFailedElections(LogFacts facts, EndState state)
+    private static LostQuorum? FindByFailedElections(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {
         var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At ?? TimeSpan.MinValue;
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
@@ -45,15 +79,27 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var since = facts.TimeOf(running.Max(server => misses[server].First()));
         var removals = running.Length == facts.Servers.Count ? "" : " A server that was removed is no voter, so they "
             + "need not be a majority of the voters: start all that are down.";
+        var isBlockTold = causes.Any(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: null });
+        var reason = isBlockTold ? removals : DescribeTimeouts(facts, running) ?? removals;
         return new LostQuorum(
             $"The servers elect no leader{ConditionOf(facts)}: writes fail.",
-            $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.{removals}",
+            $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.{reason}",
             IsCertain: true);
 
         bool HasFailedRepeatedly(int server) => misses.Contains(server)
             && misses[server].Last() - misses[server].First() > MaxElection
             && facts.End - misses[server].Last() <= MaxElection
             && LeaderVacancy.FindKnown(facts, server, misses[server].First()) is null;
+    }
+
+    // A candidate asks each server for its vote, and a connection takes 10 s to time out.
+    private static string? DescribeTimeouts(LogFacts facts, int[] running)
+    {
+        var timeouts = facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= 2 * MaxElection
+            && running.Contains(found.Author) && running.Contains(found.Subject));
+        int[] unreached = [.. timeouts.Select(found => found.Subject).Distinct().Order()];
+        return unreached.Length == 0 ? null
+            : $" Connections to {facts.NamesOf(unreached)} time out at the port of Raft: repair that first.";
     }
 
     private static string ConditionOf(LogFacts facts) =>

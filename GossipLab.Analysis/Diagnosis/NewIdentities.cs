@@ -66,6 +66,23 @@ internal static class NewIdentities
         }
     }
 
+    /// <summary>Says which new members can have replaced a failed id whose log is gone; null if none can.</summary>
+    public static string? DescribeSuccessors(LogFacts facts, EndState state)
+    {
+        var failed = state.Absent
+            .Where(one => one.Kind <= Absence.ListedAsFailed && !facts.Log.Members[one.Member].HasFile).ToList();
+        int[] members =
+        [
+            .. from start in FindStarts(facts)
+               where !WasMember(facts, start) && state.Absent.All(one => one.Member != start.Author)
+               where failed.Exists(one => FindJoin(facts, start) > one.Since.At
+                   && facts.By(start.Author).All(found => found.Subject != one.Member))
+               select start.Author,
+        ];
+        return members.Length == 0 ? null : $"{facts.NamesOf(members)} joined as a new node since. If that was a "
+            + "replacement and the failed id was forgotten, no line shows it, and that failure is over.";
+    }
+
     /// <summary>Returns the question about nodes that are outside without an incident; null if there is none.</summary>
     public static string? FindDoubt(LogFacts facts, List<LikelyCause> causes)
     {

@@ -234,6 +234,12 @@ internal static class OpenQuestions
             return OfSuspects(facts, suspects);
         }
 
+        if (losses.Count > 0 && ReplicaCauses.DescribeRefused(facts) is not null)
+        {
+            return "Nodes refused commands, but named no failed node. Those that refuse connections can be the "
+                + "reason: without a majority of the primaries, no node is flagged. ";
+        }
+
         if (losses.Count > 0)
         {
             return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "

@@ -3,8 +3,8 @@ using GossipLab.Analysis.Programs;
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds the repeated warnings that no missing member is known to cause, such as those of a full disk or of a wrong
-/// certificate. An incident of the gossip must not hide them.
+/// Finds the repeated warnings that no missing member is known to cause, such as those of a wrong certificate. An
+/// incident of the gossip must not hide them.
 /// </summary>
 internal static class OwnFaults
 {
@@ -23,9 +23,12 @@ internal static class OwnFaults
 
     private static readonly PhraseSearch NameRefusals = new(ProgramCatalog.Logs.SelectMany(log => log.NameRefusals));
 
-    /// <summary>Returns whether a warning is about a refused name, which an incident tells.</summary>
-    public static bool IsTold(LogFacts facts, RepeatedWarning warning) => NameRefusals.IsIn(warning.Text)
-        && facts.Log.Registrations.Any(found => found.Kind == LogEventKind.NameTaken);
+    private static readonly PhraseSearch StoreErrors = new(ProgramCatalog.Logs.SelectMany(log => log.StoreErrorMarks));
+
+    /// <summary>Returns whether a warning is about a refused name or a failed write, which an incident tells.</summary>
+    public static bool IsTold(LogFacts facts, RepeatedWarning warning) =>
+        (NameRefusals.IsIn(warning.Text) && facts.Log.Registrations.Any(found => found.Kind == LogEventKind.NameTaken))
+        || (StoreErrors.IsIn(warning.Text) && facts.Log.StoreErrors.Count > 0);
 
     /// <summary>Returns whether a warning is routine, or can follow from a missing member.</summary>
     public static bool IsResultOrRoutine(ReadOnlySpan<char> warning) =>

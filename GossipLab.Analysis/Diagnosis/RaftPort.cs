@@ -160,6 +160,8 @@ internal static class RaftPort
         var last = listed.Last(one => one == timeouts[^1] || (!GossipTrouble.IsBetween(facts, one, MaxPause)
             && timeouts.Exists(known => known.Concerns(one.Author) && known.Concerns(one.Subject))));
 
+        last = FindLastRequest(facts, timeouts, last);
+
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);
         var from = loss?.At ?? timeouts[0].At;
@@ -302,6 +304,16 @@ internal static class RaftPort
         .. events.Where(found => found.Line >= 0).Take(MaxCited)
             .Select(found => $"{facts.NameOf(found.Author)}: {facts.Log.Texts[found.Line]}"),
     ];
+
+    // Requests use the same port. Once its server leads, nobody else connects there for Raft.
+    private static LogEvent FindLastRequest(LogFacts facts, List<LogEvent> timeouts, LogEvent last)
+    {
+        var ports = timeouts.Select(found => found.Subject).ToHashSet();
+        var later = facts.Log.FailedRequests.TakeLast(MaxTimeouts).Where(found => found.At > last.At
+            && found.Kind == LogEventKind.RequestTimeout && ports.Contains(found.Subject)
+            && !GossipTrouble.IsBetween(facts, found, MaxPause));
+        return LogFacts.Split(later.Prepend(last), MaxPauseOfBlock / 2)[0][^1];
+    }
 
     // Servers can elect a leader beside a block. Only a winner that had reached no majority shows a repair.
     private static LogEvent? FindElectionAfter(LogFacts facts, List<LogEvent> timeouts, TimeSpan last)

@@ -360,13 +360,20 @@ internal static class ReplicaCauses
         var wait = HasNeverReplicated(facts, member) ? TimeSpan.Zero : 2 * Moment;
         if (state is not { Kind: LogEventKind.Unavailable } refusal)
         {
-            return false;
+            return state?.Kind == LogEventKind.Available && attempt is { } last && IsRefusedByFlagged(facts, last);
         }
 
         return attempt is { Kind: LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable } failed
             ? failed.At - refusal.At > wait && facts.End - failed.At <= 2 * Moment
             : WaitsForAnswer(facts, refusal);
     }
+
+    // With cluster-require-full-coverage no, a replica goes on to serve while its primary is flagged.
+    private static bool IsRefusedByFlagged(LogFacts facts, LogEvent attempt) =>
+        attempt.Kind == LogEventKind.PrimaryRefused && facts.End - attempt.At <= 2 * Moment
+        && facts.Next(attempt.Author, LogEventKind.Promoted, attempt.At) is null
+        && facts.AllOutages.Any(outage => outage.IsOpen && outage.Listers.Contains(attempt.Author)
+            && attempt.At - outage.From > 2 * Moment && ReplicationPeers.Names(facts, attempt, outage.Member));
 
     // The machine of a frozen primary accepts the connection, so its replica writes no error.
     private static bool WaitsForAnswer(LogFacts facts, LogEvent refusal)

@@ -16,7 +16,7 @@ internal static class Reservations
     public static LikelyCause WithConditionalAdvice(LikelyCause incident)
     {
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
-            or FaultKind.SecondPool or FaultKind.ReplicationBroken;
+            or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed;
         return incident.Period.Status switch
         {
             IncidentStatus.Over when isRepair => incident with { Advice = $"If it recurs: {incident.Advice}" },
@@ -29,7 +29,8 @@ internal static class Reservations
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
     {
         var faults = causes.FindAll(cause => !cause.IsHarmless && facts.Log.Program.ReportsProbes);
-        if (faults.Exists(cause => cause.Period.Status == IncidentStatus.Ongoing && !IsOfProcess(cause)))
+        if (faults.Exists(cause => cause.Period.Status == IncidentStatus.Ongoing && !IsOfProcess(cause)
+            && cause.Kind != FaultKind.DiskWriteFailed))
         {
             yield return "A repair leaves no line until a member returns, which can take 30 s or longer. So a fault "
                 + "that is \"still going on\" may be repaired by now, or its member may have ended.";

@@ -118,7 +118,7 @@ internal static class SecondPool
     /// <summary>Finds servers that fail only in the second pool.</summary>
     public static Explanation? Find(LogFacts facts)
     {
-        var problems = facts.Problems.Where(found => found.IsSecondPool).ToList();
+        var problems = FirstOccurrence.UntilAllReturned(facts, facts.Problems.FindAll(found => found.IsSecondPool));
         if (problems.Count == 0)
         {
             return null;

@@ -38,6 +38,42 @@ internal static class StaleReplicas
             + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If it took writes that did not reach the "
             + $"replica, {DescribeWrites(facts, next)}")).TakeLast(MaxTold);
 
+    /// <summary>Returns a warning for each replica that was lost before its primary, and would replace it.</summary>
+    /// <remarks>A replica that has restarted holds no election until it has replicated.</remarks>
+    public static IEnumerable<string> DescribeAway(LogFacts facts, List<LikelyCause> causes, EndState state) => (
+        from replica in state.Absent
+        where replica.Kind is Absence.Down or Absence.Unreached or Absence.ListedAsFailed
+        where !HasEnded(causes, replica.Member)
+        let followed = FindPrimary(facts, replica.Member)
+        from primary in state.Absent
+        where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member))
+        where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
+        select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member))).Take(MaxTold);
+
+    private static string DescribeAway(string replica, string primary) =>
+        $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
+        + $"{primary} then drops them. Copy the data files of both first. If those of {primary} have the keys, start "
+        + $"it, and wait for cluster_state:ok before you bring {replica} back.";
+
+    private static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
+        cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart
+        && cause.IsStated && cause.Affected.Contains(member));
+
+    private static int? FindPrimary(LogFacts facts, int replica) => facts.By(replica)
+        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified)
+        is { Kind: LogEventKind.Following, Address: >= 0 } request ? facts.NodeAt(facts.AddressOf(request)) : null;
+
+    // A replica is missed only a timeout after it got its last write. One that has seen the end of its primary has all.
+    private static bool MayHaveRunWithout(LogFacts facts, AbsentMember primary, AbsentMember replica) =>
+        replica.Since.At - primary.Since.At <= MaxDetection
+        && facts.By(replica.Member).LastOf(found => found.Kind is LogEventKind.PrimaryRefused
+            or LogEventKind.Synchronized)?.Kind != LogEventKind.PrimaryRefused;
+
+    private static bool HasSuccessor(LogFacts facts, AbsentMember primary) => facts
+        .Within(primary.Since.At, facts.End).Any(won => won.Kind == LogEventKind.Promoted
+            && facts.By(won.Author, TimeSpan.MinValue, won.At).LastOf(found => found.Kind == LogEventKind.Following)
+                is { } request && ReplicationPeers.Names(facts, request, primary.Member));
+
     // Its successor accepts a partial resynchronization only if it has every write of the old primary.
     private static bool HasKeptAll(LogFacts facts, LogEvent? next) =>
         next is { Kind: LogEventKind.Synchronized, Line: >= 0 and var line }

@@ -66,9 +66,15 @@ internal static class StateRemarks
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        if (DescribeUnnamedIncident(facts, causes, state) is { } incident)
+        var incident = FailedStores.DescribeLasting(facts, causes) ?? DescribeUnnamedIncident(facts, causes, state);
+        if (incident is not null)
         {
             yield return incident;
+        }
+
+        if (NewIdentities.DescribeSuccessors(facts, state) is { } successors)
+        {
+            yield return successors;
         }
 
         if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)

@@ -307,7 +307,7 @@ internal static class StoppedProcesses
                 yield return end with { Shutdown = shutdown };
             }
             else if (restart is null
-                && (HasEnded(facts, outage, outages[outage.Member]) || lost.HasEndedWithoutLog(outage))
+                && (HasEnded(facts, outage, outages[outage.Member]) || lost.ShowsEnd(outage))
                 && FindLastingEnd(facts, outage, until, lost) is { } lasting)
             {
                 yield return lasting;

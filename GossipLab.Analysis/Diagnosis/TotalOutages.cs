@@ -61,7 +61,8 @@ internal static class TotalOutages
         }
 
         var crashed = all.FindAll(start => facts.Starts.IsAfterCrash(start) && !facts.Starts.MayHideShutdown(start)
-            && IsShownDown(facts, start, first.At) && !WasMissedBefore(facts, start, first.At));
+            && (IsShownDown(facts, start, first.At) || HadReplication(facts, start))
+            && !WasMissedBefore(facts, start, first.At));
         return crashed.Count >= MinMembers && crashed.Contains(restart) ? crashed : [];
     }
 
@@ -72,10 +73,11 @@ internal static class TotalOutages
             $"{facts.NamesOf([.. step.Select(start => start.Author).Order()])} at {facts.TimeOf(step[0].At)}");
         var again = steps.Count <= MaxSteps ? $": {string.Join("; ", steps)}"
             : $" {facts.Between(starts[0].At, starts[^1].At)}";
+        var were = starts.TrueForAll(start => IsShownDown(facts, start, starts[0].At)) ? "were" : "were probably";
         return new LikelyCause(FaultKind.MassRestart, [.. starts.Select(start => start.Author).Order()])
         {
-            Title = $"{starts.Count} members were down at the same time, with no shutdown in the logs: a crash, a kill "
-                + $"or a loss of power. They were started again{again}.",
+            Title = $"{starts.Count} members {were} down at the same time, with no shutdown in the logs: a crash, a "
+                + $"kill or a loss of power. They were started again{again}.",
             Advice = MassRestarts.Common,
         };
     }
@@ -101,6 +103,13 @@ internal static class TotalOutages
     private static bool IsShownDown(LogFacts facts, LogEvent start, TimeSpan since) => start.At - since <= Starting
         || facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false }
         || facts.OutagesOf(start.Author).Any(outage => outage.From >= since && outage.From < start.At);
+
+    // If a primary and its replica restart in turn, the one that runs reports the loss and the return of the other.
+    private static bool HadReplication(LogFacts facts, LogEvent start) => facts
+        .By(start.Author, TimeSpan.MinValue, start.At - Starting).LatestFirst()
+        .TakeWhile(found => found.Kind is not (LogEventKind.Promoted or LogEventKind.Started))
+        .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.ReplicaConnected
+            or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost);
 
     private static bool WasMissedBefore(LogFacts facts, LogEvent start, TimeSpan time) => facts.OutagesOf(start.Author)
         .Any(outage => outage.IsFailed && outage.From < time - Starting && (outage.IsOpen || outage.End >= time));

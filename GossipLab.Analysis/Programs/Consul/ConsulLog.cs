@@ -39,6 +39,7 @@ internal static class ConsulLog
             "join failed",
         ],
         NameRefusals = ["Error while renaming Node ID"],
+        StoreErrorMarks = ["/raft.db: "],
         ClosedConnections = ["stream closed"],
         UnrelatedWarnings = ["Failed to check for updates"],
         Programs =
@@ -76,6 +77,8 @@ internal static class ConsulLog
             OfAuthor("rpc error making call: EOF", LogEventKind.RequestStalled),
             OfAuthor("error getting server health", LogEventKind.RequestStalled)
                 with { Condition = text => text.Contains("deadline exceeded", StringComparison.Ordinal) },
+            OfAuthor("failed to append to logs", LogEventKind.StoreFailed),
+            OfAuthor("failed to commit logs", LogEventKind.StoreFailed),
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),
             OfAuthor("Syncing node info failed", LogEventKind.NameTaken)
                 with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },

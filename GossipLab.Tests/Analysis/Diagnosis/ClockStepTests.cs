@@ -20,6 +20,28 @@ public sealed class ClockStepTests
     }
 
     [Fact]
+    public void A_part_that_is_whole_hours_older_than_all_logs_is_no_rotated_file()
+    {
+        var diagnosis = Of("valkey-restart-five-hours-behind");
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains("that member may have changed its zone there", diagnosis.Summary);
+    }
+
+    [Theory]
+    [InlineData("29 Mar 2026", true)]
+    [InlineData("08 Mar 2026", true)]
+    [InlineData("22 Mar 2026", false)]
+    public void An_outage_across_the_start_of_daylight_saving_time_may_be_an_hour_shorter(string day, bool isTold)
+    {
+        // The node is flagged at 14:28:38. Here the clocks skip an hour two seconds later.
+        var text = Regex.Replace(Read("sequences/redis-replica-killed-during-an-outage"), @"31 Dec 2026 14:28:(\d)",
+            time => $"{day} {(time.Groups[1].Value[0] < '4' ? "01:59" : "03:00")}:{time.Groups[1]}");
+
+        Assert.Equal(isTold, Diagnose(text).Notes.Any(note => note.EndsWith("is an hour too long.")));
+    }
+
+    [Fact]
     public void A_node_that_restarts_in_a_zone_further_east_is_noticed_by_its_verdicts()
     {
         var diagnosis = Of("valkey-restart-two-hours-ahead");

@@ -8,15 +8,13 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// </summary>
 public sealed class NextStepTests
 {
-    [Theory]
-    [InlineData("consul-full-disk-beside-a-crash", "s2", "no space left on device")]
-    [InlineData("consul-wrong-tls-beside-a-crash", "s1 and s2", "Non-TLS connection attempted")]
-    public void A_crash_does_not_hide_the_warnings_of_another_fault(string recording, string authors, string line)
+    [Fact]
+    public void A_crash_does_not_hide_the_warnings_of_another_fault()
     {
-        var diagnosis = Of(recording);
+        var diagnosis = Of("consul-wrong-tls-beside-a-crash");
 
-        Assert.EndsWith($"Repeated warnings of {authors} may show a further fault.", diagnosis.State!.Headline);
-        Assert.Contains(line, diagnosis.Cautions[0]);
+        Assert.EndsWith("Repeated warnings of s1 and s2 may show a further fault.", diagnosis.State!.Headline);
+        Assert.Contains("Non-TLS connection attempted", diagnosis.Cautions[0]);
     }
 
     [Fact]

@@ -137,7 +137,7 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void The_slots_of_a_primary_are_down_from_its_shutdown_on() => Assert.Contains(
-        "slots of redis-1 had been without a primary for 7.9 s", Of("valkey-shutdowns-in-turn").Interruptions[0].Text);
+        "slots of redis-1 had taken no writes for 7.9 s", Of("valkey-shutdowns-in-turn").Interruptions[0].Text);
 
     [Fact]
     public void A_blocked_port_of_Raft_is_part_of_the_state() =>

@@ -17,6 +17,8 @@ public sealed class RepeatedFaultTests
     [InlineData("consul-wrong-data-center-twice", FaultKind.Rejected, "c1", "c1")]
     [InlineData("consul-new-address-twice", FaultKind.NameConflict, "c1", "c1")]
     [InlineData("consul-wrong-address-twice", FaultKind.WrongAddress, "c1", "c1")]
+    [InlineData("consul-wan-blocked-at-two-servers-in-turn", FaultKind.SecondPool, "s1", "s2")]
+    [InlineData("consul-wan-blocked-twice", FaultKind.SecondPool, "s1", "s1")]
     [InlineData("redis-wrong-announcements-in-turn", FaultKind.WrongAddress, "r1", "r2")]
     [InlineData("redis-wrong-password-twice", FaultKind.ReplicationBroken, "r5", "r5")]
     [InlineData("valkey-slots-deleted-twice", FaultKind.UnassignedSlots, "r1", "r2")]

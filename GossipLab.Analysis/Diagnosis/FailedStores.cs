@@ -1,0 +1,69 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds servers that cannot write the log of Raft. Such a server stays in the gossip and answers its leader, which
+/// therefore does not step down even if no write is completed. Seen with Consul 1.7.3 on a full disk.
+/// </summary>
+internal static class FailedStores
+{
+    private const int MaxIncidents = 8;
+
+    // A follower is sent the entries again every 10 s. A leader steps down, and fails again when it is next elected.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
+
+    private static readonly PhraseSearch NoSpace = new(["no space left on device", "disk quota exceeded"]);
+
+    /// <summary>Returns an incident for each time in which a server reports that.</summary>
+    public static IEnumerable<LikelyCause> Find(LogFacts facts) => facts.Log.StoreErrors
+        .GroupBy(found => found.Author).SelectMany(own => LogFacts.Split(own, MaxPause))
+        .OrderBy(errors => errors[^1].At).TakeLast(MaxIncidents).Select(errors => Describe(facts, errors));
+
+    /// <summary>Returns the incidents of this kind that are still going on.</summary>
+    public static List<LikelyCause> FindLasting(IEnumerable<LikelyCause> causes) =>
+        [.. causes.Where(cause => cause is { Kind: FaultKind.DiskWriteFailed, Period.Status: IncidentStatus.Ongoing })];
+
+    /// <summary>Returns a sentence on the servers that still cannot write; null if there are none.</summary>
+    public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
+        FindLasting(causes).SelectMany(cause => cause.Members).Order().ToList() is [_, ..] servers
+            ? $"{facts.NamesOf(servers)} cannot write the log of Raft." : null;
+
+    private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
+    {
+        var member = errors[0].Author;
+        var last = errors[^1].At;
+        var repair = FindRepair(facts, member, last);
+        var isLasting = repair is null && facts.End - last <= MaxPause
+            && !facts.By(member, last, facts.End).Any(OwnLines.IsStartOrStop)
+            && !facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From >= last);
+        var isFull = errors.Exists(found => found.Line >= 0 && NoSpace.IsIn(facts.Log.Texts[found.Line]));
+        var what = (isLasting, isFull) switch
+        {
+            (true, true) => "cannot write the log of Raft: its disk is full",
+            (true, false) => "cannot write the log of Raft to its disk",
+            (false, true) => "could not write the log of Raft: its disk was full",
+            (false, false) => "could not write the log of Raft to its disk",
+        };
+        var step = isFull ? "Free space on the volume of its data folder, or enlarge it."
+            : "Check the volume of its data folder: the quoted line has the error.";
+        return new LikelyCause(FaultKind.DiskWriteFailed, [member])
+        {
+            Title = $"{facts.NameOf(member)} {what}.",
+            Advice = $"{step} Do not delete the files of Raft. Until it can write, it does not count toward the "
+                + "majority that writes need, so stop no other server.",
+            IsStated = true,
+            From = errors[0].At,
+            To = last,
+            Period = new IncidentPeriod(errors[0].At, repair)
+            {
+                LastSeen = isLasting ? null : last,
+                MayEndEarlier = true,
+            },
+            For = [new("It says so itself.", RaftPort.LinesOf(facts, errors))],
+        };
+    }
+
+    // A leader resumes its pipeline after an entry was accepted. One that cannot write itself has sent none.
+    private static TimeSpan? FindRepair(LogFacts facts, int member, TimeSpan last) => facts.Log.RaftConnections
+        .FirstOf(found => found.Concerns(member) && found.At > last && !facts.Log.StoreErrors
+            .Any(error => error.Author == found.Author && error.At >= found.At && error.At - found.At <= MaxPause))?.At;
+}

@@ -1,0 +1,57 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What the lines of a primary and of its replica tell about each other. Redis 8.8.0.</summary>
+public sealed class ShardStateTests
+{
+    [Fact]
+    public void Nodes_that_all_crashed_are_one_incident_although_they_start_seconds_apart() => Assert.StartsWith(
+        "6 members were probably down at the same time",
+        Assert.Single(Of("redis-all-killed-and-started-in-turn").Incidents).Title);
+
+    [Fact]
+    public void Nodes_that_are_killed_one_by_one_were_not_down_together() => Assert.Contains(
+        "restarted one after the other", Assert.Single(Of("redis-each-killed-and-started-in-turn").Incidents).Title);
+
+    [Fact]
+    public void A_primary_is_to_be_started_before_a_replica_that_lacks_its_last_writes_returns()
+    {
+        var caution = Assert.Single(Of("redis-primary-shut-down-while-its-replica-is-cut-off").Cautions);
+
+        Assert.StartsWith("r5, a replica of r1, may lack its last writes.", caution);
+        Assert.EndsWith("start it, and wait for cluster_state:ok before you bring r5 back.", caution);
+    }
+
+    [Fact]
+    public void A_full_copy_after_a_short_break_is_told_although_it_has_keys() => Assert.Contains(
+        Of("redis-primary-without-a-log-restarts-empty").Notes,
+        note => note.StartsWith("n4 lost its primary at 14:24:53, and replaced all its keys"));
+
+    [Fact]
+    public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(
+        "n1 joined as a new node since.", Of("redis-host-replaced-without-its-old-log").State!.Headline);
+
+    [Fact]
+    public void Primaries_that_refuse_connections_are_no_partition()
+    {
+        var summary = Of("redis-two-primaries-without-logs-refuse").Summary;
+
+        Assert.Contains("Those that refuse connections can be the reason", summary);
+        Assert.DoesNotContain("the network was divided", summary);
+    }
+
+    [Fact]
+    public void A_replica_that_does_not_take_over_is_named_although_the_cluster_serves() => Assert.Contains(
+        Of("redis-replica-may-not-fail-over").Notes, note => note.StartsWith("The replica n5 runs and cannot reach")
+            && note.Contains("cluster-replica-no-failover"));
+
+    [Fact]
+    public void A_replica_that_refuses_commands_has_stopped_if_its_primary_loses_it() =>
+        Assert.Contains(Of("redis-replica-killed-during-an-outage").Causes, one => one.Title == "n6 stopped.");
+
+    [Fact]
+    public void A_spare_replica_that_moves_in_does_not_hide_the_end_of_the_others() => Assert.Equal(
+        "r5 and r6 stopped.", Assert.Single(Of("redis-spare-replica-moves-to-a-primary").Incidents).Title);
+}
