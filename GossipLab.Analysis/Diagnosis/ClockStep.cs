@@ -51,7 +51,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
         // A part that was appended to another has no times left.
         if (steps.Find(step => !step.Before.HasTimes) is not { } joined)
         {
-            return log with { ClockChange = DescribeStepAhead(log) };
+            return log with { ClockChange = DescribeStepAhead(log) ?? DescribeStartAhead(log) };
         }
 
         if (joined.IsOfNewZone || log.Members.Any(member => member.Shift != TimeSpan.Zero))
@@ -78,6 +78,13 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
     // A part that was rotated has times in common with the logs of other members, or ends just before the next part.
     private static bool PrecedesAll(LogSource part, IReadOnlyList<LogSource> sources) => sources
         .All(other => other == part || !other.HasTimes || other.First - part.Last > LogClocks.ZoneStep / 2);
+
+    private static string? DescribeStartAhead(ClusterLog log) => LogClocks.FindStartAhead(log) is var (start, shift)
+        ? $"{log.Members[start.Author].Name} starts at {TimeFormat.Dated.Write(start.At)}, after the end of all other "
+            + $"logs, and another node meets a peer exactly {LogFacts.Duration(shift)} earlier. So it seems to have "
+            + "changed its time zone within its log, and the order of the events is not known. Leave out that log, or "
+            + "its lines before the change."
+        : null;
 
     private static string? DescribeStepAhead(ClusterLog log) => LogClocks.FindLineAhead(log) is var (line, shift)
         ? $"{log.Members[line.Author].Name} reports a failure at {TimeFormat.Dated.Write(line.At)} that others report "

@@ -251,6 +251,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
+        causes.AddRange(FailedSynchronizations.Find(facts, causes));
         causes.AddRange(OpenFileLimits.Find(facts));
         causes.AddRange(FailedStores.Find(facts));
     }

@@ -34,6 +34,9 @@ public sealed record ClusterLog
     /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
 
+    /// <summary>The exchanges of Raft that timed out on an open connection. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> RaftStalls { get; init; } = [];
+
     /// <summary>The lines in which a leader adds a server to Raft, with a vote or without.</summary>
     internal IReadOnlyList<LogEvent> VoteChanges { get; init; } = [];
 

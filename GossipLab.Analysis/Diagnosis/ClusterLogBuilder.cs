@@ -190,7 +190,7 @@ internal sealed class ClusterLogBuilder
         log = LateElections.Remove(log);
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
-        log = OwnLines.WithoutStaleJoins(OwnLines.WithoutFailedStarts(log));
+        log = StaleJoins.Remove(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
 
@@ -206,6 +206,7 @@ internal sealed class ClusterLogBuilder
             ServerRemovals = [.. side.Where(found => found.Kind == LogEventKind.ServerRemoved)],
             RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
             RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
+            RaftStalls = [.. side.Where(found => found.Kind == LogEventKind.RaftStalled)],
             RaftConnections = [.. side.Where(found => found.Kind == LogEventKind.RaftReached)],
             FailedRequests = [.. side.Where(found => FailedRequests.IsSign(found.Kind))],
             RaftExclusions = [.. side.Where(found => found.Kind == LogEventKind.RaftExcluded)],
@@ -249,7 +250,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
             || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull or LogEventKind.OutOfFiles
-            || found.Kind is LogEventKind.Panic or LogEventKind.StoreFailed || IsOfVote(found);
+            || found.Kind is LogEventKind.Panic or LogEventKind.StoreFailed or LogEventKind.RaftStalled
+            || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.

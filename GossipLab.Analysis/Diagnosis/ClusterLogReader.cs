@@ -294,8 +294,7 @@ public sealed class ClusterLogReader
 
         source.IsVerbose = source.IsVerbose || Debug.IsIn(line);
         var isExplained = _messages.Add(line, isKnown);
-        var isUnread = isKnown ? message.Kind == LogEventKind.RaftExcluded || FailedRequests.IsSign(message.Kind)
-            : !isExplained;
+        var isUnread = isKnown ? IsOnlyHint(message.Kind) : !isExplained;
         if (isUnread && time is { } written)
         {
             source.Warnings.Add(line, written);
@@ -323,6 +322,10 @@ public sealed class ClusterLogReader
             _found.Add(source, message, line);
         }
     }
+
+    // No cause may account for such a line, so it is also counted as a warning.
+    private static bool IsOnlyHint(LogEventKind kind) =>
+        kind is LogEventKind.RaftExcluded or LogEventKind.RaftStalled || FailedRequests.IsSign(kind);
 
     // "[time][G] 'name': value" has the time of the measurement, not that of its writing.
     private static bool IsMetric(ReadOnlySpan<char> line) => line.IndexOf('\'') is >= 0 and var quote

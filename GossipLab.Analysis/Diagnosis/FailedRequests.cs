@@ -33,9 +33,11 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     {
         var blocks = causes.Where(cause => cause.Kind == FaultKind.BlockedRaft).ToList();
         var attempts = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled)
-            .TakeLast(MaxAttempts).Where(found => !blocks.Exists(block => IsDuring(found, block)))
-            .Where(found => !IsExplained(facts, found));
-        var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall));
+            .TakeLast(MaxAttempts).Where(found => !IsExplained(facts, found));
+
+        // Without its later attempts, a time would seem to end while it lasts.
+        var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
+            .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)));
         return [.. parts.Where(AreSeveral).Select(part => Of(facts, part))];
     }
 

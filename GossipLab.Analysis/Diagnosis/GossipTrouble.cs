@@ -14,8 +14,9 @@ internal static class GossipTrouble
             || !Misses(facts, center.Author, member, center.At) || !Misses(facts, center.Subject, member, center.At));
 
     /// <summary>Returns whether a line near an event shows trouble of the gossip without a third member.</summary>
+    /// <remarks>A failed exchange of lists does not count: one firewall can block it and other ports alike.</remarks>
     public static bool IsBetween(LogFacts facts, LogEvent center, TimeSpan margin) =>
-        FindNear(facts, center, margin).Any(found => ThirdOf(found, center) is null);
+        FindNear(facts, center, margin).Any(found => !found.IsSync && ThirdOf(found, center) is null);
 
     /// <summary>Returns whether any line suspects a member or takes it for failed.</summary>
     public static bool HasAccusation(LogFacts facts) => facts.Log.Events.Concat(facts.Echoes)

@@ -184,7 +184,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             _ when Episodes.AreCountable(facts, outages) => $" {outages.Length} times",
             [_, _, ..] => " more than once",
-            [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard => " while there was no majority",
+            [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard =>
+                $" {UnheardNodes.DescribeTime(facts)}",
             [_] when hasLostListers => "",
             [{ IsOpen: false, IsEndUnreported: false } only] => $" {HeldFlags.DescribeDuration(facts, only)}",
             _ => "",

@@ -218,6 +218,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         // A leader that writes on meanwhile can have been missed by a minority alone.
         if (outage is null || End.Kind is LogEventKind.LeadershipLost or LogEventKind.Stopped
             || facts.By(Leader, outage.From, End.At - Moment).Any()
+            || facts.Log.Members[Leader].FindSilenceBefore(End.At - Spreading)?.From > outage.From + Spreading
             || facts.Log.Elections.Any(one => one.IsElection && one.At > outage.From && one.At < End.At))
         {
             return "";

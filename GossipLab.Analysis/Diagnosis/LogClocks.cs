@@ -65,14 +65,7 @@ internal static class LogClocks
     /// </summary>
     public static (LogEvent Line, TimeSpan Shift)? FindLineAhead(ClusterLog log)
     {
-        var logs = log.Members.Index().Where(one => one.Item.HasLog).OrderBy(one => one.Item.Last).ToList();
-        if (logs is not [_, _, .., var (author, member)])
-        {
-            return null;
-        }
-
-        var usualEnd = logs[logs.Count / 2].Item.Last;
-        if (member.Last - usualEnd < ZoneStep / 2 || member.First > usualEnd
+        if (FindLogAhead(log) is not var (author, _)
             || log.Events.LastOf(found => found.IsFailure && found.Author == author) is not { } line)
         {
             return null;
@@ -83,9 +76,53 @@ internal static class LogClocks
         var shifts = distances.Where(distance => (distance - InSteps(distance)).Duration() <= VerdictTolerance);
         return distances.TrueForAll(distance => distance > ZoneStep / 2)
             && shifts.Select(InSteps).ToList() is [var shift, ..] && shift <= MaxOffset ? (line, shift) : null;
-
-        static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
     }
+
+    /// <summary>
+    /// Returns a start in the log that ends last, after which its node replicates with a peer whose log has that a
+    /// multiple of 15 minutes earlier. Returns null if there is none.
+    /// </summary>
+    public static (LogEvent Start, TimeSpan Shift)? FindStartAhead(ClusterLog log)
+    {
+        if (FindLogAhead(log) is not var (author, usualEnd))
+        {
+            return null;
+        }
+
+        var ahead = log.Events.Where(found => found.At - usualEnd > ZoneStep / 2).ToList();
+        if (ahead is not [{ Kind: LogEventKind.Started } start, ..] || ahead.Exists(found => found.Author != author)
+            || ahead.FirstOf(IsOfReplication) is not { } meeting)
+        {
+            return null;
+        }
+
+        var lastOwn = log.Events.LastOf(found => found.Author == author && found.At < start.At)?.At;
+        var shifts =
+            from found in log.Events
+            where found.Author != author && found.At > lastOwn && IsOfReplication(found) && found.Kind != meeting.Kind
+            let shift = InSteps(meeting.At - found.At)
+            where (meeting.At - found.At - shift).Duration() <= VerdictTolerance && shift <= MaxOffset
+            select shift;
+        return shifts.ToList() is [var first, ..] ? (start, first) : null;
+
+        static bool IsOfReplication(LogEvent found) =>
+            found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Following;
+    }
+
+    // The log that ends last, if that is long after most, and it has times in common with them.
+    private static (int Author, TimeSpan UsualEnd)? FindLogAhead(ClusterLog log)
+    {
+        var logs = log.Members.Index().Where(one => one.Item.HasLog).OrderBy(one => one.Item.Last).ToList();
+        if (logs is not [_, _, .., var (author, member)])
+        {
+            return null;
+        }
+
+        var usualEnd = logs[logs.Count / 2].Item.Last.GetValueOrDefault();
+        return member.Last - usualEnd < ZoneStep / 2 || member.First > usualEnd ? null : (author, usualEnd);
+    }
+
+    private static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
 
     // Two members see each other join at the same moment. Failures are less exact, so they count only for logs that
     // have no time in common.

@@ -272,6 +272,9 @@ public enum LogEventKind
     /// <summary>No connection to the port of Raft of the subject could be made in time.</summary>
     RaftTimeout,
 
+    /// <summary>A connection to the port of Raft of the subject was made, but an exchange on it timed out.</summary>
+    RaftStalled,
+
     /// <summary>The author, a leader, has begun to replicate to the port of Raft of the subject.</summary>
     RaftReached,
 

@@ -1,14 +1,17 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds the time of a log line. Supports the formats of Go's log package, ISO 8601, Redis and syslog, at any place
-/// of the line. Times are durations since the start of year 1, in UTC if the line has an offset.
+/// Finds the time of a log line. Supports the formats of Go's log package, ISO 8601, Redis, Valkey and syslog, at
+/// any place of the line. Times are durations since the start of year 1, in UTC if the line has an offset.
 /// </summary>
 internal static class LogTime
 {
     private const string Months = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    private const string TimeField = "timestamp";
+    private const int DigitsOfMilliseconds = 13;
     private const int YearOfSyslog = 2000; // Syslog has no year. This one has a February 29.
     private const int FirstDayWithDate = 693_960; // January 1, 1901.
     private const int FirstDayWithYear = 730_485; // January 1, 2001.
@@ -27,6 +30,7 @@ internal static class LogTime
             var colon = line[from..].IndexOf(':');
             if (colon < 0)
             {
+                partial ??= FindMilliseconds(line);
                 time = partial ?? TimeSpan.Zero;
                 return partial is not null;
             }
@@ -56,6 +60,23 @@ internal static class LogTime
 
     /// <summary>Returns whether a time comes from a line with a month and a day.</summary>
     public static bool HasDate(TimeSpan time) => time.Days >= FirstDayWithDate;
+
+    // Valkey can write the milliseconds since 1970: after the role, as in "12:M 1798727449123 *", or in a field.
+    private static TimeSpan? FindMilliseconds(ReadOnlySpan<char> line)
+    {
+        var start = line.IndexOf(" 1") + 1;
+        if (line[..start] is not [.., ':', 'M' or 'S' or 'C', ' '])
+        {
+            var field = line.IndexOf(TimeField);
+            start = field < 0 ? line.Length : line.Length - line[(field + TimeField.Length)..].TrimStart("\":=").Length;
+        }
+
+        var text = line[start..];
+        return text.IndexOfAnyExceptInRange('0', '9') == DigitsOfMilliseconds
+            ? new TimeSpan(DateTime.UnixEpoch.Ticks)
+                + TimeSpan.FromMilliseconds(long.Parse(text[..DigitsOfMilliseconds], CultureInfo.InvariantCulture))
+            : null;
+    }
 
     // The colon after the hours of hh:mm:ss.fff.
     private static TimeSpan? TimeOfDay(ReadOnlySpan<char> line, int colon)

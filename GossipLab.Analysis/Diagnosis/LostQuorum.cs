@@ -16,6 +16,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
 
+    // A leader removes a server from Raft within this time of its leave.
+    private static readonly TimeSpan MaxRemoval = TimeSpan.FromSeconds(10);
+
     /// <summary>Returns the loss of the quorum; null unless the logs show it.</summary>
     public static LostQuorum? Find(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {
@@ -32,29 +35,54 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // A server is removed from the voters by a write, so only a removal before the first failed write counts.
     private static LostQuorum? FindByFailedStores(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {
-        if (FailedStores.FindLasting(causes) is not [_, ..] faults)
+        var faults = FailedStores.FindLasting(causes);
+        var stalls = StalledFollowers.FindLasting(facts, state);
+        if (faults.Count + stalls.Count == 0)
         {
             return null;
         }
 
-        var since = faults.Min(fault => fault.From);
+        var since = faults.Select(fault => fault.From).Concat(stalls.Select(same => same[0].At)).Min();
         int[] unable = [.. faults.SelectMany(fault => fault.Members).Order()];
+        int[] stalled = [.. stalls.Select(same => same[0].Subject).Except(unable).Order()];
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Removed).Select(one => one.Member)
             .Intersect(facts.Servers).Except(unable).ToLookup(server => WasRemovedBy(facts, server, since));
         var left = state.Absent.Count(one => one.Kind == Absence.Left && facts.Servers.Contains(one.Member));
         var voters = facts.Servers.Count - gone[true].Count() - left;
         int[] down = [.. gone[false].Order()];
-        if (facts.Servers.Count < RaftServers.UsualMinimum || 2 * (unable.Length + down.Length) < voters)
+        if (facts.Servers.Count < RaftServers.UsualMinimum
+            || 2 * (unable.Length + stalled.Length + down.Length) < voters)
         {
             return null;
         }
 
-        var verb = down.Length == 1 ? "is" : "are";
-        var missing = down.Length == 0 ? "" : $", and {facts.NamesOf(down)} {verb} missing";
+        string[] reasons =
+        [
+            .. Tell(unable, "cannot write the log of Raft"),
+            .. Tell(stalled, $"{(stalled.Length == 1 ? "gets" : "get")} no entries from the leader"),
+            .. Tell(down, down.Length == 1 ? "is missing" : "are missing"),
+        ];
         return new LostQuorum(
             $"Too few servers can store new entries{ConditionOf(facts)}: writes fail or hang.",
-            $"Of {facts.Servers.Count} servers, {facts.NamesOf(unable)} cannot write the log of Raft{missing}.",
+            $"Of {facts.Servers.Count} servers, {string.Join(", and ", reasons)}.",
             IsCertain: true);
+
+        string[] Tell(int[] servers, string what) => servers.Length == 0 ? [] : [$"{facts.NamesOf(servers)} {what}"];
+    }
+
+    // Only a leader can add a server again, so one that it had removed does not help to elect the next.
+    private static string DescribeFormerVoters(LogFacts facts, List<AbsentMember> gone)
+    {
+        if (facts.Vacancies is not [.., { Election: null } vacancy])
+        {
+            return "";
+        }
+
+        var byRemoval = gone.Select(one => one.Member).Order()
+            .ToLookup(server => WasRemovedBy(facts, server, vacancy.From - MaxRemoval));
+        return byRemoval.Count < 2 ? ""
+            : $" A server that was removed earlier has no vote, which holds for {facts.NamesOf([.. byRemoval[true]])}: "
+                + $"start {facts.NamesOf([.. byRemoval[false]])} first.";
     }
 
     private static bool WasRemovedBy(LogFacts facts, int server, TimeSpan time) => facts
@@ -144,7 +172,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         return new LostQuorum(
             $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",
             $"Of the servers {facts.NamesOf(servers)}, {missing}{returned}, and {facts.NameOf(miss.Author)} still "
-            + $"found no {missed} at {facts.TimeOf(miss.At)}.",
+            + $"found no {missed} at {facts.TimeOf(miss.At)}.{DescribeFormerVoters(facts, gone)}",
             isCertain);
     }
 

@@ -68,6 +68,8 @@ internal static class LostService
         {
             _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
                 + $"writes need a majority of the servers. {cause.Advice}",
+            _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
+                + $"meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
                 + "leader or no server, and no known line ends that. Start it again: writes need a majority of the "

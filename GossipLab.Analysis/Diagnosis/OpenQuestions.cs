@@ -275,7 +275,7 @@ internal static class OpenQuestions
         {
             var node = LogName.IsNodeId(name) ? $"Node {name}" : name;
             var isFlagged = facts.About(member).Any(found => found.IsFailure && found.Kind != LogEventKind.Unheard);
-            var what = isFlagged ? facts.Log.Program.FailedWord : "missing while there was no majority";
+            var what = isFlagged ? facts.Log.Program.FailedWord : $"missing {UnheardNodes.DescribeTime(facts)}";
             if (facts.Log.Members[member].HasLog)
             {
                 return $"{node} was {what}, and its own log does not show why. ";

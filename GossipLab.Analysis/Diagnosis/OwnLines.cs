@@ -53,28 +53,6 @@ internal static class OwnLines
         .TakeLast(MaxTold).Select(abort => $"{facts.AuthorOf(abort)} gave up its shutdown at {facts.TimeOf(abort.At)}, "
             + "and kept running. Look for the reason in its lines before that, such as a failed save.");
 
-    /// <summary>
-    /// Returns the log without the joins of members that stay silent. A member that wakes up spreads its old list, and
-    /// the others then list those as alive for some seconds that have ended meanwhile.
-    /// </summary>
-    public static ClusterLog WithoutStaleJoins(ClusterLog log)
-    {
-        if (!log.Events.Any(found => found.Kind == LogEventKind.Joined && IsLongSilent(found)))
-        {
-            return log;
-        }
-
-        var refutations = new EventIndex(log, _ => 0, found => found.Kind == LogEventKind.Refutation);
-        var accusations = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Suspicion);
-        return log with { Events = log.Events.Where(found => !IsStale(found)).ToArray() };
-
-        bool IsLongSilent(LogEvent join) => join.At - log.Members[join.Subject].Last > MaxSkew;
-
-        bool IsStale(LogEvent found) => found.Kind == LogEventKind.Joined && IsLongSilent(found)
-            && refutations.Of(0, found.At - 2 * Moment, found.At + 2 * Moment).Any()
-            && accusations.Of(found.Subject, found.At, found.At + MaxSkew).Any();
-    }
-
     /// <summary>Returns the shutdown with which the log of a member ends; null if there is none.</summary>
     public static LogEvent? FindFinalShutdown(LogFacts facts, int member)
     {

@@ -29,13 +29,19 @@ internal static class Recoveries
 
         bool IsLate(LogOutage outage) => outage.Listers.Count == 1 && outage.To == outage.From
             && outages.Exists(earlier => earlier.Member == outage.Member && earlier.From < outage.From
-                && !earlier.IsOpen && (HasWaited(outage, earlier) || (outage.From - earlier.End < 2 * Spreading
-                    && (WasAway(outage, earlier) || IsUnshared(outage, earlier)))));
+                && !earlier.IsOpen && (HasWaited(outage, earlier) || BeginsLog(outage, earlier)
+                    || (outage.From - earlier.End < 2 * Spreading
+                        && (WasAway(outage, earlier) || IsUnshared(outage, earlier)))));
 
         // A node that wakes up reads all that has waited in its connections, however old it is.
         bool HasWaited(LogOutage outage, LogOutage earlier) => outage.First.Kind == LogEventKind.Failed
             && outages.Exists(away => away.Member == outage.First.Author
                 && away.From < earlier.End && !away.IsOpen && (outage.From - away.End).Duration() <= Moment);
+
+        // So can a log begin that was cut during a freeze. Those that run on would have got a new verdict too.
+        bool BeginsLog(LogOutage outage, LogOutage earlier) => outage.First.Kind == LogEventKind.Failed
+            && outage.From - log.Members[outage.First.Author].First <= Moment
+            && earlier.Listers.Except(outage.Listers).Count(other => log.Members[other].Last >= outage.From) > 1;
 
         // The only node that reports it was away when the others reported it.
         bool WasAway(LogOutage outage, LogOutage earlier) => outages.Exists(away =>

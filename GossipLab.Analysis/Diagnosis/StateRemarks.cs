@@ -72,6 +72,11 @@ internal static class StateRemarks
             yield return incident;
         }
 
+        if (StalledFollowers.Describe(facts, state) is { } stalled)
+        {
+            yield return stalled;
+        }
+
         if (NewIdentities.DescribeSuccessors(facts, state) is { } successors)
         {
             yield return successors;

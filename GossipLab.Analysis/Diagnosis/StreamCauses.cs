@@ -80,6 +80,11 @@ internal static class StreamCauses
         var ends = failures.SelectMany(found => new[] { found.Author, found.Subject }).Except(cause.Members).ToList();
         var doubt = ends is [var other]
             ? $" The other end was always {facts.NameOf(other)}, so the fault can also be there." : "";
+        if (failures[^1].IsSecondPool && !failures[0].IsSecondPool)
+        {
+            doubt += " The last of these was at the port of the WAN pool.";
+        }
+
         return new Explanation(cause with { Title = cause.Title + doubt }, lines.Contains)
         {
             Recurrence = new(Recovery.Silence, pastTitle + doubt),

@@ -18,6 +18,10 @@ internal sealed class UnheardNodes(ClusterLog log)
     private readonly ILookup<int, LogOutage> _outages = LogOutage.Find(log).ToLookup(outage => outage.Member);
     private TimeSpan _until = TimeSpan.MinValue; // End of the last loss that was looked at.
 
+    /// <summary>Returns when such a node was missing. Logs with only warnings lack all verdicts.</summary>
+    public static string DescribeTime(LogFacts facts) =>
+        facts.Log.IsFiltered ? "while others refused commands" : "while there was no majority";
+
     /// <summary>Returns an event for each such node, and one for its return.</summary>
     public IEnumerable<LogEvent> Find()
     {

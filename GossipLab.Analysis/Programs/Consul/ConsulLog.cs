@@ -108,6 +108,9 @@ internal static class ConsulLog
     {
         [FaultKind.SecondPool] = "Open port 8302 (ports.serf_wan) between the servers, for TCP and UDP. With a single "
             + "data center you can turn the pool off: ports.serf_wan = -1.",
+        [FaultKind.BlockedTcp] = "Open the gossip port for TCP too, in both directions: in firewalls, security groups "
+            + "and network policies. At a server, check 8300 and 8302 as well as 8301: a firewall that keeps open "
+            + "connections can block them unnoticed until a restart or an election.",
     };
 
     private static MessageNote[] Messages =>

@@ -44,6 +44,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
+            IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
             Doubt = FindDoubt(answers, tallies),
             Outsider = IsContactForgotten(observers) ? Contact : null,

@@ -82,7 +82,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             [
                 .. new[]
                 {
-                    facts.Doubt, CutOffNote(members), MissingNote(facts, missing), facts.Outage,
+                    facts.Doubt, CutOffNote(members), MissingNote(facts, missing), OutageNote(members, facts),
                     facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
                     Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
                     Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:",
@@ -107,6 +107,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off."),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
+
+            // Members that do not answer can be a majority that works.
+            { Disputed.Count: > 0 and var disputed } when facts.IsOutageUnanimous && AllAnswer(members) =>
+                (VerdictKind.Down, $"The cluster is down. Its members disagree about {disputed:N0} of {all:N0}."),
             { Disputed.Count: > 0 and var disputed } =>
                 (VerdictKind.Disagree, $"The members disagree about {disputed:N0} of {all:N0} members."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
@@ -130,6 +134,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string[] WithAddresses(IReadOnlyList<string> names) =>
         [.. names.Select(name => Addresses?[name].FirstOrDefault() is { } address ? $"{name} ({address})" : name)];
 
+    private static bool AllAnswer(IReadOnlyList<MemberReading> members) =>
+        members.All(member => member.Answers || member.Condition == MemberCondition.Gone);
+
     private static string? Sentence(string start, IReadOnlyList<string> names) =>
         names.Count == 0 ? null : $"{start} {Join(names)}.";
 
@@ -146,6 +153,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             ? $"Only {only.Name} is doubted by all others that answer, so it seems to be the one that is cut off."
             : null;
     }
+
+    // Beside members that are missed, the outage that one of them reports would read as its own.
+    private static string? OutageNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
+        facts.IsOutageUnanimous
+        && members.Any(member => member.Condition is MemberCondition.Down or MemberCondition.Disputed)
+            ? $"{facts.Outage} Every member that answers reports an outage." : facts.Outage;
 
     private static string? MissingNote(ClusterFacts facts, int missing)
     {

@@ -20,6 +20,30 @@ public sealed class ClockStepTests
     }
 
     [Fact]
+    public void A_start_in_a_zone_further_east_is_noticed_by_the_log_of_its_replica()
+    {
+        var diagnosis = Of("redis-restart-one-hour-ahead");
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains("another node meets a peer exactly 1 h 0 min earlier", diagnosis.Summary);
+    }
+
+    [Theory]
+    [InlineData("$1:$2 $3 $4")]
+    [InlineData("pid=$1 role=primary timestamp=\"$3\" level=notice message=\"$4\"")]
+    [InlineData("{\"pid\":$1,\"role\":\"primary\",\"timestamp\":\"$3\",\"message\":\"$4\"}")]
+    public void Valkey_can_write_its_times_as_milliseconds_since_1970(string form)
+    {
+        var text = Regex.Replace(
+            Read("sequences/valkey-times-in-milliseconds"), @"(?m)^(\d+):(\w) (\d{13}) (.*)$", form);
+
+        var diagnosis = Diagnose(text);
+
+        Assert.Equal("14:57:19", diagnosis.Log.Times.Write(diagnosis.State!.At));
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("r3 was running when it was cut off"));
+    }
+
+    [Fact]
     public void A_part_that_is_whole_hours_older_than_all_logs_is_no_rotated_file()
     {
         var diagnosis = Of("valkey-restart-five-hours-behind");

@@ -22,6 +22,35 @@ public sealed class FirewallTests
     }
 
     [Fact]
+    public void No_incident_denies_the_failed_requests_that_a_block_accounts_for() => Assert.DoesNotContain(
+        Of("consul-server-behind-a-firewall-is-elected").Incidents, one => one.Title.StartsWith("Requests of c1"));
+
+    [Fact]
+    public void Failed_exchanges_of_lists_do_not_hide_failed_requests()
+    {
+        var diagnosis = Of("consul-only-the-gossip-port-is-opened");
+
+        var effect = Assert.Single(diagnosis.Interruptions, one => one.IsOngoing);
+        Assert.StartsWith("Requests of s1 to s3 failed between 14:54:17 and 14:55:34.", effect.Text);
+        var block = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.BlockedTcp);
+        Assert.EndsWith("The last of these was at the port of the WAN pool.", block.Title);
+        Assert.Contains("8300 and 8302", block.Advice);
+    }
+
+    [Fact]
+    public void A_follower_that_gets_only_heartbeats_is_named() => Assert.EndsWith(
+        "The leader cannot send entries to s2.", Of("consul-large-packets-time-out-in-the-kernel").State!.Headline);
+
+    [Fact]
+    public void Such_a_follower_and_a_crash_stop_writes_although_the_leader_stays()
+    {
+        var state = Of("consul-large-packets-lost-beside-a-crash").State!;
+
+        Assert.StartsWith("Too few servers can store new entries: writes fail or hang.", state.Headline);
+        Assert.StartsWith("Of 3 servers, s2 gets no entries from the leader, and s3 is missing.", state.Details);
+    }
+
+    [Fact]
     public void A_connection_that_the_kernel_gives_up_counts_as_stalled()
     {
         var causes = Of("consul-large-packets-time-out-in-the-kernel").Causes;

@@ -18,6 +18,16 @@ public sealed class NextStepTests
     }
 
     [Fact]
+    public void After_a_lost_quorum_the_server_that_still_has_a_vote_is_to_be_started_first() => Assert.Contains(
+        "has no vote, which holds for s1, s4 and s5: start s3 first.",
+        Of("consul-four-of-five-servers-end-in-turn").State!.Details);
+
+    [Fact]
+    public void A_server_that_is_down_is_to_be_started_although_the_others_have_a_leader() => Assert.StartsWith(
+        "Start or replace each server that is down",
+        Assert.Single(Of("consul-large-packets-lost-beside-a-crash").Causes, one => one.Title == "s3 stopped.").Advice);
+
+    [Fact]
     public void The_errors_that_missing_servers_cause_are_no_further_fault() =>
         Assert.Empty(Of("consul-server-cut-off-and-another-killed").Cautions);
 

@@ -6,6 +6,20 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>Lines that are old, or that repeat old news. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
 public sealed class OutdatedLineTests
 {
+    [Theory]
+    [InlineData("consul-woken-member-revives-one-without-a-log")]
+    [InlineData("consul-member-without-a-log-wakes-up-and-revives-one")]
+    public void The_old_list_of_a_member_that_wakes_up_does_not_end_the_failure_of_another(string recording)
+    {
+        var own = Of(recording).Incidents.Where(one => one.Title.StartsWith("n1 ")).ToList();
+
+        Assert.Equal(IncidentStatus.Ongoing, Assert.Single(own).Period.Status);
+    }
+
+    [Fact]
+    public void A_leader_that_wrote_on_while_one_side_missed_it_had_not_ended_then() => Assert.DoesNotContain(
+        Of("consul-leader-killed-after-a-cut").Interruptions, one => one.Text.Contains("had been missed since"));
+
     private const string DeafServer = "consul-deaf-server-removes-a-client-that-left";
 
     [Fact]

@@ -3,7 +3,7 @@ using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>What the lines of a primary and of its replica tell about each other. Redis 8.8.0.</summary>
+/// <summary>What the lines of a primary and of its replica tell about each other. Redis 8.8.0, Valkey 9.1.0.</summary>
 public sealed class ShardStateTests
 {
     [Fact]
@@ -28,6 +28,27 @@ public sealed class ShardStateTests
     public void A_full_copy_after_a_short_break_is_told_although_it_has_keys() => Assert.Contains(
         Of("redis-primary-without-a-log-restarts-empty").Notes,
         note => note.StartsWith("n4 lost its primary at 14:24:53, and replaced all its keys"));
+
+    [Theory]
+    [InlineData("valkey-primaries-at-their-limit-of-clients", "n5 does not complete its synchronization.")]
+    [InlineData("redis-replica-cannot-store-its-copy", "n5 does not complete its synchronization.")]
+    public void A_replica_that_reaches_its_primary_but_gets_no_data_is_not_healthy(string recording, string title)
+    {
+        var diagnosis = Of(recording);
+
+        Assert.Equal(DiagnosisVerdict.Explained, diagnosis.Verdict);
+        Assert.StartsWith(title, diagnosis.Incidents[0].Title);
+        Assert.Equal(FaultKind.ReplicationBroken, diagnosis.Incidents[0].Kind);
+        Assert.NotEqual(IncidentStatus.Over, diagnosis.Incidents[0].Period.Status);
+    }
+
+    [Fact]
+    public void A_verdict_that_begins_the_log_of_a_node_that_woke_up_is_no_new_failure() => Assert.DoesNotContain(
+        Of("redis-log-begins-with-old-verdicts").Incidents, one => one.Title.StartsWith("n2 stood still"));
+
+    [Fact]
+    public void Logs_at_the_level_warning_do_not_show_a_lost_majority() =>
+        Assert.Contains("r1 was missing while others refused commands", Of("redis-at-the-level-warning").Summary);
 
     [Fact]
     public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(

@@ -167,6 +167,26 @@ public sealed class ClusterVerdictTests
         Assert.Equal("Down: The cluster is down. No slots.", TextOf(Round([])));
     }
 
+    [Fact]
+    public void A_divided_cluster_is_down_if_all_members_answer_and_none_works()
+    {
+        _answer = _answer with { Outage = "No slots." };
+
+        Assert.StartsWith("Down: The cluster is down. Its members disagree about 1 of 3.",
+            TextOf(Round([Dead], answering: Third)));
+        Assert.Contains("Every member that answers reports an outage.", TextOf(Round([Dead], answering: Third)));
+    }
+
+    [Fact]
+    public void The_outage_of_some_members_is_not_that_of_one_that_does_not_answer()
+    {
+        _answer = _answer with { Outage = "No slots." };
+
+        var report = Round([Dead, Alive(3)], answering: Third);
+
+        Assert.Equal(VerdictKind.Disagree, report.Verdict.Kind);
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(6)]

@@ -1,0 +1,82 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds replicas that reach their primary again and again, and never get its data. The reasons are many, such as a
+/// limit of clients, a disk or lost packets, and no node is flagged. Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+internal static class FailedSynchronizations
+{
+    private const int MaxIncidents = 8;
+    private const int MaxReplies = 2_000;
+    private const string Advice = "The warnings in the log of the replica have the reason: often maxclients or a "
+        + "failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until master_link_status "
+        + "is up, the replica has old data or none, so do not stop its primary.";
+
+    // After a failover, a primary can put off its replicas for some seconds.
+    private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
+
+    // An attempt is given up after a timeout without data.
+    private static readonly TimeSpan MaxPause = 2 * StaleReplicas.ReplicationTimeout;
+
+    /// <summary>Returns an incident for each such time that none of some causes accounts for.</summary>
+    public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) =>
+    [
+        .. facts.Log.PrimaryReplies.GroupBy(found => found.Author)
+            .SelectMany(own => SplitAtResults(facts, own.TakeLast(MaxReplies)))
+            .Where(replies => replies[^1].At - replies[0].At >= MinDuration && !IsTold(facts, causes, replies))
+            .OrderBy(replies => replies[^1].At).TakeLast(MaxIncidents).Select(replies => Describe(facts, replies)),
+    ];
+
+    private static List<List<LogEvent>> SplitAtResults(LogFacts facts, IEnumerable<LogEvent> replies)
+    {
+        var runs = new List<List<LogEvent>>();
+        foreach (var reply in replies)
+        {
+            if (runs is not [.., [.., var before]] || reply.At - before.At > MaxPause
+                || facts.By(reply.Author, before.At, reply.At).Any(EndsAttempts))
+            {
+                runs.Add([]);
+            }
+
+            runs[^1].Add(reply);
+        }
+
+        return runs;
+    }
+
+    // A replica that stands still, or whose primary is away, has other reasons to connect again.
+    private static bool EndsAttempts(LogEvent found) => IsResult(found) || found.IsFailure || found.Kind
+        is LogEventKind.Started or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable
+        or LogEventKind.LostMajority or LogEventKind.Reset;
+
+    private static bool IsResult(LogEvent found) => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted;
+
+    private static bool IsTold(LogFacts facts, List<LikelyCause> causes, List<LogEvent> replies)
+    {
+        var member = replies[0].Author;
+        var from = replies[0].At;
+        var to = replies[^1].At;
+        return facts.By(member, from, to).Any(found => found.Kind == LogEventKind.ReplicationRefused)
+            || facts.OutagesOf(member).Any(outage => outage.From <= to && outage.End >= from)
+            || causes.Exists(one => one.Kind == FaultKind.ReplicaBufferFull && one.From <= to && one.To >= from);
+    }
+
+    private static LikelyCause Describe(LogFacts facts, List<LogEvent> replies)
+    {
+        var member = replies[0].Author;
+        var last = replies[^1].At;
+        var result = facts.By(member, last, facts.End).FirstOf(IsResult);
+        var attempts = $"It reached its primary {replies.Count} times {facts.Between(replies[0].At, last)}";
+        return new LikelyCause(FaultKind.ReplicationBroken, [member])
+        {
+            Title = result is null ? $"{facts.NameOf(member)} does not complete its synchronization. {attempts}."
+                : $"{facts.NameOf(member)} could not complete its synchronization. {attempts}.",
+            Advice = Advice,
+            IsStated = true,
+            From = replies[0].At,
+            To = last,
+            Period = new IncidentPeriod(replies[0].At, result?.At) { LastSeen = last },
+            For = [new("Each new attempt shows that the one before has failed.", RaftPort.LinesOf(facts, replies))],
+        };
+    }
+}

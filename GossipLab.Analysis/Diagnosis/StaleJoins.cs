@@ -1,0 +1,54 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// A member that wakes up spreads its old list, and others then list those as alive for some seconds that have ended
+/// meanwhile. Such a join is no return.
+/// </summary>
+internal static class StaleJoins
+{
+    private static readonly TimeSpan Waking = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan OneExchange = TimeSpan.FromSeconds(0.1);
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the log without those joins.</summary>
+    public static ClusterLog Remove(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.Joined && IsSilent(found)))
+        {
+            return log;
+        }
+
+        var refutations = new EventIndex(log, _ => 0, found => found.Kind == LogEventKind.Refutation);
+        var accusations = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Suspicion);
+        var joinsBy = new EventIndex(log, found => found.Author, IsJoin);
+        var joinsOf = new EventIndex(log, found => found.Subject, IsJoin);
+        return log with { Events = log.Events.Where(found => !IsStale(found)).ToArray() };
+
+        static bool IsJoin(LogEvent found) => found is { Kind: LogEventKind.Joined, IsSecondPool: false };
+
+        bool IsSilent(LogEvent join) => !(join.At - log.Members[join.Subject].Last <= MaxSkew);
+
+        bool IsStale(LogEvent found)
+        {
+            if (found.Kind != LogEventKind.Joined || !IsSilent(found)
+                || !accusations.Of(found.Subject, found.At, found.At + MaxSkew).Any())
+            {
+                return false;
+            }
+
+            var isRefuted = refutations.Of(0, found.At - Waking, found.At + Waking).Any();
+            return log.Members[found.Subject].HasLog
+                ? isRefuted || ComesWithOther(found) : isRefuted && ComesWithOther(found) && IsUnshared(found);
+        }
+
+        // The one that wakes up is listed in the same exchange.
+        bool ComesWithOther(LogEvent join) => joinsBy.Of(join.Author, join.At - OneExchange, join.At + OneExchange)
+            .Any(other => other.Subject != join.Subject && other.Subject != join.Author);
+
+        // Without its own log, only this speaks against a return: others meet the one that woke up, but not this one.
+        bool IsUnshared(LogEvent join) =>
+            joinsOf.Of(join.Subject, join.At - MaxSkew, join.At + MaxSkew).All(other => other.Author == join.Author)
+            && joinsBy.Of(join.Author, join.At - OneExchange, join.At + OneExchange).Any(woken => joinsOf
+                .Of(woken.Subject, join.At - Waking, join.At + Waking).Any(other => other.Author != join.Author));
+    }
+}
