@@ -254,6 +254,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(FailedSynchronizations.Find(facts, causes));
         causes.AddRange(OpenFileLimits.Find(facts));
         causes.AddRange(FailedStores.Find(facts));
+        causes.AddRange(TlsFailures.Find(facts));
     }
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)

@@ -52,6 +52,12 @@ public sealed record ClusterLog
     /// <summary>The lines with which a server reports that it could not write the log of Raft.</summary>
     internal IReadOnlyList<LogEvent> StoreErrors { get; init; } = [];
 
+    /// <summary>The connections for Raft or for requests that failed because of TLS.</summary>
+    internal IReadOnlyList<LogEvent> TlsErrors { get; init; } = [];
+
+    /// <summary>The lines in which nodes begin to load a snapshot. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> LoadStarts { get; init; } = [];
+
     /// <summary>The first lines of panics, with the time of the line before each.</summary>
     internal IReadOnlyList<LogEvent> Panics { get; init; } = [];
 

@@ -226,6 +226,8 @@ internal sealed class ClusterLogBuilder
             FullReplicaBuffers = [.. side.Where(found => found.Kind == LogEventKind.ReplicaBufferFull)],
             OpenFileErrors = [.. side.Where(found => found.Kind == LogEventKind.OutOfFiles)],
             StoreErrors = [.. side.Where(found => found.Kind == LogEventKind.StoreFailed)],
+            TlsErrors = [.. side.Where(found => found.Kind == LogEventKind.TlsFailed)],
+            LoadStarts = [.. side.Where(found => found.Kind == LogEventKind.Loading)],
             Panics = [.. side.Where(found => found.Kind == LogEventKind.Panic)],
             ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             VoteChanges = [.. side.Where(IsOfVote)],
@@ -251,7 +253,7 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
             || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull or LogEventKind.OutOfFiles
             || found.Kind is LogEventKind.Panic or LogEventKind.StoreFailed or LogEventKind.RaftStalled
-            || IsOfVote(found);
+            || found.Kind is LogEventKind.TlsFailed or LogEventKind.Loading || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.

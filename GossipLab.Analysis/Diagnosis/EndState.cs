@@ -111,7 +111,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         if (refusing.Length == 0 || facts.Log.IsFiltered)
         {
-            return state with { Text = text };
+            return FilteredLogs.WithRefusals(facts, state with { Text = text }, refusing);
         }
 
         text = $"{text} {LastLines.DescribeRefusal(facts, refusing)}";
@@ -251,7 +251,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             return null;
         }
 
-        if (kind == Absence.ListedAsFailed && Removals.FindForced(facts, outage) is { } removal)
+        if (kind == Absence.ListedAsFailed && Removals.FindAny(facts, outage) is { } removal)
         {
             return new AbsentMember(outage.Member, Absence.Removed, new(removal.At, TimeBasis.Noticed));
         }

@@ -11,6 +11,12 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(30);
 
+    // A connection takes 10 s to time out.
+    private static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(12);
+
+    // A process that starts refutes old suspicions.
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(5);
+
     // One request that fails is reported in several lines.
     private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(3);
 
@@ -134,9 +140,14 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         attempt.Kind == LogEventKind.RequestTimeout && block.Members.Any(attempt.Concerns)
         && attempt.At >= block.From - Margin && attempt.At <= block.To + Margin;
 
-    private static bool IsExplained(LogFacts facts, LogEvent attempt) => GossipTrouble.IsBetween(facts, attempt, Margin)
+    private static bool IsExplained(LogFacts facts, LogEvent attempt) =>
+        GossipTrouble.IsBetween(facts, attempt, Margin, FindRestartBefore(facts, attempt)?.At + Starting)
         || WasAway(facts, attempt.Author, attempt.At)
         || FindOwners(facts, attempt).Any(server => WasAway(facts, server, attempt.At));
+
+    // The others miss a server while it restarts. That does not explain an attempt that began afterward.
+    private static LogEvent? FindRestartBefore(LogFacts facts, LogEvent attempt) => facts
+        .By(attempt.Subject, attempt.At - Margin, attempt.At - MaxAttempt).LastOf(facts.Restarts.Contains);
 
     // If members share a machine, an address with the port for requests can be that of any of them.
     private static IEnumerable<int> FindOwners(LogFacts facts, LogEvent attempt) =>
@@ -144,9 +155,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>
-        facts.OutagesOf(member).Any(one => one.From <= at + Margin && (one.IsOpen || at <= one.End + Margin))
-        || facts.About(member, at - Margin, at + Margin)
-            .Any(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found))
+        facts.OutagesOf(member).Any(one => one.From <= at + Margin && (one.IsOpen || at <= one.End + MaxAttempt))
+        || facts.About(member, at - Margin, at + Margin).LatestFirst()
+            .FirstOf(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found))
+            is { } turn && (turn.Kind != LogEventKind.Started || at - turn.At <= MaxAttempt)
         || facts.About(member, TimeSpan.MinValue, at).LastOf(found => !found.IsSecondPool
             && found.Kind is LogEventKind.Left or LogEventKind.Joined)?.Kind == LogEventKind.Left;
 }

@@ -57,6 +57,7 @@ internal static class FailedSynchronizations
         var from = replies[0].At;
         var to = replies[^1].At;
         return facts.By(member, from, to).Any(found => found.Kind == LogEventKind.ReplicationRefused)
+            || SlowLoads.IsAnyAt(facts, from + (to - from) / 2)
             || facts.OutagesOf(member).Any(outage => outage.From <= to && outage.End >= from)
             || causes.Exists(one => one.Kind == FaultKind.ReplicaBufferFull && one.From <= to && one.To >= from);
     }

@@ -9,7 +9,7 @@ internal sealed class FilteredLogs
     /// <summary>The reservation for such logs.</summary>
     public const string Reservation = "Every line is a warning or has a word such as \"fail\", so these logs may "
         + "be filtered. They can then lack starts, failures and returns, and the real state can be another. Use all "
-        + "lines, at level INFO.";
+        + "lines, at level INFO. Logs that were just rotated can look the same: then add the older files.";
 
     // A single log can have a few such lines in a row by chance.
     private const int MinLinesOfOne = 20;
@@ -29,6 +29,18 @@ internal sealed class FilteredLogs
     public static LikelyCause Amend(LogFacts facts, LikelyCause incident) =>
         facts.Log.IsFiltered && incident.Period is { Until: null, LastSeen: null }
             ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;
+
+    /// <summary>Returns the state with the nodes that refuse commands, unless a filter has dropped the end.</summary>
+    /// <remarks>After a rotation, the first lines of an outage are all that a log has.</remarks>
+    public static EndState WithRefusals(LogFacts facts, EndState state, int[] refusing)
+    {
+        var repair = facts.Log.Events.LastOf(found => found.Kind is LogEventKind.Promoted or LogEventKind.Joined);
+        int[] members =
+            [.. refusing.Where(member => !(facts.By(member).LastOf(MajorityLosses.IsRefusal)?.At < repair?.At))];
+        var refuse = members.Length == 1 ? "refuses" : "refuse";
+        return members.Length == 0 ? state : state.WithHeadline(
+            $"Unless a filter or the log level hides a recovery, {facts.NamesOf(members)} still {refuse} commands.");
+    }
 
     /// <summary>Returns whether a filter for trouble can have kept a line.</summary>
     public static bool PassesFilter(ReadOnlySpan<char> line)

@@ -15,8 +15,9 @@ internal static class GossipTrouble
 
     /// <summary>Returns whether a line near an event shows trouble of the gossip without a third member.</summary>
     /// <remarks>A failed exchange of lists does not count: one firewall can block it and other ports alike.</remarks>
-    public static bool IsBetween(LogFacts facts, LogEvent center, TimeSpan margin) =>
-        FindNear(facts, center, margin).Any(found => !found.IsSync && ThirdOf(found, center) is null);
+    public static bool IsBetween(LogFacts facts, LogEvent center, TimeSpan margin, TimeSpan? since = null) =>
+        FindNear(facts, center, margin)
+            .Any(found => !found.IsSync && !(found.At < since) && ThirdOf(found, center) is null);
 
     /// <summary>Returns whether any line suspects a member or takes it for failed.</summary>
     public static bool HasAccusation(LogFacts facts) => facts.Log.Events.Concat(facts.Echoes)

@@ -24,7 +24,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
-        SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
+        SecondPool.Find, SlowLoads.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
         StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find, ManySides.Find,
         Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
     ];
@@ -120,6 +120,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         // Nobody removes a node within moments of its failure, and its log is then usually gone with it.
         if (facts.Log.Program.UnseenRemoval is { } removal && facts.AllOutages.Any(outage =>
             outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard } && !replaced.Contains(outage.Member)
+            && facts.Log.ForgetRequests.All(request => request.Subject != outage.Member)
             && (!facts.Log.Members[outage.Member].HasFile || facts.End - outage.From > MinTimeToRemove)))
         {
             yield return removal;

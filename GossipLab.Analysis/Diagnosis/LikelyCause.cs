@@ -105,6 +105,12 @@ public enum FaultKind
     /// <summary>A server cannot write the log of Raft, for example because its disk is full.</summary>
     DiskWriteFailed,
 
+    /// <summary>Members have settings or certificates for TLS that do not fit each other, or have expired.</summary>
+    TlsMismatch,
+
+    /// <summary>A node loads its data for longer than the others wait for it.</summary>
+    SlowLoad,
+
     /// <summary>A node was told to forget its cluster.</summary>
     NodeReset,
 

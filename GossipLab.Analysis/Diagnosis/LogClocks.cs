@@ -52,6 +52,7 @@ internal static class LogClocks
             shifts[member] = FindShift(moments[member], reference, authors[0], isApart);
         }
 
+        ShareShifts(log, authors, shifts);
         return Array.TrueForAll(shifts, shift => shift == TimeSpan.Zero) ? log : log with
         {
             Members = [.. log.Members.Select((member, index) => Shifted(member, shifts[index]))],
@@ -123,6 +124,25 @@ internal static class LogClocks
     }
 
     private static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
+
+    // A log that has no moment in common with the first one is in the zone of those that cover the same time. The zone
+    // of most logs is the one that stays.
+    private static void ShareShifts(ClusterLog log, List<int> authors, TimeSpan[] shifts)
+    {
+        var shifted = authors.FindAll(member => shifts[member] != TimeSpan.Zero);
+        var apart = authors.Except(shifted).Where(member => AreApart(log.Members[authors[0]], log.Members[member]));
+        foreach (var member in apart)
+        {
+            var alike = shifted.Where(other => !AreApart(log.Members[member], log.Members[other]));
+            shifts[member] = alike.Select(other => shifts[other]).Distinct().ToList() is [var only] ? only : default;
+        }
+
+        var (usual, count) = authors.CountBy(member => shifts[member]).MaxBy(zone => zone.Value);
+        if (2 * count > authors.Count)
+        {
+            authors.ForEach(member => shifts[member] -= usual);
+        }
+    }
 
     // Two members see each other join at the same moment. Failures are less exact, so they count only for logs that
     // have no time in common.

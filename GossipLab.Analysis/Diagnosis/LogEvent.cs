@@ -410,6 +410,12 @@ public enum LogEventKind
     /// <summary>The author, a server, could not write new entries of Raft to its disk.</summary>
     StoreFailed,
 
+    /// <summary>A connection for Raft or for requests between the author and the subject failed at TLS.</summary>
+    TlsFailed,
+
+    /// <summary>The author begins to load a snapshot, from its disk or from its primary.</summary>
+    Loading,
+
     /// <summary>The runtime of Go reports an error that ends the author. The line has no time of its own.</summary>
     Panic,
 

@@ -34,6 +34,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static readonly PhraseSearch Dialing = new(["dial tcp"]);
     private static readonly PhraseSearch OtherProtocol = new(["expected pushPullMsg"]);
     private static readonly PhraseSearch TimedOut = new(["i/o timeout", "connection timed out"]);
+    private static readonly PhraseSearch OfTls = new([" tls: ", "\"tls: ", "x509: ", "Non-TLS connection"]);
     private static readonly PhraseSearch Reading = new(["read tcp"]);
     private static readonly PhraseSearch Writing = new(["write tcp"]);
 
@@ -170,6 +171,8 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         LogEventKind.FailedPing when Form == SubjectForm.Address && Refusals.IsIn(text) =>
             LogEventKind.SendRefused,
         LogEventKind.SendRefused => Refusals.IsIn(text) ? Kind : null,
+        LogEventKind.RaftRefused or LogEventKind.TlsFailed when OfTls.IsIn(message) => LogEventKind.TlsFailed,
+        LogEventKind.TlsFailed => null,
         LogEventKind.RaftRefused when Refused.IsIn(text) => Kind,
         LogEventKind.RaftRefused when !TimedOut.IsIn(text) => null,
         LogEventKind.RaftRefused => Dialing.IsIn(text) ? LogEventKind.RaftTimeout : LogEventKind.RaftStalled,

@@ -47,8 +47,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         int[] stalled = [.. stalls.Select(same => same[0].Subject).Except(unable).Order()];
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Removed).Select(one => one.Member)
             .Intersect(facts.Servers).Except(unable).ToLookup(server => WasRemovedBy(facts, server, since));
-        var left = state.Absent.Count(one => one.Kind == Absence.Left && facts.Servers.Contains(one.Member));
-        var voters = facts.Servers.Count - gone[true].Count() - left;
+        var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
+        int[] former = [.. left.Intersect(facts.Servers).Concat(gone[true]).Order()];
+        var voters = facts.Servers.Count - former.Length;
         int[] down = [.. gone[false].Order()];
         if (facts.Servers.Count < RaftServers.UsualMinimum
             || 2 * (unable.Length + stalled.Length + down.Length) < voters)
@@ -61,6 +62,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             .. Tell(unable, "cannot write the log of Raft"),
             .. Tell(stalled, $"{(stalled.Length == 1 ? "gets" : "get")} no entries from the leader"),
             .. Tell(down, down.Length == 1 ? "is missing" : "are missing"),
+            .. Tell(former, "had left or been removed"),
         ];
         return new LostQuorum(
             $"Too few servers can store new entries{ConditionOf(facts)}: writes fail or hang.",
@@ -85,6 +87,10 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
                 + $"start {facts.NamesOf([.. byRemoval[false]])} first.";
     }
 
+    private static bool WasEverRemoved(LogFacts facts, int server) =>
+        facts.About(server).Any(found => found.Kind == LogEventKind.Left)
+        || facts.Log.VoteChanges.LastOf(found => found.Subject == server) is { Kind: not LogEventKind.VoterAdded };
+
     private static bool WasRemovedBy(LogFacts facts, int server, TimeSpan time) => facts
         .About(server, TimeSpan.MinValue, time)
         .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
@@ -105,10 +111,17 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         }
 
         var since = facts.TimeOf(running.Max(server => misses[server].First()));
-        var removals = running.Length == facts.Servers.Count ? "" : " A server that was removed is no voter, so they "
-            + "need not be a majority of the voters: start all that are down.";
+        var mayLackVote = running.Length < facts.Servers.Count
+            && (!facts.AreAllServersKnown || Array.Exists(running, server => WasEverRemoved(facts, server)));
+        var removals = !mayLackVote ? "" : " A server that was removed is no voter, so they need not be a majority of "
+            + "the voters: start all that are down.";
         var isBlockTold = causes.Any(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: null });
         var reason = isBlockTold ? removals : DescribeTimeouts(facts, running) ?? removals;
+        if (TlsFailures.DescribeLasting(facts, causes) is { } errors)
+        {
+            reason = $" {errors}{reason}";
+        }
+
         return new LostQuorum(
             $"The servers elect no leader{ConditionOf(facts)}: writes fail.",
             $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.{reason}",

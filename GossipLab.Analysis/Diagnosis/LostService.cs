@@ -30,8 +30,14 @@ internal static class LostService
             return causes;
         }
 
-        var isLost = InterruptionSearch.FindReported(facts, state).Any(one => one.Until is null);
-        return causes.ConvertAll(cause => cause with { Advice = AdviceOn(facts, cause, isLost) });
+        // A member that the others refuse finds no server, however many run.
+        var refused = causes.Where(cause => cause.Kind is FaultKind.KeyMismatch or FaultKind.Rejected)
+            .SelectMany(cause => cause.Affected).ToList();
+        var losses = InterruptionSearch.FindReported(facts, state)
+            .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
+        return causes.ConvertAll(cause => cause with { Advice = AdviceOn(facts, cause, IsLost(cause)) });
+
+        bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection));
     }
 
     /// <summary>Returns sentences for the primaries that are down, with neither a failover nor a refusal.</summary>

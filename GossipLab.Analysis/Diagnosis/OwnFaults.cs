@@ -3,7 +3,7 @@ using GossipLab.Analysis.Programs;
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds the repeated warnings that no missing member is known to cause, such as those of a wrong certificate. An
+/// Finds the repeated warnings that no missing member is known to cause, such as those of a missing token. An
 /// incident of the gossip must not hide them.
 /// </summary>
 internal static class OwnFaults
@@ -24,11 +24,13 @@ internal static class OwnFaults
     private static readonly PhraseSearch NameRefusals = new(ProgramCatalog.Logs.SelectMany(log => log.NameRefusals));
 
     private static readonly PhraseSearch StoreErrors = new(ProgramCatalog.Logs.SelectMany(log => log.StoreErrorMarks));
+    private static readonly PhraseSearch TlsErrors = new(ProgramCatalog.Logs.SelectMany(log => log.TlsErrorMarks));
 
-    /// <summary>Returns whether a warning is about a refused name or a failed write, which an incident tells.</summary>
+    /// <summary>Returns whether a warning follows from a fault that other lines state, and an incident tells.</summary>
     public static bool IsTold(LogFacts facts, RepeatedWarning warning) =>
         (NameRefusals.IsIn(warning.Text) && facts.Log.Registrations.Any(found => found.Kind == LogEventKind.NameTaken))
-        || (StoreErrors.IsIn(warning.Text) && facts.Log.StoreErrors.Count > 0);
+        || (StoreErrors.IsIn(warning.Text) && facts.Log.StoreErrors.Count > 0)
+        || (TlsErrors.IsIn(warning.Text) && TlsFailures.AreAt(facts, warning.Last));
 
     /// <summary>Returns whether a warning is routine, or can follow from a missing member.</summary>
     public static bool IsResultOrRoutine(ReadOnlySpan<char> warning) =>

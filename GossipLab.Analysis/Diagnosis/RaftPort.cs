@@ -107,7 +107,8 @@ internal static class RaftPort
     /// <summary>Returns an incident for each failed member without a cause that is silent and refuses.</summary>
     public static List<LikelyCause> FindFailed(LogFacts facts, List<LikelyCause> causes)
     {
-        var lasting = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
+        var lasting = causes.Where(cause => cause.Period.Until is null && !HasFallenSilent(cause))
+            .SelectMany(cause => cause.Members).ToHashSet();
         var failed = facts.AllOutages.Except(causes.SelectMany(cause => cause.Outages))
             .Where(outage => outage.IsOpen && !lasting.Contains(outage.Member))
             .Where(outage => !outage.First.IsSecondPool || facts.Log.Members[outage.Member].HasFile
@@ -134,6 +135,10 @@ internal static class RaftPort
         }
 
         return stopped;
+
+        // A fault that its member no longer reports says nothing about a later failure.
+        static bool HasFallenSilent(LikelyCause cause) =>
+            cause is { Kind: FaultKind.SendRefused, Period.Status: IncidentStatus.Unknown };
     }
 
     /// <summary>Returns the servers with which connections time out without trouble of the gossip, if any.</summary>

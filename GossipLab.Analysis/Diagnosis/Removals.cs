@@ -60,6 +60,15 @@ internal static class Removals
         return isRemoved ? latestFirst.LastOf(IsForcedLeave) : null;
     }
 
+    /// <summary>Returns a forced leave, or the first of several requests to forget a node whose log is gone.</summary>
+    public static LogEvent? FindAny(LogFacts facts, LogOutage outage)
+    {
+        var requests = facts.Log.ForgetRequests.Where(one => one.Subject == outage.Member && one.At > outage.From);
+        var isForgotten = outage.IsOpen && !facts.Log.Members[outage.Member].HasFile
+            && 2 * requests.DistinctBy(found => found.Author).Count() > outage.Listers.Count;
+        return isForgotten ? requests.First() : FindForced(facts, outage);
+    }
+
     /// <summary>Returns whether a member had left before a forced leave, which is then only a late view.</summary>
     public static bool FollowsOwnLeave(LogFacts facts, LogEvent removal) =>
         HasLeftItself(facts, removal.Subject, removal.At);

@@ -202,13 +202,15 @@ internal static class ReplicaCauses
         var own = lines.FindAll(found => found.Author == member && !(found.At > repair?.At));
         var end = facts.By(member, own[^1].At, facts.End)
             .FirstOf(found => IsEndOfLinkFault(found) || found.Kind == LogEventKind.Started);
+        var hasNoPrimary = facts.Next(member, LogEventKind.PrimaryRefused, own[^1].At) is not null;
         return new Explanation(new LikelyCause(FaultKind.ReplicationBroken, [member])
         {
-            Title = end is null ? $"{facts.NameOf(member)} has lost its primary, which refuses its password."
+            Title = end is null && !hasNoPrimary
+                ? $"{facts.NameOf(member)} has lost its primary, which refuses its password."
                 : $"{facts.NameOf(member)} had lost its primary, which refused its password.",
             Advice = "Give the replica the password of its primary.",
             IsStated = true,
-            Period = new IncidentPeriod(own[0].At, end?.At),
+            Period = new IncidentPeriod(own[0].At, end?.At) { LastSeen = hasNoPrimary ? own[^1].At : null },
             For = [facts.Cite($"{LogFacts.Count(own.Count, "attempt")} failed.", own.ToHashSet().Contains)],
         }, own.ToHashSet().Contains);
     }

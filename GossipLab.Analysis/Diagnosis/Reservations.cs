@@ -16,7 +16,8 @@ internal static class Reservations
     public static LikelyCause WithConditionalAdvice(LikelyCause incident)
     {
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
-            or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed;
+            or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed
+            or FaultKind.TlsMismatch;
         return incident.Period.Status switch
         {
             IncidentStatus.Over when isRepair => incident with { Advice = $"If it recurs: {incident.Advice}" },

@@ -9,7 +9,8 @@ internal static class StateRemarks
     /// <summary>Returns the state with these sentences.</summary>
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var remarks = StaleVerdicts.Describe(facts, state.Absent).Concat(RaftPort.DescribeLasting(facts, causes))
+        var remarks = DescribeEmptyLogs(facts, state).Concat(StaleVerdicts.Describe(facts, state.Absent))
+            .Concat(RaftPort.DescribeLasting(facts, causes))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
             .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
@@ -52,6 +53,17 @@ internal static class StateRemarks
 
     private static bool HasFault(List<LikelyCause> causes, EndState state) => state.Absent.Count + causes.Count > 0;
 
+    private static IEnumerable<string> DescribeEmptyLogs(LogFacts facts, EndState state)
+    {
+        var members = state.Absent.Select(one => one.Member)
+            .Where(member => facts.Log.Members[member] is { IsInferred: true, HasLog: false }).Order().ToList();
+        if (members.Count > 0)
+        {
+            yield return $"Only an empty log points to {facts.NamesOf(members)}: it can also be a node whose log is "
+                + "missing.";
+        }
+    }
+
     private static IEnumerable<string> DescribeForgotten(LogFacts facts, EndState state) =>
         from absent in state.Absent
         let requests = facts.Log.ForgetRequests
@@ -66,15 +78,11 @@ internal static class StateRemarks
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var incident = FailedStores.DescribeLasting(facts, causes) ?? DescribeUnnamedIncident(facts, causes, state);
-        if (incident is not null)
+        string?[] faults = [FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes)];
+        var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, state));
+        foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>())
         {
-            yield return incident;
-        }
-
-        if (StalledFollowers.Describe(facts, state) is { } stalled)
-        {
-            yield return stalled;
+            yield return sentence;
         }
 
         if (NewIdentities.DescribeSuccessors(facts, state) is { } successors)

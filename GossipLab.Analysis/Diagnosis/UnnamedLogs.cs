@@ -67,12 +67,22 @@ internal static class UnnamedLogs
                 node.Candidates.RemoveWhere(log => elected.Contains(log.Index));
             }
 
-            // Nor can a node answer again after the shutdown with which its log ends.
+            // A primary that returns after a failover writes that it becomes a replica.
+            if (node.ReturnedAt < TimeSpan.MaxValue && WasReplaced(events, node.FailedAt))
+            {
+                node.Candidates.RemoveWhere(log => !log.HasTimes);
+            }
+
+            // No node can answer again after the shutdown with which its log ends.
             var answeredAt = lines.LastOf(found => found.Kind == LogEventKind.Joined)?.At;
             node.Candidates.RemoveWhere(log => answeredAt > log.Last + Moment / 2 && EndsWithShutdown(events, log));
             return node;
         }
     }
+
+    // An election follows the verdict within moments.
+    private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt) => events
+        .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + Moment);
 
     private static bool EndsWithShutdown(List<LogEvent> events, LogSource log) =>
         events.FindLast(found => found.Author == log.Index).Kind is LogEventKind.Stopped or LogEventKind.Exited;

@@ -40,6 +40,7 @@ internal static class ConsulLog
         ],
         NameRefusals = ["Error while renaming Node ID"],
         StoreErrorMarks = ["/raft.db: "],
+        TlsErrorMarks = ["remote error: tls: ", "x509: "],
         ClosedConnections = ["stream closed"],
         UnrelatedWarnings = ["Failed to check for updates"],
         Programs =
@@ -77,6 +78,9 @@ internal static class ConsulLog
             OfAuthor("rpc error making call: EOF", LogEventKind.RequestStalled),
             OfAuthor("error getting server health", LogEventKind.RequestStalled)
                 with { Condition = text => text.Contains("deadline exceeded", StringComparison.Ordinal) },
+            OfAddress("Non-TLS connection attempted", LogEventKind.TlsFailed),
+            OfAddress("failed to read byte", LogEventKind.TlsFailed),
+            OfAddress("RPC failed to server", LogEventKind.TlsFailed),
             OfAuthor("failed to append to logs", LogEventKind.StoreFailed),
             OfAuthor("failed to commit logs", LogEventKind.StoreFailed),
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),

@@ -172,6 +172,7 @@ internal static class RedisLog
             OfAuthor("Trying a partial resynchronization", LogEventKind.ReplicationResumed) with { Read = ReadOffset },
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
+            OfAuthor("Loading RDB produced by", LogEventKind.Loading),
             OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
             OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
             OfAuthor("Running mode=standalone", LogEventKind.Standalone),

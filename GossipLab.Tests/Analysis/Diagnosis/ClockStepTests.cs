@@ -44,6 +44,16 @@ public sealed class ClockStepTests
     }
 
     [Fact]
+    public void If_the_first_log_is_in_another_zone_only_that_one_is_shifted()
+    {
+        var diagnosis = Of("redis-first-log-one-hour-ahead");
+
+        var shifted = Assert.Single(diagnosis.Log.Members, member => member.Shift != TimeSpan.Zero);
+        Assert.Equal(("n1", TimeSpan.FromHours(-1)), (shifted.Name, shifted.Shift));
+        Assert.Contains(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
+    }
+
+    [Fact]
     public void A_part_that_is_whole_hours_older_than_all_logs_is_no_rotated_file()
     {
         var diagnosis = Of("valkey-restart-five-hours-behind");

@@ -18,7 +18,7 @@ public sealed class FirewallTests
 
         Assert.EndsWith("But an incident was still seen at 14:27:00.", diagnosis.State!.Headline);
         var effect = Assert.Single(diagnosis.Interruptions, one => one.IsOngoing);
-        Assert.EndsWith("s1 is the leader, so writes through s2 fail.", effect.Text);
+        Assert.EndsWith("s1 is the leader, so writes through s2 and s3 fail.", effect.Text);
     }
 
     [Fact]
@@ -36,6 +36,11 @@ public sealed class FirewallTests
         Assert.EndsWith("The last of these was at the port of the WAN pool.", block.Title);
         Assert.Contains("8300 and 8302", block.Advice);
     }
+
+    [Fact]
+    public void A_restart_does_not_explain_requests_that_began_after_it() => Assert.EndsWith(
+        "s2 is the leader, so writes through s1 and s3 fail.",
+        Assert.Single(Of("consul-leader-restarts-behind-a-firewall").Interruptions, one => one.IsOngoing).Text);
 
     [Fact]
     public void A_follower_that_gets_only_heartbeats_is_named() => Assert.EndsWith(

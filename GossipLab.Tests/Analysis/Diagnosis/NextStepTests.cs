@@ -11,11 +11,30 @@ public sealed class NextStepTests
     [Fact]
     public void A_crash_does_not_hide_the_warnings_of_another_fault()
     {
-        var diagnosis = Of("consul-wrong-tls-beside-a-crash");
+        // The errors of TLS are known, so here they have texts that are not.
+        var diagnosis = Diagnose(Read("sequences/consul-wrong-tls-beside-a-crash")
+            .Replace("Non-TLS connection", "Unusual connection", StringComparison.Ordinal)
+            .Replace("tls: ", "proxy: ", StringComparison.Ordinal));
 
         Assert.EndsWith("Repeated warnings of s1 and s2 may show a further fault.", diagnosis.State!.Headline);
-        Assert.Contains("Non-TLS connection attempted", diagnosis.Cautions[0]);
+        Assert.Contains("Unusual connection attempted", diagnosis.Cautions[0]);
     }
+
+    [Fact]
+    public void Servers_that_elect_nobody_because_of_TLS_are_not_said_to_lack_a_vote()
+    {
+        var diagnosis = Of("consul-wrong-tls-beside-a-crash");
+
+        Assert.EndsWith("Connections to servers still failed because of TLS at 05:31:01.", diagnosis.State!.Details);
+        Assert.DoesNotContain("no voter", diagnosis.State.Text);
+        var incident = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.TlsMismatch);
+        Assert.StartsWith("Connections between s2 and other members failed because of TLS.", incident.Title);
+    }
+
+    [Fact]
+    public void A_shutdown_that_is_over_is_not_blamed_for_a_later_loss_of_the_leader() => Assert.StartsWith(
+        "If you planned it, nothing is wrong.",
+        Assert.Single(Of("consul-tls-turned-on-at-one-server").Causes, one => one.Kind == FaultKind.Shutdown).Advice);
 
     [Fact]
     public void After_a_lost_quorum_the_server_that_still_has_a_vote_is_to_be_started_first() => Assert.Contains(
@@ -33,7 +52,7 @@ public sealed class NextStepTests
 
     [Fact]
     public void Servers_that_run_need_not_be_a_majority_of_the_voters() =>
-        Assert.Contains("start all that are down", Of("consul-wrong-tls-beside-a-crash").State!.Details);
+        Assert.Contains("start all that are down", Of("consul-leader-back-without-an-election").State!.Details);
 
     [Theory]
     [InlineData("valkey-two-primaries-killed-with-keys", "n4 and n5", "Before you start the primary")]

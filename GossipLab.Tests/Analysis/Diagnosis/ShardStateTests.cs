@@ -50,6 +50,38 @@ public sealed class ShardStateTests
     public void Logs_at_the_level_warning_do_not_show_a_lost_majority() =>
         Assert.Contains("r1 was missing while others refused commands", Of("redis-at-the-level-warning").Summary);
 
+    [Theory]
+    [InlineData("redis-primary-is-still-loading", "r1 was flagged as failed after a start, and seems to be still")]
+    [InlineData("valkey-primary-loaded-for-long", "r1 was flagged as failed while it loaded its data after a start")]
+    public void A_primary_that_loads_for_longer_than_the_timeout_neither_hangs_nor_fails_its_replica(
+        string recording, string title)
+    {
+        var incident = Assert.Single(Of(recording).Incidents);
+
+        Assert.Equal(FaultKind.SlowLoad, incident.Kind);
+        Assert.StartsWith(title, incident.Title);
+    }
+
+    [Fact]
+    public void Rotated_logs_that_have_only_the_lines_of_an_outage_tell_of_it() => Assert.EndsWith(
+        "n1, n3, n4 and n5 still refuse commands.", Of("valkey-shard-lost-after-a-rotation").State!.Headline);
+
+    [Fact]
+    public void An_empty_log_is_not_that_of_a_primary_that_came_back_as_a_replica() =>
+        Assert.DoesNotContain("n4", Assert.Single(Of("redis-empty-log-beside-a-missing-one").Incidents).Title);
+
+    [Fact]
+    public void A_node_that_only_an_empty_log_points_to_has_that_reservation() => Assert.StartsWith(
+        "Only an empty log points to n2 and n6:", Of("valkey-shard-lost-after-a-rotation").State!.Details);
+
+    [Fact]
+    public void A_failed_id_that_most_nodes_have_forgotten_counts_as_removed() => Assert.Equal(
+        Absence.Removed, Assert.Single(Of("valkey-host-replaced-and-forgotten").State!.Absent).Kind);
+
+    [Fact]
+    public void A_wrong_password_is_not_the_first_thing_to_repair_once_the_primary_has_ended() =>
+        Assert.Equal("n1 stopped.", Of("redis-primary-ends-after-refusing-a-password").OngoingFirst[0].Title);
+
     [Fact]
     public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(
         "n1 joined as a new node since.", Of("redis-host-replaced-without-its-old-log").State!.Headline);

@@ -1,0 +1,57 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds connections for Raft and for requests that fail because of TLS. The gossip does not use it, so all members
+/// stay alive. Seen with Consul 1.7.3.
+/// </summary>
+internal static class TlsFailures
+{
+    private const int MaxIncidents = 8;
+    private const int MinErrors = 2;
+
+    // An agent sends a request every 15 to 30 s.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(90);
+
+    /// <summary>Returns an incident for each time with such errors.</summary>
+    public static IEnumerable<LikelyCause> Find(LogFacts facts) =>
+        FindPeriods(facts).TakeLast(MaxIncidents).Select(errors => Describe(facts, errors));
+
+    /// <summary>Returns whether an incident of this kind is near a time.</summary>
+    public static bool AreAt(LogFacts facts, TimeSpan at) =>
+        FindPeriods(facts).Any(errors => at >= errors[0].At - MaxPause && at <= errors[^1].At + MaxPause);
+
+    /// <summary>Returns a sentence if such errors go on until the end of the logs; otherwise null.</summary>
+    public static string? DescribeLasting(LogFacts facts, IEnumerable<LikelyCause> causes) => causes
+        .Where(cause => cause.Kind == FaultKind.TlsMismatch && facts.End - cause.To <= MaxPause / 3)
+        .Select(cause => $"Connections to servers still failed because of TLS at {facts.TimeOf(cause.To)}.")
+        .FirstOrDefault();
+
+    private static IEnumerable<List<LogEvent>> FindPeriods(LogFacts facts) =>
+        LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
+
+    private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
+    {
+        int[] ends = [errors[0].Author, errors[0].Subject];
+        int[] members = [.. ends.Where(end => errors.TrueForAll(found => found.Concerns(end))).Distinct().Order()];
+        var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : null;
+        if (members.Length == 0)
+        {
+            members = [.. errors.Select(one => one.Author).Union(errors.Select(one => one.Subject)).Order()];
+        }
+
+        var last = errors[^1].At;
+        TimeSpan? until = facts.End - last > 2 * MaxPause ? last : null;
+        return new LikelyCause(FaultKind.TlsMismatch, members)
+        {
+            Title = $"Connections between {between ?? facts.NamesOf(members)} failed because of TLS. Requests and Raft "
+                + "need them, but the gossip does not.",
+            Advice = "The quoted lines have the reason. Compare the settings for TLS at both ends, and check the "
+                + "authority, names and dates of their certificates. An address that is no member's can be a scanner.",
+            IsStated = true,
+            From = errors[0].At,
+            To = last,
+            Period = new IncidentPeriod(errors[0].At, until) { LastSeen = last },
+            For = [new($"{LogFacts.Count(errors.Count, "line")} say so.", RaftPort.LinesOf(facts, errors))],
+        };
+    }
+}
