@@ -252,6 +252,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(FailedSynchronizations.Find(facts, causes));
+        causes.AddRange(BlockedBusPorts.Find(facts, causes));
         causes.AddRange(OpenFileLimits.Find(facts));
         causes.AddRange(FailedStores.Find(facts));
         causes.AddRange(TlsFailures.Find(facts));
@@ -311,6 +312,12 @@ public sealed record ClusterDiagnosis
         }
 
         notes.AddRange(ReplicationPeers.DescribeRepairedTimeouts(facts, incidents));
+        // Without a cause, the summary says so.
+        if (incidents.Exists(one => one.Kind != FaultKind.Unknown) && OpenQuestions.Apart(facts) is { } apart)
+        {
+            notes.Add(apart.TrimEnd());
+        }
+
         if (DaylightSaving.FindNote(facts) is { } skipped)
         {
             notes.Add(skipped);

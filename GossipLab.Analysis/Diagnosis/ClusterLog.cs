@@ -58,6 +58,9 @@ public sealed record ClusterLog
     /// <summary>The lines in which nodes begin to load a snapshot. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> LoadStarts { get; init; } = [];
 
+    /// <summary>The lines in which nodes miss a connection from another. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> MissingLinks { get; init; } = [];
+
     /// <summary>The first lines of panics, with the time of the line before each.</summary>
     internal IReadOnlyList<LogEvent> Panics { get; init; } = [];
 

@@ -228,6 +228,7 @@ internal sealed class ClusterLogBuilder
             StoreErrors = [.. side.Where(found => found.Kind == LogEventKind.StoreFailed)],
             TlsErrors = [.. side.Where(found => found.Kind == LogEventKind.TlsFailed)],
             LoadStarts = [.. side.Where(found => found.Kind == LogEventKind.Loading)],
+            MissingLinks = [.. side.Where(found => found.Kind == LogEventKind.NoInboundLink)],
             Panics = [.. side.Where(found => found.Kind == LogEventKind.Panic)],
             ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
             VoteChanges = [.. side.Where(IsOfVote)],
@@ -253,7 +254,8 @@ internal sealed class ClusterLogBuilder
             || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
             || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull or LogEventKind.OutOfFiles
             || found.Kind is LogEventKind.Panic or LogEventKind.StoreFailed or LogEventKind.RaftStalled
-            || found.Kind is LogEventKind.TlsFailed or LogEventKind.Loading || IsOfVote(found);
+            || found.Kind is LogEventKind.TlsFailed or LogEventKind.Loading or LogEventKind.NoInboundLink
+            || IsOfVote(found);
     }
 
     // An id alone does not tell the reader where to look.

@@ -145,9 +145,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         || WasAway(facts, attempt.Author, attempt.At)
         || FindOwners(facts, attempt).Any(server => WasAway(facts, server, attempt.At));
 
-    // The others miss a server while it restarts. That does not explain an attempt that began afterward.
+    // The others miss a member while it restarts. That does not explain an attempt that began afterward.
     private static LogEvent? FindRestartBefore(LogFacts facts, LogEvent attempt) => facts
-        .By(attempt.Subject, attempt.At - Margin, attempt.At - MaxAttempt).LastOf(facts.Restarts.Contains);
+        .Within(attempt.At - Margin - Starting, attempt.At - MaxAttempt)
+        .LastOf(found => found.Kind == LogEventKind.Started && attempt.Concerns(found.Author));
 
     // If members share a machine, an address with the port for requests can be that of any of them.
     private static IEnumerable<int> FindOwners(LogFacts facts, LogEvent attempt) =>
@@ -155,7 +156,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>
-        facts.OutagesOf(member).Any(one => one.From <= at + Margin && (one.IsOpen || at <= one.End + MaxAttempt))
+        facts.OutagesOf(member).Any(one => !one.First.IsSecondPool && one.From <= at + Margin
+            && (one.IsOpen || at <= one.End + MaxAttempt))
         || facts.About(member, at - Margin, at + Margin).LatestFirst()
             .FirstOf(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found))
             is { } turn && (turn.Kind != LogEventKind.Started || at - turn.At <= MaxAttempt)

@@ -158,16 +158,17 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
     }
 
-    private LikelyCause WithOwnWords(LikelyCause cause) => cause with
+    private LikelyCause WithOwnWords(LikelyCause cause)
     {
-        Advice = cause switch
+        var advice = cause switch
         {
             { Kind: FaultKind.FailoverBlocked, Period.Until: not null } => ReplicaCauses.PastFailoverAdvice,
             _ when ReplicaCauses.IsHandover(facts, cause) => ReplicaCauses.HandoverAdvice,
             _ when ReplicaCauses.IsShutdownOfReplicas(facts, cause) => ReplicaCauses.ShutdownAdvice,
             _ => facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice),
-        },
-    };
+        };
+        return cause with { Advice = ReplicaCauses.AdviseOnVotes(cause, advice) ?? advice };
+    }
 
     // A process that ends takes its verdicts with it. Other processes show the return, but not how long those lasted.
     private bool HasOutlivedListers(LogOutage outage) => facts.Log.Program.ReportsProbes

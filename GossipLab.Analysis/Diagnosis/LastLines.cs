@@ -58,7 +58,8 @@ internal static class LastLines
         var hasRunOn = member.Last - leave.At > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
         var isOutdated = absent.Kind switch
         {
-            Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At),
+            Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At)
+                && !IsAloneSinceStart(facts, absent.Member),
             _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null,
             _ => !IsWatched(facts, absent.Member, leave.At),
         };
@@ -66,6 +67,12 @@ internal static class LastLines
 
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
     }
+
+    // A process lists each member that it meets, so its own log shows that it is not back.
+    private static bool IsAloneSinceStart(LogFacts facts, int member) => !facts.Log.IsFiltered
+        && facts.Restarts.LastOf(found => found.Author == member) is { } start
+        && !facts.By(member, start.At - Ending, facts.End)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Subject != member);
 
     /// <summary>Returns whether another log covers all the time since then, and so would have a return.</summary>
     public static bool IsWatched(LogFacts facts, int member, TimeSpan since) => facts.Authors.Any(author =>

@@ -413,6 +413,9 @@ public enum LogEventKind
     /// <summary>A connection for Raft or for requests between the author and the subject failed at TLS.</summary>
     TlsFailed,
 
+    /// <summary>The author has a connection of the cluster bus to a node, but none from it.</summary>
+    NoInboundLink,
+
     /// <summary>The author begins to load a snapshot, from its disk or from its primary.</summary>
     Loading,
 

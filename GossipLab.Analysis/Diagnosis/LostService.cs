@@ -35,7 +35,12 @@ internal static class LostService
             .SelectMany(cause => cause.Affected).ToList();
         var losses = InterruptionSearch.FindReported(facts, state)
             .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
-        return causes.ConvertAll(cause => cause with { Advice = AdviceOn(facts, cause, IsLost(cause)) });
+
+        // A leader that reaches no majority steps down, so beside one that stays only some members miss it.
+        var hasLeader = facts.Servers.Except(state.Absent.Select(one => one.Member))
+            .Where(server => facts.End - facts.Log.Members[server].Last < MaxElection)
+            .Any(server => RaftServers.Leads(facts, server));
+        return causes.ConvertAll(cause => cause with { Advice = AdviceOn(facts, cause, !hasLeader && IsLost(cause)) });
 
         bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection));
     }

@@ -196,7 +196,8 @@ internal static class OpenQuestions
         && outage.Contains(found.At)
         && (found.IsFailure || found.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing);
 
-    private static string? Apart(LogFacts facts)
+    /// <summary>Returns a sentence and a space if two logs have no time in common; otherwise null.</summary>
+    public static string? Apart(LogFacts facts)
     {
         var logs = facts.Authors.Select(member => facts.Log.Members[member]).ToList();
         return logs.MinBy(log => log.Last) is { } early && logs.MaxBy(log => log.First) is { } late

@@ -14,6 +14,9 @@ internal static class ReplicaCauses
     public const string HandoverAdvice = "A failover was requested with the shutdown, and a replica took over at once. "
         + "If you planned it, nothing is wrong.";
 
+    private const string VoteAdvice =
+        "Check that a majority of the primaries runs, and that the replica reaches their port of the cluster bus.";
+
     private const int MinAttempts = 2;
     private const int MinPrimaries = 3;
     private const int MaxIdle = 3;
@@ -108,8 +111,13 @@ internal static class ReplicaCauses
         var recovery = facts.By(member, lines[0].At, facts.End)
             .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted);
         var own = lines.FindAll(found => found.Author == member && !(found.At > recovery?.At));
-        var reason = own[^1].Kind == LogEventKind.ElectionLost ? "it got too few votes"
-            : "it had been without a connection to its primary for too long";
+        var reason = (own[0].Kind, own[^1].Kind) switch
+        {
+            (_, LogEventKind.ElectionLost) => "it got too few votes",
+            (LogEventKind.ElectionLost, _) => "it got too few votes, until it had been without a connection to its "
+                + "primary for too long to try again",
+            _ => "it had been without a connection to its primary for too long",
+        };
         var end = facts.Next(member, LogEventKind.Available, own[^1].At)
             ?? facts.By(member, own[^1].At, facts.End).FirstOf(IsEndOfLinkFault);
         var name = facts.NameOf(member);
@@ -138,6 +146,14 @@ internal static class ReplicaCauses
             For = [facts.Cite("It says so itself.", own.ToHashSet().Contains)],
         }, own.ToHashSet().Contains);
     }
+
+    /// <summary>Returns the advice for a replica that has lost elections; null for another incident.</summary>
+    public static string? AdviseOnVotes(LikelyCause cause, string usual) => cause switch
+    {
+        { Kind: not FaultKind.FailoverBlocked } or { Problems: not [{ Kind: LogEventKind.ElectionLost }, ..] } => null,
+        { Period.Until: null } => $"{VoteAdvice} FORCE needs the same votes. {usual}",
+        _ => $"That is over, so force no failover now. {VoteAdvice}",
+    };
 
     /// <summary>Returns a note for each replica that does not take over, and does not say why.</summary>
     public static IEnumerable<string> DescribeIdle(LogFacts facts)

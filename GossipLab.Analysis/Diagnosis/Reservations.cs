@@ -50,7 +50,8 @@ internal static class Reservations
     {
         var ends = causes.Where(cause => cause.Kind is FaultKind.StoppedProcess or FaultKind.MassRestart)
             .Where(cause => cause.Period.Basis != TimeBasis.Open && cause.Outages.Any(outage => outage.IsFailed))
-            .Where(cause => facts.Log.Program.ReportsProbes || cause.Period.Basis == TimeBasis.Latest).ToList();
+            .Where(cause => facts.Log.Program.ReportsProbes || cause.Period.Basis == TimeBasis.Latest)
+            .Where(cause => !WasMissedEarlier(cause)).ToList();
         var margin = facts.Log.Program.ReportsProbes ? Together : Moment;
         var same = ends.Select(first => ends.FindAll(other => other.Period.From >= first.Period.From
                 && other.Period.From - first.Period.From <= margin))
@@ -64,6 +65,10 @@ internal static class Reservations
         var when = facts.Between(same.Min(cause => cause.Period.From), same.Max(cause => cause.Period.From));
         yield return $"The incidents of {names} begin together, {when}. {MassRestarts.Common}";
     }
+
+    // The end of a cut shows at once all that have stopped behind it.
+    private static bool WasMissedEarlier(LikelyCause cause) =>
+        cause.Outages.Any(outage => outage.From < cause.Period.From - 2 * Together);
 
     private static bool IsOfProcess(LikelyCause cause) => cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown
         or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.CrashLoop or FaultKind.FrozenProcess;

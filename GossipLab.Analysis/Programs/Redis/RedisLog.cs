@@ -136,6 +136,7 @@ internal static class RedisLog
             OfAuthor("IP address for this node updated to ", LogEventKind.OwnHost) with { Read = ReadAddress },
             OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable) with { IsOnce = true },
             OfAuthor("Cluster state changed: ok", LogEventKind.Available) with { IsOnce = true },
+            OfAuthor("there is no inbound link for it", LogEventKind.NoInboundLink),
             OfAuthor("I am part of a minority partition", LogEventKind.InMinority),
             OfAuthor("At least one hash slot is not served", LogEventKind.SlotsUnserved),
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),

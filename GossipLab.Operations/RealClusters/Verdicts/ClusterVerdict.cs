@@ -158,7 +158,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? OutageNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
         facts.IsOutageUnanimous
         && members.Any(member => member.Condition is MemberCondition.Down or MemberCondition.Disputed)
-            ? $"{facts.Outage} Every member that answers reports an outage." : facts.Outage;
+            ? $"{facts.Outage} No member that answers can serve all requests." : facts.Outage;
 
     private static string? MissingNote(ClusterFacts facts, int missing)
     {

@@ -70,7 +70,7 @@ public sealed record ClusterFacts
     /// <summary>A sentence with which a member says that the cluster does not work; null if none does.</summary>
     public string? Outage { get; init; }
 
-    /// <summary>Whether several members answer, and each of them says that the cluster does not work.</summary>
+    /// <summary>Whether several members answer, and none of them can serve all requests.</summary>
     public bool IsOutageUnanimous { get; init; }
 
     /// <summary>The names of the replicas that have no link to their primary.</summary>

@@ -54,6 +54,15 @@ public sealed class ClockStepTests
     }
 
     [Fact]
+    public void A_cause_does_not_hide_that_two_logs_have_no_time_in_common()
+    {
+        var logs = PartsOf("sequences/valkey-incoming-bus-is-blocked");
+        logs[0] = logs[0].Replace("2026 15:", "2026 16:", StringComparison.Ordinal);
+
+        Assert.Contains(Diagnose(logs).Notes, note => note.EndsWith("do not overlap in time: check their time zones."));
+    }
+
+    [Fact]
     public void A_part_that_is_whole_hours_older_than_all_logs_is_no_rotated_file()
     {
         var diagnosis = Of("valkey-restart-five-hours-behind");

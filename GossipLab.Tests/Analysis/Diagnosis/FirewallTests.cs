@@ -43,6 +43,15 @@ public sealed class FirewallTests
         Assert.Single(Of("consul-leader-restarts-behind-a-firewall").Interruptions, one => one.IsOngoing).Text);
 
     [Fact]
+    public void Nor_does_the_restart_of_the_member_that_sends_them() => Assert.EndsWith(
+        "s3 is the leader, so writes through s1 fail.",
+        Assert.Single(Of("consul-follower-restarts-beside-a-firewall").Interruptions, one => one.IsOngoing).Text);
+
+    [Fact]
+    public void A_server_that_meets_nobody_after_its_restart_is_not_back() => Assert.Contains(
+        "s3 was taken for failed and removed", Of("consul-server-restarts-and-cannot-send").State!.Headline);
+
+    [Fact]
     public void A_follower_that_gets_only_heartbeats_is_named() => Assert.EndsWith(
         "The leader cannot send entries to s2.", Of("consul-large-packets-time-out-in-the-kernel").State!.Headline);
 

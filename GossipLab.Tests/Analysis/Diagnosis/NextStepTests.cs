@@ -47,6 +47,15 @@ public sealed class NextStepTests
         Assert.Single(Of("consul-large-packets-lost-beside-a-crash").Causes, one => one.Title == "s3 stopped.").Advice);
 
     [Fact]
+    public void A_shutdown_has_not_cost_the_majority_while_a_leader_stays() => Assert.StartsWith(
+        "Even if you planned the shutdown, a server is missing.",
+        Of("consul-shutdown-beside-a-missing-route").Causes.Single(one => one.Kind == FaultKind.Shutdown).Advice);
+
+    [Fact]
+    public void Ends_that_the_repair_of_a_cut_shows_at_once_need_no_common_cause() => Assert.DoesNotContain(
+        Of("consul-two-servers-end-behind-a-cut").Notes, note => note.Contains("begin together"));
+
+    [Fact]
     public void The_errors_that_missing_servers_cause_are_no_further_fault() =>
         Assert.Empty(Of("consul-server-cut-off-and-another-killed").Cautions);
 

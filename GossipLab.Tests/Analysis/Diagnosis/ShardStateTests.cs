@@ -83,6 +83,24 @@ public sealed class ShardStateTests
         Assert.Equal("n1 stopped.", Of("redis-primary-ends-after-refusing-a-password").OngoingFirst[0].Title);
 
     [Fact]
+    public void A_node_of_Valkey_that_gets_no_connection_of_the_cluster_bus_is_not_healthy()
+    {
+        var incident = Assert.Single(Of("valkey-incoming-bus-is-blocked").Incidents);
+
+        Assert.Equal(FaultKind.BlockedTcp, incident.Kind);
+        Assert.StartsWith("n2 reached other nodes that did not connect to it", incident.Title);
+    }
+
+    [Fact]
+    public void A_replica_that_lost_its_elections_until_it_was_too_old_lacked_votes()
+    {
+        var incident = Of("valkey-failover-lacks-a-vote").Causes.Single(one => one.Kind == FaultKind.FailoverBlocked);
+
+        Assert.Contains("it got too few votes, until", incident.Title);
+        Assert.Contains("the replica reaches their port of the cluster bus", incident.Advice);
+    }
+
+    [Fact]
     public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(
         "n1 joined as a new node since.", Of("redis-host-replaced-without-its-old-log").State!.Headline);
 

@@ -174,7 +174,7 @@ public sealed class ClusterVerdictTests
 
         Assert.StartsWith("Down: The cluster is down. Its members disagree about 1 of 3.",
             TextOf(Round([Dead], answering: Third)));
-        Assert.Contains("Every member that answers reports an outage.", TextOf(Round([Dead], answering: Third)));
+        Assert.Contains("No member that answers can serve all requests.", TextOf(Round([Dead], answering: Third)));
     }
 
     [Fact]

@@ -1,0 +1,49 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds nodes that reach the others, but get no connection from them. Such a node keeps itself unflagged with its own
+/// pings, and hears no request for its vote. Seen with Valkey 9.1.0; Redis 8.8.0 writes no line.
+/// </summary>
+internal static class BlockedBusPorts
+{
+    private const int MaxIncidents = 8;
+    private const int MinLines = 8;
+
+    // A node writes the line once per timeout for each other node.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+
+    /// <summary>Returns an incident for each such time that no other fault accounts for.</summary>
+    public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) =>
+    [
+        .. facts.Log.MissingLinks.GroupBy(found => found.Author).SelectMany(own => LogFacts.Split(own, MaxPause))
+            .Where(lines => lines.Count >= MinLines && !IsExplained(facts, causes, lines[0], lines[MinLines / 2].At))
+            .OrderBy(lines => lines[^1].At).TakeLast(MaxIncidents).Select(lines => Describe(facts, lines)),
+    ];
+
+    // A node that is away makes no connection either, nor does one that has forgotten the author.
+    private static bool IsExplained(LogFacts facts, List<LikelyCause> causes, LogEvent first, TimeSpan until) =>
+        facts.AllOutages.Any(outage => outage.From <= until && (outage.IsOpen || outage.End >= first.At))
+        || facts.Log.ForgetRequests.Any(found => found.At <= until && found.At >= first.At - MaxPause)
+        || causes.Exists(cause => cause.Members.Contains(first.Author) && cause.From <= until
+            && !(cause.Period.Until < first.At))
+        || SlowLoads.IsAnyAt(facts, until);
+
+    private static LikelyCause Describe(LogFacts facts, List<LogEvent> lines)
+    {
+        var member = lines[0].Author;
+        var last = lines[^1].At;
+        TimeSpan? until = facts.Log.Members[member].Last - last > MaxPause ? last : null;
+        return new LikelyCause(FaultKind.BlockedTcp, [member])
+        {
+            Title = $"{facts.NameOf(member)} reached other nodes that did not connect to it, so its port of the "
+                + "cluster bus seems to have been blocked. A primary then cannot vote in a failover.",
+            Advice = "Open the port of its cluster bus for incoming connections: by default the client port plus "
+                + "10000. Check also its cluster-announce-ip, and that the others have not forgotten it.",
+            IsStated = true,
+            From = lines[0].At,
+            To = last,
+            Period = new IncidentPeriod(lines[0].At, until) { LastSeen = last },
+            For = [new($"It says so in {LogFacts.Count(lines.Count, "line")}.", RaftPort.LinesOf(facts, lines))],
+        };
+    }
+}
