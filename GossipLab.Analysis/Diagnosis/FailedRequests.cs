@@ -157,7 +157,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>
         facts.OutagesOf(member).Any(one => !one.First.IsSecondPool && one.From <= at + Margin
-            && (one.IsOpen || at <= one.End + MaxAttempt))
+            && (one.IsOpen || at <= (one.IsFailed ? one.End : one.To) + MaxAttempt))
         || facts.About(member, at - Margin, at + Margin).LatestFirst()
             .FirstOf(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found))
             is { } turn && (turn.Kind != LogEventKind.Started || at - turn.At <= MaxAttempt)

@@ -48,6 +48,11 @@ public sealed class FirewallTests
         Assert.Single(Of("consul-follower-restarts-beside-a-firewall").Interruptions, one => one.IsOngoing).Text);
 
     [Fact]
+    public void An_old_suspicion_that_no_line_ends_does_not_explain_later_requests() => Assert.Contains(
+        Of("consul-port-rejected-long-after-a-restart").Incidents,
+        one => one.Title.StartsWith("Requests of c1 and c2 failed, because connections to s1, s2 and s3 were"));
+
+    [Fact]
     public void A_server_that_meets_nobody_after_its_restart_is_not_back() => Assert.Contains(
         "s3 was taken for failed and removed", Of("consul-server-restarts-and-cannot-send").State!.Headline);
 
