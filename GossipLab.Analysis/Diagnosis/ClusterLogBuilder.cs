@@ -170,7 +170,11 @@ internal sealed class ClusterLogBuilder
     private ClusterLog Link(
         IReadOnlyList<LogSource> sources, List<LogEvent> events, string[] assumptions, LogProgram program)
     {
-        var log = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed).Build();
+        var links = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed)
+        {
+            IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(_texts[found.Line]) == true,
+        };
+        var log = links.Build();
         log = log with
         {
             Program = program,

@@ -156,11 +156,21 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // Others miss it, or it starts or ends at about that time.
     private static bool WasAway(LogFacts facts, int member, TimeSpan at) =>
-        facts.OutagesOf(member).Any(one => !one.First.IsSecondPool && one.From <= at + Margin
-            && (one.IsOpen || at <= (one.IsFailed ? one.End : one.To) + MaxAttempt))
-        || facts.About(member, at - Margin, at + Margin).LatestFirst()
-            .FirstOf(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found))
-            is { } turn && (turn.Kind != LogEventKind.Started || at - turn.At <= MaxAttempt)
+        facts.OutagesOf(member).Any(outage => Covers(outage, at)) || StartsOrEnds(facts, member, at)
         || facts.About(member, TimeSpan.MinValue, at).LastOf(found => !found.IsSecondPool
             && found.Kind is LogEventKind.Left or LogEventKind.Joined)?.Kind == LogEventKind.Left;
+
+    // No line need end a suspicion, so the next sign of life can come minutes after it.
+    private static bool Covers(LogOutage outage, TimeSpan at)
+    {
+        var end = outage.IsFailed ? outage.End : outage.To;
+        return !outage.First.IsSecondPool && outage.From <= at + Margin && (outage.IsOpen || at <= end + MaxAttempt);
+    }
+
+    private static bool StartsOrEnds(LogFacts facts, int member, TimeSpan at)
+    {
+        var last = facts.About(member, at - Margin, at + Margin)
+            .LastOf(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left || facts.Restarts.Contains(found));
+        return last is { } turn && (turn.Kind != LogEventKind.Started || at - turn.At <= MaxAttempt);
+    }
 }

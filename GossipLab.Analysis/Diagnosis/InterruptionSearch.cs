@@ -303,7 +303,8 @@ internal static class InterruptionSearch
     private static bool IsWide(LogFacts facts, List<Report> same)
     {
         var members = same.Select(report => report.First.Author).ToHashSet();
-        return same.Exists(IsForAll) || (members.Count >= MinWitnesses && 2 * members.Count >= facts.Authors.Count
+        return same.Exists(one => IsForAll(one) && !(one.IsOngoing && MajorityLosses.OthersServeOn(facts, one.First)))
+            || (members.Count >= MinWitnesses && 2 * members.Count >= facts.Authors.Count
             && !facts.Within(same[0].First.At - SameStart, same[0].First.At + SameStart).Any(found =>
                 found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed && members.Contains(found.Subject)));
     }

@@ -58,8 +58,7 @@ internal static class LastLines
         var hasRunOn = member.Last - leave.At > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
         var isOutdated = absent.Kind switch
         {
-            Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At)
-                && !IsAloneSinceStart(facts, absent.Member),
+            Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At) && !StaysOut(facts, leave),
             _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null,
             _ => !IsWatched(facts, absent.Member, leave.At),
         };
@@ -68,11 +67,11 @@ internal static class LastLines
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
     }
 
-    // A process lists each member that it meets, so its own log shows that it is not back.
-    private static bool IsAloneSinceStart(LogFacts facts, int member) => !facts.Log.IsFiltered
-        && facts.Restarts.LastOf(found => found.Author == member) is { } start
-        && !facts.By(member, start.At - Ending, facts.End)
-            .Any(found => found.Kind == LogEventKind.Joined && found.Subject != member);
+    // A member that returns refutes its removal, or lists those that it meets. So its own log would show that.
+    private static bool StaysOut(LogFacts facts, LogEvent leave) => !facts.Log.IsFiltered
+        && facts.Log.Members[leave.Subject].First <= leave.At
+        && !facts.By(leave.Subject, leave.At - Ending, facts.End).Any(found => found.Kind == LogEventKind.Refutation
+            || (found.Kind == LogEventKind.Joined && found.Subject != found.Author));
 
     /// <summary>Returns whether another log covers all the time since then, and so would have a return.</summary>
     public static bool IsWatched(LogFacts facts, int member, TimeSpan since) => facts.Authors.Any(author =>

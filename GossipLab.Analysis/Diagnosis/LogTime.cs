@@ -14,6 +14,7 @@ internal static class LogTime
     private const int DigitsOfMilliseconds = 13;
     private const int YearOfSyslog = 2000; // Syslog has no year. This one has a February 29.
     private const int FirstDayWithDate = 693_960; // January 1, 1901.
+    private const int FirstDayOfUnix = 719_162; // January 1, 1970.
     private const int FirstDayWithYear = 730_485; // January 1, 2001.
 
     /// <summary>Finds the first time with a full date; otherwise the first time without year or date.</summary>
@@ -72,10 +73,13 @@ internal static class LogTime
         }
 
         var text = line[start..];
-        return text.IndexOfAnyExceptInRange('0', '9') == DigitsOfMilliseconds
-            ? new TimeSpan(DateTime.UnixEpoch.Ticks)
-                + TimeSpan.FromMilliseconds(long.Parse(text[..DigitsOfMilliseconds], CultureInfo.InvariantCulture))
-            : null;
+        if (text.IndexOfAnyExceptInRange('0', '9') != DigitsOfMilliseconds)
+        {
+            return null;
+        }
+
+        var milliseconds = long.Parse(text[..DigitsOfMilliseconds], CultureInfo.InvariantCulture);
+        return TimeSpan.FromDays(FirstDayOfUnix) + TimeSpan.FromMilliseconds(milliseconds);
     }
 
     // The colon after the hours of hh:mm:ss.fff.

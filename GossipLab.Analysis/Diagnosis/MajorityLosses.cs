@@ -35,6 +35,15 @@ internal static class MajorityLosses
         .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
         .Select(IsRefusal).LastOrDefault();
 
+    /// <summary>Returns whether a node goes on to serve after the verdict at which another begins to refuse.</summary>
+    /// <remarks>Each node has its own setting for whether it needs all slots to be served.</remarks>
+    public static bool OthersServeOn(LogFacts facts, LogEvent refusal) =>
+        facts.By(refusal.Author, refusal.At - Moment, refusal.At).LastOf(found => found.IsFailure) is { } verdict
+        && facts.About(verdict.Subject, verdict.At - Moment, verdict.At + Moment)
+            .Where(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed)
+            .Any(found => facts.By(found.Author).LastOf(one => one.Kind == LogEventKind.Available || IsRefusal(one))
+                is { Kind: LogEventKind.Available } state && state.At < found.At);
+
     /// <summary>Returns whether the last of some lines of a node leave it with a verdict on another one.</summary>
     public static bool ListsAsFailed(IEnumerable<LogEvent> written, int subject) => written
         .Where(found => found.Kind == LogEventKind.Started || (found.Subject == subject

@@ -35,13 +35,17 @@ internal static class MemberCauses
         bool Explains(LogEvent found) =>
             IsNear(found) && (found.Kind == LogEventKind.AddressConflict || !(found.At <= start));
 
+        var crash = facts.Problems.FirstOf(found => found.Kind == LogEventKind.Started && Explains(found));
+        var restart = crash is not { } after ? "" : " If it returned, a crash or a kill came first: no shutdown "
+            + $"precedes its start at {facts.TimeOf(after.At)}.";
         var isListed = facts.Outages.Any(one => one is { IsOpen: true, FirstFailure: { } first } && IsNear(first));
         return new Explanation(new LikelyCause(FaultKind.NameConflict, [member])
         {
             IsStated = true,
             Period = isListed || exclusion.AcceptedAt is not null
                 ? new IncidentPeriod(exclusion.From, exclusion.AcceptedAt) : default,
-            Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice.",
+            Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice."
+                + restart,
             Advice = "After a crash or a shutdown without a leave, the others accept a new address after 30 s at the "
                 + "earliest (LAN default). An agent that writes \"minority in name conflict resolution\" has quit the "
                 + $"gossip, and returns only if you restart it after that time. Let {name} leave before a planned "
@@ -55,7 +59,8 @@ internal static class MemberCauses
         }, Explains)
         {
             Recurrence = new(Recovery.Join,
-                $"Two addresses claimed the name {name}: it returned at a new address, or the name was used twice."),
+                $"Two addresses claimed the name {name}: it returned at a new address, or the name was used twice."
+                + restart),
         };
     }
 

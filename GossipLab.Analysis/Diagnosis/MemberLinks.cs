@@ -32,6 +32,9 @@ internal sealed partial class MemberLinks(
             .Select(one => (names[one.Subject], addresses[one.Address])),
     ];
 
+    /// <summary>Whether a line is known to be that of a replica.</summary>
+    public required Func<LogEvent, bool> IsOfReplica { get; init; }
+
     /// <summary>Returns the members, and the events with their indexes in the order of time.</summary>
     public ClusterLog Build()
     {
@@ -163,7 +166,7 @@ internal sealed partial class MemberLinks(
         }
 
         var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
-        foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, id => _aliases.ContainsKey(id)))
+        foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, _aliases.ContainsKey, IsOfReplica))
         {
             authors[log.Index] = LabelOf(log);
             _aliases[id] = LabelOf(log);

@@ -63,10 +63,11 @@ internal static class Removals
     /// <summary>Returns a forced leave, or the first of several requests to forget a node whose log is gone.</summary>
     public static LogEvent? FindAny(LogFacts facts, LogOutage outage)
     {
-        var requests = facts.Log.ForgetRequests.Where(one => one.Subject == outage.Member && one.At > outage.From);
+        var requests = facts.Log.ForgetRequests
+            .Where(found => found.Subject == outage.Member && found.At > outage.From).ToList();
         var isForgotten = outage.IsOpen && !facts.Log.Members[outage.Member].HasFile
             && 2 * requests.DistinctBy(found => found.Author).Count() > outage.Listers.Count;
-        return isForgotten ? requests.First() : FindForced(facts, outage);
+        return isForgotten ? requests[0] : FindForced(facts, outage);
     }
 
     /// <summary>Returns whether a member had left before a forced leave, which is then only a late view.</summary>

@@ -15,8 +15,9 @@ internal static class UnnamedLogs
     /// <param name="events">The events as <see cref="ClusterLogBuilder"/> collects them.</param>
     /// <param name="logs">The logs that do not tell their author.</param>
     /// <param name="hasLog">Whether the log of an id is known.</param>
-    public static List<(string Id, LogSource Log)> Match(
-        IReadOnlyList<string> names, List<LogEvent> events, List<LogSource> logs, Func<string, bool> hasLog)
+    /// <param name="isOfReplica">Whether a line is known to be that of a replica.</param>
+    public static List<(string Id, LogSource Log)> Match(IReadOnlyList<string> names, List<LogEvent> events,
+        List<LogSource> logs, Func<string, bool> hasLog, Func<LogEvent, bool> isOfReplica)
     {
         var isOpen = names.Select(name => LogName.IsNodeId(name) && !hasLog(name)).ToList();
         var failed = events.Where(found => found.Subject >= 0 && isOpen[found.Subject]).GroupBy(found => found.Subject)
@@ -46,11 +47,19 @@ internal static class UnnamedLogs
                 continue;
             }
 
-            matches.AddRange(group.OrderBy(id => id.ReturnedAt).Select(id => id.Name).Zip(taken));
+            // Of those that stay failed, only a primary is replaced.
+            var isLasting = group.TrueForAll(id => id.ReturnedAt == TimeSpan.MaxValue);
+            var replaced = isLasting ? group.FindAll(id => WasReplaced(events, id.FailedAt)) : [];
+            var ordered = replaced.Union(group.OrderBy(id => id.ReturnedAt));
+            var owners = taken.OrderBy(log => replaced.Count > 0 && EndsAsReplica(log));
+            matches.AddRange(ordered.Select(id => id.Name).Zip(owners));
             ids.ForEach(id => id.Candidates.ExceptWith(taken));
         }
 
         return matches;
+
+        bool EndsAsReplica(LogSource log) =>
+            events.LastOf(found => found.Author == log.Index && found.Line >= 0) is { } last && isOfReplica(last);
 
         List<FailedNode> NodesOf(IEnumerable<IGrouping<int, LogEvent>> nodes) =>
             [.. nodes.Take(MaxIds).Select(lines => NodeOf(names[lines.Key], [.. lines]))];

@@ -89,7 +89,8 @@ internal static class Witnesses
     {
         var kind = state.Absent.FirstOrDefault(one => one.Member == member)?.Kind;
         var hasLeft = kind is Absence.Left or Absence.LeftOrRemoved && incident.Kind == FaultKind.Unknown;
-        if (kind != Absence.Removed && !hasLeft)
+        var isOwnWitness = incident.Kind == FaultKind.SendRefused && facts.End - incident.To <= StoppedProcesses.Ending;
+        if ((kind != Absence.Removed && !hasLeft) || isOwnWitness)
         {
             return null;
         }

@@ -57,6 +57,16 @@ public sealed class FirewallTests
         "s3 was taken for failed and removed", Of("consul-server-restarts-and-cannot-send").State!.Headline);
 
     [Fact]
+    public void Nor_is_one_that_has_refuted_nothing_since_its_removal()
+    {
+        var diagnosis = Of("consul-leader-loses-its-address");
+
+        Assert.Contains("s1 was taken for failed and removed", diagnosis.State!.Headline);
+        Assert.Equal(
+            IncidentStatus.Ongoing, diagnosis.Causes.Single(one => one.Kind == FaultKind.SendRefused).Period.Status);
+    }
+
+    [Fact]
     public void A_follower_that_gets_only_heartbeats_is_named() => Assert.EndsWith(
         "The leader cannot send entries to s2.", Of("consul-large-packets-time-out-in-the-kernel").State!.Headline);
 

@@ -56,6 +56,11 @@ public sealed class NextStepTests
         Of("consul-two-servers-end-behind-a-cut").Notes, note => note.Contains("begin together"));
 
     [Fact]
+    public void A_conflict_of_names_does_not_hide_the_crash_before_it() => Assert.EndsWith(
+        "If it returned, a crash or a kill came first: no shutdown precedes its start at 12:09:28.",
+        Of("consul-new-address-twice").Incidents[^1].Title);
+
+    [Fact]
     public void The_errors_that_missing_servers_cause_are_no_further_fault() =>
         Assert.Empty(Of("consul-server-cut-off-and-another-killed").Cautions);
 

@@ -101,6 +101,16 @@ public sealed class ShardStateTests
     }
 
     [Fact]
+    public void Of_two_logs_without_ids_that_of_a_replica_is_not_the_primary_that_was_replaced() => Assert.EndsWith(
+        "n4 seems to be down (noticed at 16:01:07); n6 is not reached (noticed at 16:01:05).",
+        Of("redis-primary-and-replica-fail-after-a-rotation").State!.Headline);
+
+    [Fact]
+    public void The_cluster_is_not_unavailable_if_only_one_node_requires_all_slots() => Assert.Contains(
+        Of("valkey-one-node-requires-full-coverage").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("n4 has refused commands"));
+
+    [Fact]
     public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(
         "n1 joined as a new node since.", Of("redis-host-replaced-without-its-old-log").State!.Headline);
 

@@ -66,7 +66,7 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = DescribeFailedSave(self),
+            Doubt = DescribeRefusedWrites(self),
         };
     }
 
@@ -83,11 +83,28 @@ internal sealed class RedisNodeList(string address)
         node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
 
     // The other nodes do not notice it, and the state of the cluster stays "ok".
-    private string? DescribeFailedSave(NodeLine self) =>
-        self.Slots > 0 && (Fact("rdb_last_bgsave_status") == "err" || Fact("aof_last_write_status") == "err")
-            ? $"{self.Id[..NameLetters]} could not save its data. With the default settings, it then refuses all "
-                + "writes (MISCONF)."
-            : null;
+    private string? DescribeRefusedWrites(NodeLine self)
+    {
+        var name = self.Id[..NameLetters];
+        return self.Slots switch
+        {
+            0 => null,
+            _ when Fact("rdb_last_bgsave_status") == "err" || Fact("aof_last_write_status") == "err" =>
+                $"{name} could not save its data. With the default settings, it then refuses all writes (MISCONF).",
+            _ when Fact("min_slaves_good_slaves") == "0" =>
+                $"{name} has no replica that counts for min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
+            _ when IsOutOfMemory() =>
+                $"{name} has reached maxmemory and evicts nothing, so it refuses writes that need memory (OOM).",
+            _ => null,
+        };
+    }
+
+    // The buffers of a replication do not count toward the limit.
+    private bool IsOutOfMemory() => Fact("maxmemory_policy") == "noeviction" && Number("maxmemory") is > 0 and var limit
+        && Number("used_memory") - Number("mem_not_counted_for_evict") > limit;
+
+    private long Number(string name) =>
+        long.TryParse(Fact(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private string RoleOf(NodeLine node)
     {

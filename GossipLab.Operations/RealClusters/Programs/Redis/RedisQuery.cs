@@ -26,8 +26,6 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     private const int MaxBytes = 1 << 20;
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
-    private const string ReplicationCommand = "INFO replication";
-    private const string PersistenceCommand = "INFO persistence";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
 
     // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
@@ -35,6 +33,9 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     // Votes are asked for a few nodes only: each costs the server a command.
     private const int MaxVotes = 8;
+
+    private static readonly string[] FactCommands =
+        ["CLUSTER INFO", "INFO server", "INFO replication", "INFO persistence", "INFO memory"];
 
     private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
 
@@ -50,7 +51,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     {
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
         string[] extras = [.. votes
-            .Concat(["TIME", "CLUSTER INFO", "INFO server", ReplicationCommand, PersistenceCommand, TimeoutCommand])
+            .Concat(["TIME", .. FactCommands, TimeoutCommand])
             .Where(one => !_skipped.ContainsKey(KindOf(one)))];
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
@@ -138,9 +139,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Now = RedisNodeList.TimeOf(results.GetValueOrDefault("TIME", "")),
             Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
                 .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
-            Facts = string.Join('\n', results.GetValueOrDefault("CLUSTER INFO"),
-                results.GetValueOrDefault("INFO server"), results.GetValueOrDefault(ReplicationCommand),
-                results.GetValueOrDefault(PersistenceCommand)),
+            Facts = string.Join('\n', FactCommands.Select(results.GetValueOrDefault)),
         };
         return list.Read(nodes.Text);
     }

@@ -168,6 +168,14 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void A_member_that_does_not_answer_can_be_down_beside_one_that_is_missing()
+    {
+        _assessor = new MemberAssessor(_cluster) { Expected = 4 };
+
+        Assert.StartsWith("Down: At least 1 of 4 members is down or cut off.", TextOf(Round([Third])));
+    }
+
+    [Fact]
     public void A_divided_cluster_is_down_if_all_members_answer_and_none_works()
     {
         _answer = _answer with { Outage = "No slots." };

@@ -77,6 +77,22 @@ public sealed class RedisNodeListTests
         Assert.Equal(isDoubtful, answer.Doubt is not null);
     }
 
+    // The fields are those of Redis 8.8.0 and Valkey 9.1.0 while they answered OOM and NOREPLICAS.
+    [Theory]
+    [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:noeviction", "(OOM).")]
+    [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:allkeys-lru", null)]
+    [InlineData("used_memory:3248112 maxmemory:0 maxmemory_policy:noeviction", null)]
+    [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:noeviction mem_not_counted_for_evict:20", null)]
+    [InlineData("min_slaves_good_slaves:0", "(NOREPLICAS).")]
+    [InlineData("min_slaves_good_slaves:1", null)]
+    public void A_primary_refuses_writes_without_memory_or_without_a_required_replica(string facts, string? error)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = facts.Replace(" ", "\r\n", StringComparison.Ordinal) }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
+
+        Assert.Equal(error, answer.Doubt?.Split(' ')[^1]);
+    }
+
     [Fact]
     public void Valkey_has_its_own_name_and_version()
     {
