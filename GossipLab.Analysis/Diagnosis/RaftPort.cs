@@ -154,12 +154,7 @@ internal static class RaftPort
             yield break;
         }
 
-        int[] ends = [timeouts[0].Author, timeouts[0].Subject];
-        int[] members = [.. ends.Where(end => timeouts.TrueForAll(found => found.Concerns(end))).Order()];
-        if (members.Length == 0)
-        {
-            members = [.. timeouts.Select(one => one.Author).Union(timeouts.Select(one => one.Subject)).Order()];
-        }
+        var members = FindEnds(timeouts);
 
         // Once the block is shown, a new suspicion of a third member does not take back its latest signs.
         var last = listed.Last(one => one == timeouts[^1] || (!GossipTrouble.IsBetween(facts, one, MaxPause)
@@ -301,6 +296,14 @@ internal static class RaftPort
             For = [Cite(facts, refusals)],
             Against = facts.Log.Members[member].HasFile ? [] : [StoppedProcesses.MayBeRejected],
         };
+    }
+
+    /// <summary>Returns the members that some failed connections have in common; all their ends if none.</summary>
+    public static int[] FindEnds(List<LogEvent> failures)
+    {
+        int[] ends = [.. failures.SelectMany(found => new[] { found.Author, found.Subject }).Distinct().Order()];
+        var common = Array.FindAll(ends, end => failures.TrueForAll(found => found.Concerns(end)));
+        return common.Length > 0 ? common : ends;
     }
 
     /// <summary>Returns the first lines of some events.</summary>

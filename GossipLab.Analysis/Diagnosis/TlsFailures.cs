@@ -31,26 +31,21 @@ internal static class TlsFailures
 
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
-        int[] ends = [errors[0].Author, errors[0].Subject];
-        int[] members = [.. ends.Where(end => errors.TrueForAll(found => found.Concerns(end))).Distinct().Order()];
-        var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : null;
-        if (members.Length == 0)
-        {
-            members = [.. errors.Select(one => one.Author).Union(errors.Select(one => one.Subject)).Order()];
-        }
+        var members = RaftPort.FindEnds(errors);
+        var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : facts.NamesOf(members);
 
+        // A connection that succeeds leaves no line, and the errors also stop when a member ends.
         var last = errors[^1].At;
-        TimeSpan? until = facts.End - last > 2 * MaxPause ? last : null;
         return new LikelyCause(FaultKind.TlsMismatch, members)
         {
-            Title = $"Connections between {between ?? facts.NamesOf(members)} failed because of TLS. Requests and Raft "
-                + "need them, but the gossip does not.",
+            Title = $"Connections between {between} failed because of TLS. Requests and Raft need them, but the "
+                + "gossip does not.",
             Advice = "The quoted lines have the reason. Compare the settings for TLS at both ends, and check the "
                 + "authority, names and dates of their certificates. An address that is no member's can be a scanner.",
             IsStated = true,
             From = errors[0].At,
             To = last,
-            Period = new IncidentPeriod(errors[0].At, until) { LastSeen = last },
+            Period = new IncidentPeriod(errors[0].At, Until: null) { LastSeen = last },
             For = [new($"{LogFacts.Count(errors.Count, "line")} say so.", RaftPort.LinesOf(facts, errors))],
         };
     }

@@ -43,7 +43,7 @@ public sealed class FirewallTests
         Assert.Single(Of("consul-leader-restarts-behind-a-firewall").Interruptions, one => one.IsOngoing).Text);
 
     [Fact]
-    public void Nor_does_the_restart_of_the_member_that_sends_them() => Assert.EndsWith(
+    public void The_restart_of_a_follower_does_not_explain_its_later_requests() => Assert.EndsWith(
         "s3 is the leader, so writes through s1 fail.",
         Assert.Single(Of("consul-follower-restarts-beside-a-firewall").Interruptions, one => one.IsOngoing).Text);
 
@@ -57,7 +57,7 @@ public sealed class FirewallTests
         "s3 was taken for failed and removed", Of("consul-server-restarts-and-cannot-send").State!.Headline);
 
     [Fact]
-    public void Nor_is_one_that_has_refuted_nothing_since_its_removal()
+    public void A_server_that_has_refuted_nothing_since_its_removal_is_not_back()
     {
         var diagnosis = Of("consul-leader-loses-its-address");
 
@@ -71,7 +71,7 @@ public sealed class FirewallTests
         "The leader cannot send entries to s2.", Of("consul-large-packets-time-out-in-the-kernel").State!.Headline);
 
     [Fact]
-    public void Such_a_follower_and_a_crash_stop_writes_although_the_leader_stays()
+    public void A_stalled_follower_and_a_crash_stop_writes_although_the_leader_stays()
     {
         var state = Of("consul-large-packets-lost-beside-a-crash").State!;
 

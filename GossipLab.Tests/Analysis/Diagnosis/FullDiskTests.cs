@@ -21,7 +21,7 @@ public sealed class FullDiskTests
     }
 
     [Fact]
-    public void It_is_over_when_the_leader_replicates_to_the_server_again()
+    public void A_full_disk_is_repaired_when_the_leader_replicates_to_its_server_again()
     {
         var incident = Assert.Single(Of("consul-full-disk-is-freed").Incidents);
 

@@ -32,6 +32,17 @@ public sealed class NextStepTests
     }
 
     [Fact]
+    public void Errors_of_TLS_are_not_over_just_because_no_more_follow()
+    {
+        const string Later = "2026-12-31T15:30:00.000Z [INFO]  agent: Synced node info\n";
+
+        var diagnosis = Diagnose(Read("sequences/consul-tls-turned-on-at-one-server") + Later);
+
+        var incident = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.TlsMismatch);
+        Assert.Equal(IncidentStatus.Unknown, incident.Period.Status);
+    }
+
+    [Fact]
     public void A_shutdown_that_is_over_is_not_blamed_for_a_later_loss_of_the_leader() => Assert.StartsWith(
         "If you planned it, nothing is wrong.",
         Assert.Single(Of("consul-tls-turned-on-at-one-server").Causes, one => one.Kind == FaultKind.Shutdown).Advice);
