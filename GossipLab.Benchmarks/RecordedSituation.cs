@@ -8,6 +8,7 @@ namespace GossipLab.Benchmarks;
 public sealed record RecordedSituation(string Path)
 {
     private const double MinRightShare = 0.8;
+    private static readonly TimeSpan Notice = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns the situations in a folder, by name.</summary>
     public static IReadOnlyList<RecordedSituation> In(string folder) =>
@@ -56,6 +57,7 @@ public sealed record RecordedSituation(string Path)
                         && fault.IsDown == (one.Value != Absence.Unreached)))
                 .Select(one => $"{one.Key} is named as {one.Value} at the end"),
             .. diagnosis.Causes.SelectMany(cause => JudgeTimes(diagnosis, cause, faults)),
+            .. diagnosis.Incidents.Where(one => SpansDays(diagnosis, one)).Select(one => $"spans days: {one.Title}"),
             .. (diagnosis.State?.Absent ?? [])
                 .Where(one => one.Kind is Absence.Down or Absence.Left or Absence.Unreached)
                 .Where(one => !Fits(one.Since, faults.FindAll(fault => fault.Members.Contains(NameOf(one.Member)))))
@@ -68,9 +70,14 @@ public sealed record RecordedSituation(string Path)
 
         bool IsNamed(Fault fault) => fault.Name == "leave"
             ? absent.GetValueOrDefault(fault.Members[0]) == Absence.Left
-            : claims.Exists(one => fault.IsOtherSideOf(one.Cause))
-                || fault.Members.All(member => claims.Exists(one => one.Member == member && fault.Is(one.Cause.Kind)));
+            : fault.Members.All(member => claims.Exists(one => fault.Overlaps(one.Cause.Period)
+                && (fault.IsOtherSideOf(one.Cause) || (one.Member == member && fault.Is(one.Cause.Kind)))));
     }
+
+    // Each fault of an earlier day was repaired on that day.
+    private static bool SpansDays(ClusterDiagnosis diagnosis, LikelyCause incident) =>
+        (incident.Period.Until ?? incident.Period.LastSeen ?? diagnosis.State?.At) - incident.Period.From
+            is { TotalHours: > 1 };
 
     private static IEnumerable<string> JudgeTimes(ClusterDiagnosis diagnosis, LikelyCause cause, List<Fault> faults)
     {
@@ -100,14 +107,22 @@ public sealed record RecordedSituation(string Path)
     private static bool Fits(StatedTime stated, List<Fault> faults) => faults.Count == 0
         || TimeJudge.Fits(stated, faults.Select(fault => fault.From + TimeSpan.FromDays(stated.At.Days)));
 
-    private sealed record Fault(string Line, string Name, string[] Members, TimeSpan From, bool Lasts)
+    private sealed record Fault(string Line, string Name, string[] Members, TimeSpan From, TimeSpan? Until)
     {
+        public bool Lasts => Until is null;
+
         public bool IsDown => Lasts && Name is "crash" or "freeze" or "leave";
 
         public static Fault Read(string line) => line.Split(' ') is [var name, var members, var from, var until]
             ? new Fault(line, name, members.Split(','), TimeSpan.Parse(from, CultureInfo.InvariantCulture),
-                until == "lasts")
+                until == "lasts" ? null : TimeSpan.Parse(until, CultureInfo.InvariantCulture))
             : throw new FormatException($"{line}: must be a fault, its members, and two times");
+
+        public bool Overlaps(IncidentPeriod period)
+        {
+            var day = TimeSpan.FromDays(period.From.Days);
+            return !(period.From > day + Until + Notice) && !((period.Until ?? period.LastSeen) < day + From);
+        }
 
         public bool Is(FaultKind kind) => (Name, kind) switch
         {

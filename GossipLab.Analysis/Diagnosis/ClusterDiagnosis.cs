@@ -29,7 +29,7 @@ public sealed record ClusterDiagnosis
     /// <summary>The result in a word.</summary>
     public required DiagnosisVerdict Verdict { get; init; }
 
-    /// <summary>The causes found, the one that explains most problems first; empty if there is none.</summary>
+    /// <summary>The causes found, if any. The first explains most of the latest problems.</summary>
     public IReadOnlyList<LikelyCause> Causes { get; init; } = [];
 
     /// <summary>The incidents without a cause, and harmless ones in logs that tell no cause.</summary>
@@ -39,13 +39,17 @@ public sealed record ClusterDiagnosis
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
     /// <summary>All incidents as a report lists them: the ongoing faults first, and those that are over last.</summary>
+    /// <remarks>Those that are over are in the order of their start, or the latest first if they span hours.</remarks>
     public IReadOnlyList<LikelyCause> OngoingFirst =>
     [
         .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
             .ThenBy(one => one.Period.Status == IncidentStatus.Over)
             .ThenByDescending(one => one.Period.LastSeen)
-            .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing }),
+            .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing })
+            .ThenByDescending(one => SpansHours ? one.Period.Until : null),
     ];
+
+    private bool SpansHours => Log.Events[^1].At - Log.Events[0].At > TimeSpan.FromHours(1);
 
     /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
     public string? Coverage { get; init; }

@@ -163,6 +163,9 @@ public sealed record ClusterLog
     /// <summary>Number of known messages that were skipped because a limit was reached.</summary>
     public long SkippedEvents { get; init; }
 
+    /// <summary>The time before which all events were dropped at that limit; null if none was.</summary>
+    internal TimeSpan? KeptFrom { get; init; }
+
     /// <summary>The rows of the lists of members among the files.</summary>
     public IReadOnlyList<MemberListRow> Listed { get; init; } = [];
 

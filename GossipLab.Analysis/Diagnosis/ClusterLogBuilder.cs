@@ -11,8 +11,6 @@ internal sealed class ClusterLogBuilder
     /// <summary>The subject of an event that is about its author.</summary>
     public const int Itself = int.MinValue;
 
-    private const int MaxTextLength = 300;
-
     // All logs are linked again for each one that is set aside.
     private const int MaxSetAside = 3;
 
@@ -20,7 +18,6 @@ internal sealed class ClusterLogBuilder
     private const int MaxRepetitions = 16;
 
     private static readonly TimeSpan RepetitionPeriod = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan TextInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     private static readonly SearchValues<string> SecondPoolMarks = SearchValues.Create(
@@ -31,12 +28,9 @@ internal sealed class ClusterLogBuilder
 
     private readonly NameTable _names = new(ClusterLogReader.MaxMembers);
     private readonly NameTable _addresses = new(4 * ClusterLogReader.MaxMembers);
-    private readonly List<LogEvent> _events = [];
-    private readonly List<string> _texts = [];
-    private readonly Dictionary<(LogEventKind, int, int), TimeSpan> _lastTexts = [];
+    private readonly EventStore _store = new();
     private readonly Dictionary<(bool IsJoin, int Subject, long Period), int> _repetitions = [];
     private readonly Dictionary<string, string> _labels = []; // By id.
-    private readonly Dictionary<int, string> _labelsOfLines = [];
     private readonly Dictionary<string, string> _formerNames = []; // By host.
     private long _skipped;
     private long _untimed;
@@ -68,7 +62,7 @@ internal sealed class ClusterLogBuilder
         }
 
         var isSecondPool = line.ContainsAny(SecondPoolMarks);
-        if (_events.Count == ClusterLogReader.MaxEvents || SubjectOf(message, isSecondPool) is not { } subject)
+        if (SubjectOf(message, isSecondPool) is not { } subject)
         {
             _skipped++;
             return;
@@ -99,17 +93,9 @@ internal sealed class ClusterLogBuilder
 
         if (!IsRepetition(source, found))
         {
-            var text = TextOf((message.Kind, source.Index, subject), at, line);
-            if (text >= 0 && message.Label.Length is > 0 and <= LogName.MaxLength)
-            {
-                _labelsOfLines[text] = message.Label.ToString();
-            }
-
-            _events.Add(found with
-            {
-                Line = text,
-                Address = message.Address.Length is > 0 and <= LogName.MaxLength ? _addresses.Add(message.Address) : -1,
-            });
+            var address = message.Address.Length is > 0 and <= LogName.MaxLength ? _addresses.Add(message.Address) : -1;
+            var label = message.Label.Length <= LogName.MaxLength ? message.Label : [];
+            _store.Add(found with { Address = address }, line, label);
         }
     }
 
@@ -119,7 +105,7 @@ internal sealed class ClusterLogBuilder
         string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
         var steps = ClockStep.Find(sources);
         JoinRotated(sources);
-        var log = Link(sources, _events, assumptions, program);
+        var log = Link(sources, _store.Events, assumptions, program);
         return ClockStep.Check(WithoutMixedLogs(log, sources, assumptions) ?? log, steps);
     }
 
@@ -160,7 +146,7 @@ internal sealed class ClusterLogBuilder
             paths.UnionWith(log.Members[author].Paths);
             LogSource[] usable =
                 [.. sources.Select(one => paths.Contains(one.Path) ? new LogSource(one.Index, one.Path) : one)];
-            var events = _events.FindAll(found => !paths.Contains(sources[found.Author].Path));
+            var events = _store.Events.FindAll(found => !paths.Contains(sources[found.Author].Path));
             log = Link(usable, events, assumptions, log.Program);
         }
 
@@ -170,20 +156,23 @@ internal sealed class ClusterLogBuilder
     private ClusterLog Link(
         IReadOnlyList<LogSource> sources, List<LogEvent> events, string[] assumptions, LogProgram program)
     {
+        var texts = _store.CopyTexts();
         var links = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed)
         {
-            IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(_texts[found.Line]) == true,
+            IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(texts[found.Line]) == true,
         };
         var log = links.Build();
         log = log with
         {
+            Members = [.. log.Members.Select(WithoutDroppedTime)],
             Program = program,
             Listed = Listed,
             Assumptions = [.. assumptions, .. log.Assumptions],
-            Texts = _texts,
-            Labels = _labelsOfLines,
+            Texts = texts,
+            Labels = _store.CopyLabels(),
             FormerNames = _formerNames,
-            SkippedEvents = _skipped,
+            SkippedEvents = _skipped + _store.Skipped,
+            KeptFrom = _store.KeptFrom,
             UntimedEvents = _untimed,
         };
         log = LateStarts.DateBack(log);
@@ -262,6 +251,15 @@ internal sealed class ClusterLogBuilder
             || IsOfVote(found);
     }
 
+    // A time without its events would read as one without problems.
+    private LogMember WithoutDroppedTime(LogMember member) => _store.KeptFrom switch
+    {
+        { } from when member.Last < from => member with { First = null, Last = null, Silences = [] },
+        { } from when member.First < from =>
+            member with { First = from, Silences = [.. member.Silences.Where(silence => silence.To > from)] },
+        _ => member,
+    };
+
     // An id alone does not tell the reader where to look.
     private LogMember WithLabel(LogMember member) => !member.HasFile && _labels.TryGetValue(member.Name, out var label)
         ? member with { Name = $"{member.Name} ({label})" } : member;
@@ -297,7 +295,7 @@ internal sealed class ClusterLogBuilder
             source.HasEmptyFile = false;
         }
 
-        foreach (ref var found in CollectionsMarshal.AsSpan(_events))
+        foreach (ref var found in CollectionsMarshal.AsSpan(_store.Events))
         {
             found = found with { Author = owners[found.Author] };
         }
@@ -364,11 +362,17 @@ internal sealed class ClusterLogBuilder
             return false;
         }
 
+        // Without the counts, only more repetitions are kept.
+        if (_repetitions.Count == ClusterLogReader.MaxEvents)
+        {
+            _repetitions.Clear();
+        }
+
         var isJoin = found.Kind == LogEventKind.Joined;
         ref var count = ref CollectionsMarshal.GetValueRefOrAddDefault(
             _repetitions, (isJoin, found.Subject, found.At.Ticks / RepetitionPeriod.Ticks), out _);
         ref var stored = ref source.LastStored[isJoin ? 0 : 1];
-        if (++count > MaxRepetitions && (found.At - stored).Duration() < TextInterval)
+        if (++count > MaxRepetitions && (found.At - stored).Duration() < EventStore.TextInterval)
         {
             return true;
         }
@@ -379,26 +383,6 @@ internal sealed class ClusterLogBuilder
         }
 
         return false;
-    }
-
-    private int TextOf((LogEventKind Kind, int, int) key, TimeSpan at, ReadOnlySpan<char> line)
-    {
-        // Only its text tells the winner of an election.
-        if (_texts.Count == ClusterLogReader.MaxTexts || (key.Kind != LogEventKind.LeaderElected
-            && _lastTexts.TryGetValue(key, out var last) && (at - last).Duration() < TextInterval))
-        {
-            return -1;
-        }
-
-        // Evidence is pasted into bug reports, and the settings with which a member starts can have secrets.
-        if (line.IndexOf(" with config:") is >= 0 and var settings)
-        {
-            line = line[..settings];
-        }
-
-        _lastTexts[key] = at;
-        _texts.Add(line[..Math.Min(line.Length, MaxTextLength)].Trim().ToString());
-        return _texts.Count - 1;
     }
 }
 

@@ -15,10 +15,10 @@ public sealed class ClusterLogReader
     /// <summary>Maximum number of members. Lines about further members are skipped.</summary>
     public const int MaxMembers = 2_000;
 
-    /// <summary>Maximum number of events. Later events are skipped.</summary>
+    /// <summary>Maximum number of events. At this limit, the older half is dropped.</summary>
     public const int MaxEvents = 500_000;
 
-    /// <summary>Maximum number of lines whose text is stored.</summary>
+    /// <summary>Maximum number of lines whose text is stored. Old repetitions are dropped first.</summary>
     public const int MaxTexts = 50_000;
 
     /// <summary>Maximum length of a line. The rest of a longer line is skipped.</summary>

@@ -31,7 +31,7 @@ internal static class CrashLoops
             && !StoppedProcesses.IsUnrelated(facts, outage, first)
             && !StoppedProcesses.RanDuring(facts, outage, first)).ToList();
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
-        var isTooFast = outages.Count == 0 && facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
+        var isTooFast = outages.Count == 0 && facts.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
             && found.At >= first.At - notice && found.At <= last.At
             && ReplicationPeers.CanBeAbout(facts, found, member));
         var emptied = Consequences.FindEmptied(facts, [member], first.At, last.At);

@@ -6,6 +6,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     private const string MayBeSwapped = "Nodes that were away at the same time are told apart only by the order of "
         + "their return, so they can have each other's times and quoted lines.";
 
+    private const int MaxPeriods = 50;
     private const int MaxOfKind = 8;
     private const int MaxUnexplained = 20;
     private const int MaxListedOutages = 3;
@@ -36,28 +37,14 @@ internal sealed class IncidentSearch(LogFacts facts)
         ImpairedObservers.FindBlocked,
     ];
 
-    /// <summary>Returns the causes, the one that explains most problems first.</summary>
+    private List<ProblemPeriod> _skipped = [];
+
+    /// <summary>Returns the causes: the latest period first, and in each the one that explains most problems.</summary>
     public List<LikelyCause> FindCauses()
     {
-        // One incident can hide another from a finder that comes earlier.
-        var causes = new List<LikelyCause>();
-        for (var pass = 0; pass < Passes && (pass == 0 || causes.Count > 0); pass++)
-        {
-            causes.AddRange(Specific.SelectMany(Apply));
-        }
-
-        causes.AddRange(Remaining.SelectMany(Apply));
-
-        // The problems of such a cause stay removed, so that no weaker rule explains them.
-        causes.RemoveAll(cause => !LogCoverage.Supports(facts, cause) || ScatteredLosses.CanImitate(facts, cause));
-        var isMostExplained = causes.Sum(cause => cause.Share) >= MinTotalShare;
-        return
-        [
-            .. causes.Where(cause => cause.IsStated || IsFailureByKey(cause)
-                    || (isMostExplained && (cause.Share >= MinShare || cause.Kind == FaultKind.BlockedUdp
-                        || cause.Outages.Any(outage => outage.IsFailed))))
-                .OrderByDescending(cause => cause.Share).Select(WithOwnWords),
-        ];
+        var periods = ProblemPeriod.Find(facts);
+        _skipped = [.. periods.OrderByDescending(PriorityOf).Skip(MaxPeriods)];
+        return periods.Count == 0 ? [] : facts.SearchEach(periods.Except(_skipped), FindInPeriod);
     }
 
     /// <summary>Returns what looks like a problem and is none.</summary>
@@ -71,6 +58,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     public IEnumerable<LikelyCause> FindUnexplained(List<LikelyCause> causes)
     {
         var explained = causes.SelectMany(cause => cause.Outages).ToHashSet();
+        explained.UnionWith(_skipped.SelectMany(period => period.Outages));
         return facts.AllOutages.Where(outage => outage.IsFailed && !explained.Contains(outage))
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringEnd(outage, cause)))
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringDowntime(outage, cause)))
@@ -83,7 +71,15 @@ internal sealed class IncidentSearch(LogFacts facts)
     /// <summary>Returns what the reader has to know about the causes.</summary>
     public IEnumerable<string> Notes(List<LikelyCause> causes)
     {
-        var rest = 1 - causes.Sum(cause => cause.Share) - facts.ShareOf(IsOfLostMajority);
+        if (_skipped.Count > 0)
+        {
+            var when = facts.Between(_skipped.Min(one => one.Problems[0].At), _skipped.Max(one => one.Problems[^1].At));
+            yield return $"Only {MaxPeriods} periods with problems were examined. The logs have "
+                + $"{LogFacts.Count(_skipped.Count, "further one")}, {when}. Give the lines of that time separately.";
+        }
+
+        var skipped = facts.ShareOf(_skipped.Sum(period => period.Problems.Count));
+        var rest = 1 - causes.Sum(cause => cause.Share) - facts.ShareOf(IsOfLostMajority) - skipped;
         if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare)
         {
             yield return FormattableString.Invariant($"{100 * rest:0} % of the lines that report a problem, such as ")
@@ -143,6 +139,40 @@ internal sealed class IncidentSearch(LogFacts facts)
     private bool IsOfLostMajority(LogEvent problem) => problem.Kind is LogEventKind.LostMajority or LogEventKind.Unheard
         && facts.AllOutages.Any(outage => outage.First.Kind == LogEventKind.Unheard && outage.Contains(problem.At)
             && problem.At - outage.From <= MajorityLosses.Together);
+
+    // What lasts comes first, then failures and crashes, then mere suspicions.
+    private (bool, bool) PriorityOf(ProblemPeriod period) => (
+        period.Outages.Any(outage => outage.IsOpen) || period.Problems.Exists(IsRecent),
+        period.Problems.Exists(found => found.IsFailure || found.Kind == LogEventKind.Started));
+
+    private bool IsRecent(LogEvent problem) => facts.End - problem.At <= ProblemPeriod.Pause;
+
+    private List<LikelyCause> FindInPeriod()
+    {
+        var total = facts.Problems.Count;
+
+        // One incident can hide another from a finder that comes earlier.
+        var causes = new List<LikelyCause>();
+        for (var pass = 0; pass < Passes && (pass == 0 || causes.Count > 0); pass++)
+        {
+            causes.AddRange(Specific.SelectMany(Apply));
+        }
+
+        causes.AddRange(Remaining.SelectMany(Apply));
+
+        // The problems of such a cause stay removed, so that no weaker rule explains them.
+        causes.RemoveAll(cause => !LogCoverage.Supports(facts, cause) || ScatteredLosses.CanImitate(facts, cause));
+        var isMostExplained = causes.Sum(ShareOf) >= MinTotalShare;
+        return
+        [
+            .. causes.Where(cause => cause.IsStated || IsFailureByKey(cause)
+                    || (isMostExplained && (ShareOf(cause) >= MinShare || cause.Kind == FaultKind.BlockedUdp
+                        || cause.Outages.Any(outage => outage.IsFailed))))
+                .OrderByDescending(cause => cause.Share).Select(WithOwnWords),
+        ];
+
+        double ShareOf(LikelyCause cause) => (double)cause.Problems.Count / total;
+    }
 
     private IEnumerable<LikelyCause> Apply(Func<LogFacts, Explanation?> finder)
     {

@@ -14,6 +14,12 @@ internal static class LogCoverage
     /// <summary>Says which time all logs cover, if one lacks its start and begins late; otherwise null.</summary>
     public static string? Describe(LogFacts facts)
     {
+        if (facts.Log.KeptFrom is { } kept)
+        {
+            return $"These logs are too long: only their lines from {facts.TimeOf(kept)} on were used. A fault that "
+                + "began before that can be missing. Give the earlier lines separately.";
+        }
+
         var cut = facts.Authors.Where(member => !HasStart(facts, member)).ToList();
         if (cut.Count == 0)
         {

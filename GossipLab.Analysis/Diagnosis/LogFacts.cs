@@ -36,6 +36,7 @@ internal sealed class LogFacts
         Log = log;
         MemberCount = log.MemberCount;
         _events = EventIndex.AsArray(log.Events);
+        Events = _events;
         _written = new EventIndex(log, found => found.Author);
         _about = new EventIndex(log, found => found.Subject);
         _leaves = new EventIndex(log, found => found.Subject, found =>
@@ -54,6 +55,9 @@ internal sealed class LogFacts
     }
 
     public ClusterLog Log { get; }
+
+    /// <summary>The events of the period whose causes are looked for. Otherwise all events.</summary>
+    public LogEvent[] Events { get; private set; }
 
     /// <summary>The lines of the second pool that repeat a fault of the first, in the order of time.</summary>
     public LogEvent[] Echoes => field ??= EventIndex.AsArray(Log.Echoes);
@@ -136,7 +140,10 @@ internal sealed class LogFacts
     public HashSet<int> Accused() => [.. Problems.Select(found => found.Subject)];
 
     /// <summary>Returns the share that some of the remaining problems have of all problems.</summary>
-    public double ShareOf(Func<LogEvent, bool> which) => (double)Problems.Count(which) / Math.Max(1, _total);
+    public double ShareOf(Func<LogEvent, bool> which) => ShareOf(Problems.Count(which));
+
+    /// <summary>Returns the share that a number of problems have of all.</summary>
+    public double ShareOf(int count) => (double)count / Math.Max(1, _total);
 
     /// <summary>Returns whether a member left or ended on purpose at some time.</summary>
     public bool HasLeft(int member) => _leaves.Has(member);
@@ -217,11 +224,39 @@ internal sealed class LogFacts
     }
 
     /// <summary>Creates an observation with the first lines that show it.</summary>
-    public LogEvidence Cite(string text, Func<LogEvent, bool> which) => new(text,
+    public LogEvidence Cite(string text, Func<LogEvent, bool> which) => Cite(text, Events, which);
+
+    /// <summary>The same for some events, such as those of a setting that is reported only at the start.</summary>
+    public LogEvidence Cite(string text, IEnumerable<LogEvent> events, Func<LogEvent, bool> which) => new(text,
     [
-        .. Log.Events.Where(found => found.Line >= 0 && which(found)).Take(MaxCited)
+        .. events.Where(found => found.Line >= 0 && which(found)).Take(MaxCited)
             .Select(found => $"{NameOf(found.Author)}: {Log.Texts[found.Line]}"),
     ]);
+
+    /// <summary>
+    /// Runs a search for each period, which sees only the problems, outages and events of that one. Afterward, those
+    /// problems and outages remain that the searches have left.
+    /// </summary>
+    public List<LikelyCause> SearchEach(IEnumerable<ProblemPeriod> periods, Func<List<LikelyCause>> search)
+    {
+        var causes = new List<LikelyCause>();
+        var problems = new List<LogEvent>();
+        var outages = new List<LogOutage>();
+        foreach (var period in periods)
+        {
+            Problems = period.Problems;
+            Outages = period.Outages;
+            Events = Problems.Count == _total ? _events : [.. period.Times.SelectMany(one => Within(one.From, one.To))];
+            causes.AddRange(search());
+            problems.AddRange(Problems);
+            outages.AddRange(Outages);
+        }
+
+        Problems = [.. problems.OrderBy(found => found.At)];
+        Outages = [.. outages.OrderBy(outage => outage.From)];
+        Events = _events;
+        return causes;
+    }
 
     /// <summary>Removes the problems that a cause explains, and returns the cause with their share and time.</summary>
     public LikelyCause Explain(Explanation explanation)

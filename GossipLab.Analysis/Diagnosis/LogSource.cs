@@ -12,10 +12,10 @@ internal sealed class LogSource(int index, string path)
 
     // Threads write their lines slightly out of order.
     private static readonly TimeSpan MaxDisorder = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MinSilence = TimeSpan.FromSeconds(2);
 
-    private readonly List<LogSilence> _silences = [];
+    private readonly List<(LogSilence Time, bool EndsWithEvent)> _silences = [];
     private readonly List<string> _ownNames = [];
-    private TimeSpan _minSilence = TimeSpan.FromSeconds(2);
     private TimeSpan? _lastEvent;
     private bool _hasAdvanced;
     private bool _hasYear;
@@ -82,8 +82,8 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Whether a line has a time.</summary>
     public bool HasTimes => First <= Last;
 
-    /// <summary>The times without a line, from 2 s on. If there are too many, only the longer ones.</summary>
-    public IReadOnlyList<LogSilence> Silences => _silences;
+    /// <summary>The times without a line, from 2 s on. Of very many, old and short ones are left out.</summary>
+    public IEnumerable<LogSilence> Silences => _silences.Select(silence => silence.Time);
 
     /// <summary>Starts a new file, which may be older than the previous one.</summary>
     public void BeginFile() => Now = null;
@@ -120,7 +120,8 @@ internal sealed class LogSource(int index, string path)
         Now = Last;
         Advance(later.First);
         Last = later.Last;
-        _silences.AddRange(later._silences.Take(MaxSilences - _silences.Count));
+        _silences.AddRange(later._silences);
+        LimitSilences();
         later._ownNames.ForEach(AddOwnName);
         LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
@@ -144,6 +145,10 @@ internal sealed class LogSource(int index, string path)
     {
         _hasAdvanced |= Now > _lastEvent; // A log with the newest line first never advances.
         _lastEvent = Now ?? _lastEvent;
+        if (_silences is [.., var (latest, _)] && Now - latest.To <= MinSilence)
+        {
+            _silences[^1] = (latest, true);
+        }
     }
 
     /// <summary>Records the time of a line.</summary>
@@ -164,14 +169,10 @@ internal sealed class LogSource(int index, string path)
             _silences.Clear();
         }
 
-        if (Now is { } before && time - before >= _minSilence)
+        if (Now is { } before && time - before >= MinSilence)
         {
-            _silences.Add(new LogSilence(before, time));
-            while (_silences.Count >= MaxSilences)
-            {
-                _minSilence *= 2;
-                _silences.RemoveAll(silence => silence.Duration < _minSilence);
-            }
+            _silences.Add((new LogSilence(before, time), false));
+            LimitSilences();
         }
 
         Now = time;
@@ -184,5 +185,20 @@ internal sealed class LogSource(int index, string path)
         {
             Last = time;
         }
+    }
+
+    // A freeze can be shorter than the usual pause of a log, but it ends with an event.
+    private void LimitSilences()
+    {
+        if (_silences.Count < MaxSilences)
+        {
+            return;
+        }
+
+        const int Kept = MaxSilences / 4;
+        var telling = _silences[..^Kept].OrderByDescending(silence => silence.EndsWithEvent)
+            .ThenByDescending(silence => silence.Time.Duration.Ticks).Take(Kept);
+        _silences.RemoveRange(0, _silences.Count - Kept);
+        _silences.InsertRange(0, telling.OrderBy(silence => silence.Time.From.Ticks));
     }
 }

@@ -183,7 +183,7 @@ internal static class MemberCauses
             IsStated = true,
             For =
             [
-                facts.Cite("It lists only itself, and reports no failed join.", IsAlone),
+                facts.Cite("It lists only itself, and reports no failed join.", events, IsAlone),
                 facts.Cite("It drops the messages that wait.", IsDropped),
             ],
         }, IsDropped)

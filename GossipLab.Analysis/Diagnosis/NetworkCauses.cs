@@ -83,7 +83,7 @@ internal static class NetworkCauses
         var suspicions = facts.Problems.Count(found => found.Kind == LogEventKind.Suspicion && IsOfBlock(found));
         var accused = facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion).Select(one => one.Subject)
             .Union(members).ToHashSet();
-        var silent = facts.Log.Events.Count(found => found.Kind == LogEventKind.ConnectionSilent && IsOfBlock(found)
+        var silent = facts.Events.Count(found => found.Kind == LogEventKind.ConnectionSilent && IsOfBlock(found)
             && (members is [] || accused.Contains(found.Subject)));
         if (answers.Count < Most * pings || suspicions > (1 - Most) * answers.Count
             || silent > MaxSilent * answers.Count)

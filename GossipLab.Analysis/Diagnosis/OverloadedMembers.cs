@@ -72,8 +72,8 @@ internal static class OverloadedMembers
 
     // In a single log, accusations in both directions could also come from a bad connection. A late write cannot.
     private static bool IsOnlyAuthorLate(LogFacts facts) => facts.OnlyAuthor >= 0
-        && facts.Log.Events.Any(found => found.Kind == LogEventKind.LateWrite)
-        && facts.Log.Events.Count(found => found.Kind == LogEventKind.Refutation) >= MinSuspicions
+        && facts.Events.Any(found => found.Kind == LogEventKind.LateWrite)
+        && facts.Events.Count(found => found.Kind == LogEventKind.Refutation) >= MinSuspicions
         && facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion)
             .DistinctBy(found => found.Subject).Count() >= MinSuspicions;
 
@@ -88,7 +88,7 @@ internal static class OverloadedMembers
             received[found.Subject]++;
         }
 
-        foreach (var found in facts.Log.Events.Where(found => found.Kind == LogEventKind.ConnectionSilent))
+        foreach (var found in facts.Events.Where(found => found.Kind == LogEventKind.ConnectionSilent))
         {
             silent[found.Subject]++;
         }
@@ -143,7 +143,7 @@ internal static class OverloadedMembers
             },
             Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
                 + "virtual machine). Give it more CPU or less work; longer timeouts only hide it.",
-            Rivals = facts.Log.Events.Any(found => found.Kind == LogEventKind.LateWrite
+            Rivals = facts.Events.Any(found => found.Kind == LogEventKind.LateWrite
                 && members.Contains(found.Author))
                 ? [FaultKind.FrozenProcess] : [FaultKind.PacketLoss, FaultKind.FrozenProcess],
             For = [.. asAccused, .. asAccuser, .. SignsOfDelay(facts, members)],
@@ -181,6 +181,6 @@ internal static class OverloadedMembers
     ];
 
     private static LogEvidence[] Observe(LogFacts facts, Func<string, string> text, Func<LogEvent, bool> which) =>
-        facts.Log.Events.Count(which) is > 0 and var count
+        facts.Events.Count(which) is > 0 and var count
             ? [facts.Cite(text(LogFacts.Count(count, "time")), which)] : [];
 }

@@ -413,7 +413,7 @@ internal static class StoppedProcesses
     private static IEnumerable<LogEvidence> Evidence(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
         var periods = new ProcessEnds(ends, TimeSpan.Zero);
-        var refused = facts.Log.Events.Count(IsRefused);
+        var refused = facts.Events.Count(IsRefused);
         if (refused > 0)
         {
             yield return facts.Cite(

@@ -38,6 +38,8 @@ internal static class DiagnoseText
         "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little. "
         + "An empty place does not prove health: a blocked port, for example, has no mark.";
 
+    public const string ShownTime = "Time shown";
+    public const string WholeLogs = "Whole logs (marks have a minimum width)";
     public const string Members = "Members";
     public const string Member = "Member";
     public const string Received = "Was suspected";
@@ -142,6 +144,12 @@ internal static class DiagnoseText
         .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Meaning}: {one.Count:N0}"))
         .DefaultIfEmpty("no marks"));
 
+    public static string Range(TimelineRange range, TimeFormat times)
+    {
+        var ofEnd = range.From.Days == range.To.Days ? default : times;
+        return $"{times.Write(range.From)} to {ofEnd.Write(range.To)}";
+    }
+
     public static string MissedBy(IReadOnlyList<string> witnesses) =>
         $"missed by {string.Join(", ", witnesses.Take(MaxWitnesses))}"
             + (witnesses.Count > MaxWitnesses ? " and others" : "");
@@ -171,6 +179,7 @@ internal static class DiagnoseTestIds
     public const string Incident = "diagnose-incident";
     public const string Matrix = "diagnose-matrix";
     public const string Timeline = "diagnose-timeline";
+    public const string ShownTime = "diagnose-shown-time";
     public const string Members = "diagnose-members";
     public const string Check = "diagnose-check";
     public const string Messages = "diagnose-messages";

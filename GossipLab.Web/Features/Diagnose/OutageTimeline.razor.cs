@@ -29,15 +29,37 @@ public sealed partial class OutageTimeline
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
     private IReadOnlyList<(MemberMarkKind, string)> _legend = [];
+    private IReadOnlyList<OutageBar> _bars = [];
+    private IReadOnlyList<TimelineRange> _ranges = [];
+    private TimelineRange _range;
+    private ClusterDiagnosis? _drawn;
 
     /// <summary>The diagnosis with its outages.</summary>
     [Parameter, EditorRequired]
     public ClusterDiagnosis Diagnosis { get; set; } = null!;
 
+    private IEnumerable<SelectOption<TimelineRange>> Choices => _ranges.Select(range => new SelectOption<TimelineRange>(
+        range, range == _ranges[^1] ? DiagnoseText.WholeLogs : DiagnoseText.Range(range, Diagnosis.Log.Times)));
+
     protected override void OnParametersSet()
     {
-        var bars = OutageBar.Of(Diagnosis).ToLookup(bar => bar.Member);
-        var restarts = Diagnosis.Restarts.ToLookup(found => found.Author, found => found.At);
+        if (ReferenceEquals(Diagnosis, _drawn))
+        {
+            return;
+        }
+
+        _drawn = Diagnosis;
+        _bars = OutageBar.Of(Diagnosis);
+        _ranges = TimelineRange.Of(Diagnosis);
+        Show(_ranges[0]);
+    }
+
+    private void Show(TimelineRange range)
+    {
+        _range = range;
+        var bars = _bars.Where(bar => range.Overlaps(bar.From, bar.To)).ToLookup(bar => bar.Member);
+        var restarts = Diagnosis.Restarts.Where(found => range.Overlaps(found.At, found.At))
+            .ToLookup(found => found.Author, found => found.At);
         _rows =
         [
             .. RowsOfLeader().Where(row => row.Marks.Count > 0),
@@ -64,8 +86,21 @@ public sealed partial class OutageTimeline
         _ => MemberMarkKind.Failed,
     };
 
-    private static MemberTimelineRow RowOf(string name, MemberMark[] marks) =>
-        new(name, DiagnoseText.Marks([(name, marks.Length)]), marks);
+    // Of very many, the longest at each place. The first ones alone would make the rest of the line look calm.
+    private IEnumerable<MemberMark> Sample(IGrouping<MemberMarkKind, MemberMark> marks)
+    {
+        var step = 1 + (_range.To - _range.From).Ticks / MaxBars;
+        return marks.Count() <= MaxBars ? marks
+            : marks.OrderByDescending(mark => mark.To).DistinctBy(mark => mark.From.Ticks / step);
+    }
+
+    private bool IsShown(MemberMark mark) => _range.Overlaps(mark.From, mark.To);
+
+    private MemberTimelineRow RowOf(string name, IEnumerable<MemberMark> all)
+    {
+        MemberMark[] marks = [.. all.Where(IsShown)];
+        return new MemberTimelineRow(name, DiagnoseText.Marks([(name, marks.Length)]), marks);
+    }
 
     // The logs prove few of the times without a leader. A member that finds none can be the only one.
     private MemberTimelineRow[] RowsOfLeader()
@@ -78,23 +113,24 @@ public sealed partial class OutageTimeline
             where gap.LastMiss is not null
             let until = gap.IsOngoing ? end : gap.Until ?? gap.LastMiss.GetValueOrDefault()
             select new MemberMark(MemberMarkKind.LeaderMissed, gap.From, until);
-        return [RowOf(DiagnoseText.NoLeader, [.. proved]), RowOf(DiagnoseText.LeaderMissed, [.. missed])];
+        return [RowOf(DiagnoseText.NoLeader, proved), RowOf(DiagnoseText.LeaderMissed, missed)];
     }
 
     private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
     {
         MemberMark[] marks =
         [
-            .. bars.Take(MaxBars).OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
+            .. bars.OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
                 .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
-            .. restarts.Take(MaxBars).Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
-            .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
-                .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)),
-            .. Diagnosis.Activities[member].Refutations.Take(MaxBars)
-                .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)),
+            .. restarts.Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
+            .. Diagnosis.Activities[member].Gaps
+                .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)).Where(IsShown),
+            .. Diagnosis.Activities[member].Refutations
+                .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)).Where(IsShown),
         ];
         var counts = Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind)));
-        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), marks);
+        MemberMark[] drawn = [.. marks.GroupBy(mark => mark.Kind).SelectMany(Sample)];
+        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), drawn);
     }
 
     private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""

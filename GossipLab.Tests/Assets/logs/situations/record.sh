@@ -5,11 +5,13 @@
 # Needs root, ip, nft, and consul or redis-server and redis-cli. Each member has a network namespace.
 # Writes PROGRAM-SEED.log, and PROGRAM-SEED.txt with a line "fault members from until" for each fault.
 # With an odd seed the logs lack their start, as after a rotation.
+# With DAYS=N, N repaired faults come first, which take two minutes each. A healthy cluster writes next to nothing, so
+# each gets an earlier date of its own, and the logs read like those of N + 1 days. Do not record across midnight (UTC).
 set -euo pipefail
 [[ ${ISOLATED:-} ]] || ISOLATED=1 exec unshare --net --mount "$0" "$@"
 program=$1 seed=$2 name=$1-$2 folder=$(mktemp -d)
 shift 2
-export TZ=UTC
+export TZ=UTC LC_ALL=C
 RANDOM=$seed
 mkdir -p /run/netns
 mount -t tmpfs none /run/netns
@@ -17,8 +19,10 @@ trap 'cat "$folder"/*.pid | xargs kill -9 2> /dev/null || true; rm -rf "$folder"
 
 if [[ $program == consul ]]; then
   members=5 faults=(crash crash-restart crash-loop freeze cut-off partition udp tcp wan leave)
+  earlier=(crash-restart crash-loop freeze cut-off partition udp tcp wan) calm=75 format=%F
 else
   members=6 faults=(crash crash-restart crash-loop freeze cut-off shutdown-restart failover password address)
+  earlier=(crash-restart crash-loop freeze cut-off shutdown-restart failover password) calm=45 format='%d %b %Y'
 fi
 
 inside() { local n=$1; shift; ip netns exec "n$n" "$@"; }
@@ -114,6 +118,26 @@ take() {
   taken=${free[place]}
   free=("${free[@]:0:place}" "${free[@]:place+1}")
 }
+for day in $(seq "${DAYS:-0}" -1 1); do
+  fault=${earlier[RANDOM % ${#earlier[@]}]}
+  take "$fault"
+  first=$taken
+  take "$fault"
+  play "$fault" "$first" "$taken" $((30 + RANDOM % 30))
+  if grep -qs lasts "$folder/faults"; then
+    sleep 70
+    repair "f$first"
+    [[ $fault != password ]] || cli "$first" config set masterauth secret > /dev/null
+    sed -i "s/lasts/$(date +%T)/" "$folder/faults"
+  fi
+  sleep $calm
+  for n in $(seq $members); do
+    for form in "$format" %Y/%m/%d; do
+      echo "1,$(wc -l < "$folder/$n.log")s#$(date "+$form")#$(date -d "-$day days" "+$form")#" >> "$folder/$n.sed"
+    done
+  done
+  free=($(seq $members))
+done
 for number in $(seq "$count"); do
   ((${#free[@]} > 1)) || break
   fault=${!number:-${faults[RANDOM % ${#faults[@]}]}} second=0
@@ -132,5 +156,6 @@ touch "$folder/faults"
 sort -k 3 "$folder/faults" > "$name.txt"
 for n in $(seq $members); do
   echo "==> n$n <=="
-  tail -n "+$((1 + $(cat "$folder/$n.skipped" 2> /dev/null || echo 0)))" "$folder/$n.log" | sed "s#$folder#/data#g"
+  echo "s#$folder#/data#g" >> "$folder/$n.sed"
+  sed -f "$folder/$n.sed" "$folder/$n.log" | tail -n "+$((1 + $(cat "$folder/$n.skipped" 2> /dev/null || echo 0)))"
 done > "$name.log"
