@@ -115,7 +115,7 @@ public sealed record RecordedSituation(string Path)
 
         public static Fault Read(string line) => line.Split(' ') is [var name, var members, var from, var until]
             ? new Fault(line, name, members.Split(','), TimeSpan.Parse(from, CultureInfo.InvariantCulture),
-                until == "lasts" ? null : TimeSpan.Parse(until, CultureInfo.InvariantCulture))
+                ReadEnd(until))
             : throw new FormatException($"{line}: must be a fault, its members, and two times");
 
         public bool Overlaps(IncidentPeriod period)
@@ -148,6 +148,9 @@ public sealed record RecordedSituation(string Path)
             var names = string.Join(" and ", Members.Order(StringComparer.Ordinal));
             return Is(cause.Kind) && cause.Title.Contains($"side, {names} on the other.", StringComparison.Ordinal);
         }
+
+        private static TimeSpan? ReadEnd(string text) =>
+            text == "lasts" ? null : TimeSpan.Parse(text, CultureInfo.InvariantCulture);
     }
 }
 

@@ -44,8 +44,8 @@ internal static class DiagnosisReport
         }
 
         AddMessages(text, log);
-        text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, {log.MemberCount:N0} "
-            + "members"));
+        text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, "
+            + log.DescribeMemberCount()));
         AddMembers(text, diagnosis);
         return text.ToString();
     }

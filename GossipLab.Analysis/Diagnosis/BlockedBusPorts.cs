@@ -33,7 +33,7 @@ internal static class BlockedBusPorts
         var member = lines[0].Author;
         var last = lines[^1].At;
         TimeSpan? until = facts.Log.Members[member].Last - last > MaxPause ? last : null;
-        return new LikelyCause(FaultKind.BlockedTcp, [member])
+        var cause = new LikelyCause(FaultKind.BlockedTcp, [member])
         {
             Title = $"{facts.NameOf(member)} reached other nodes that did not connect to it, so its port of the "
                 + "cluster bus seems to have been blocked. A primary then cannot vote in a failover.",
@@ -44,6 +44,16 @@ internal static class BlockedBusPorts
             To = last,
             Period = new IncidentPeriod(lines[0].At, until) { LastSeen = last },
             For = [new($"It says so in {LogFacts.Count(lines.Count, "line")}.", RaftPort.LinesOf(facts, lines))],
+        };
+        var change = facts.About(member, lines[0].At - MaxPause, lines[0].At)
+            .LastOf(found => found.Kind == LogEventKind.AddressChanged);
+        return change is not { } moved ? cause : cause with
+        {
+            Kind = FaultKind.WrongAddress,
+            Title = $"{facts.NameOf(member)} announced {facts.AddressOf(moved)}, where the other nodes did not reach "
+                + "it. That address is wrong, or its port of the cluster bus is blocked.",
+            Advice = facts.Log.Program.Advice.GetValueOrDefault(FaultKind.WrongAddress, cause.Advice),
+            For = [new("That address was new.", RaftPort.LinesOf(facts, [moved])), .. cause.For],
         };
     }
 }

@@ -152,7 +152,7 @@ public sealed record ClusterDiagnosis
             [
                 .. cautions, .. dataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest,
                 .. search.Notes(causes), .. DiagnosisNotes.Of(log),
-                .. Reservations.DescribeCommonStart(facts, dated),
+                .. Reservations.DescribeCommonStart(facts, dated), .. RepeatedIncidents.Describe(facts, dated),
                 .. FindUntold(facts, [.. causes, .. unexplained], [.. causes, .. others], state),
                 .. LastLines.FindNotes(facts, causes, state.Absent),
             ],
@@ -247,6 +247,8 @@ public sealed record ClusterDiagnosis
     // These rest on lines that are no problems of the gossip, so quiet logs can have them too.
     private static void AddFurtherCauses(LogFacts facts, List<LikelyCause> causes)
     {
+        causes.AddRange(LoneLeaders.FindSplitBrains(facts));
+        causes.AddRange(DemotedServers.Find(facts));
         causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
         causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
         causes.AddRange(RaftPort.FindFailed(facts, causes));

@@ -13,89 +13,92 @@ public sealed record ClusterLog
     /// <summary>The events, in the order of time.</summary>
     public IReadOnlyList<LogEvent> Events { get; init; } = [];
 
+    /// <summary>The known lines that are not among the events.</summary>
+    internal SideEvents Side { get; init; } = new([]);
+
     /// <summary>The lines about the leader of the servers. They are no events of the gossip.</summary>
     internal IReadOnlyList<LogEvent> Elections { get; init; } = [];
 
     /// <summary>The lines of servers that name their leader, but report no election.</summary>
-    internal IReadOnlyList<LogEvent> KnownLeaders { get; init; } = [];
+    internal IReadOnlyList<LogEvent> KnownLeaders => Side.Of(LogEventKind.LeaderKnown);
 
     /// <summary>The lines of clients that miss or find a server. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> ServerSearches { get; init; } = [];
 
     /// <summary>The lines in which clients remove a server. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> ServerRemovals { get; init; } = [];
+    internal IReadOnlyList<LogEvent> ServerRemovals => Side.Of(LogEventKind.ServerRemoved);
 
     /// <summary>The lines in which nodes write their own host. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> OwnHosts { get; init; } = [];
+    internal IReadOnlyList<LogEvent> OwnHosts => Side.Of(LogEventKind.OwnHost);
 
     /// <summary>The refused connections to the port of Raft. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> RaftRefusals { get; init; } = [];
+    internal IReadOnlyList<LogEvent> RaftRefusals => Side.Of(LogEventKind.RaftRefused);
 
     /// <summary>The connections to the port of Raft that timed out. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> RaftTimeouts { get; init; } = [];
+    internal IReadOnlyList<LogEvent> RaftTimeouts => Side.Of(LogEventKind.RaftTimeout);
 
     /// <summary>The exchanges of Raft that timed out on an open connection. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> RaftStalls { get; init; } = [];
+    internal IReadOnlyList<LogEvent> RaftStalls => Side.Of(LogEventKind.RaftStalled);
 
     /// <summary>The lines in which a leader adds a server to Raft, with a vote or without.</summary>
     internal IReadOnlyList<LogEvent> VoteChanges { get; init; } = [];
 
     /// <summary>The requests to forget a node.</summary>
-    internal IReadOnlyList<LogEvent> ForgetRequests { get; init; } = [];
+    internal IReadOnlyList<LogEvent> ForgetRequests => Side.Of(LogEventKind.Forgotten);
 
     /// <summary>The lines with which a primary drops a replica at the limit of its output buffer.</summary>
-    internal IReadOnlyList<LogEvent> FullReplicaBuffers { get; init; } = [];
+    internal IReadOnlyList<LogEvent> FullReplicaBuffers => Side.Of(LogEventKind.ReplicaBufferFull);
 
     /// <summary>The lines with which a member reports that it has no file descriptor left.</summary>
-    internal IReadOnlyList<LogEvent> OpenFileErrors { get; init; } = [];
+    internal IReadOnlyList<LogEvent> OpenFileErrors => Side.Of(LogEventKind.OutOfFiles);
 
     /// <summary>The lines with which a server reports that it could not write the log of Raft.</summary>
-    internal IReadOnlyList<LogEvent> StoreErrors { get; init; } = [];
+    internal IReadOnlyList<LogEvent> StoreErrors => Side.Of(LogEventKind.StoreFailed);
 
     /// <summary>The connections for Raft or for requests that failed because of TLS.</summary>
-    internal IReadOnlyList<LogEvent> TlsErrors { get; init; } = [];
+    internal IReadOnlyList<LogEvent> TlsErrors => Side.Of(LogEventKind.TlsFailed);
 
     /// <summary>The lines in which nodes begin to load a snapshot. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> LoadStarts { get; init; } = [];
+    internal IReadOnlyList<LogEvent> LoadStarts => Side.Of(LogEventKind.Loading);
 
     /// <summary>The lines in which nodes miss a connection from another. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> MissingLinks { get; init; } = [];
+    internal IReadOnlyList<LogEvent> MissingLinks => Side.Of(LogEventKind.NoInboundLink);
 
     /// <summary>The first lines of panics, with the time of the line before each.</summary>
-    internal IReadOnlyList<LogEvent> Panics { get; init; } = [];
+    internal IReadOnlyList<LogEvent> Panics => Side.Of(LogEventKind.Panic);
 
     /// <summary>Why the times of the lines do not tell the order of the events; null if they do.</summary>
     internal string? ClockChange { get; init; }
 
     /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
-    internal IReadOnlyList<LogEvent> RaftConnections { get; init; } = [];
+    internal IReadOnlyList<LogEvent> RaftConnections => Side.Of(LogEventKind.RaftReached);
 
     /// <summary>The requests that got no connection to a server, or no answer. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> FailedRequests { get; init; } = [];
 
     /// <summary>The lines in which servers say that they are not among the voters of Raft.</summary>
-    internal IReadOnlyList<LogEvent> RaftExclusions { get; init; } = [];
+    internal IReadOnlyList<LogEvent> RaftExclusions => Side.Of(LogEventKind.RaftExcluded);
 
     /// <summary>The lines in which processes start without cluster mode. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> StandaloneStarts { get; init; } = [];
+    internal IReadOnlyList<LogEvent> StandaloneStarts => Side.Of(LogEventKind.Standalone);
 
     /// <summary>The lines in which replicas wait for votes. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> Candidacies { get; init; } = [];
+    internal IReadOnlyList<LogEvent> Candidacies => Side.Of(LogEventKind.VotesAwaited);
 
     /// <summary>The lines in which replicas get an answer from their primary. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> PrimaryReplies { get; init; } = [];
+    internal IReadOnlyList<LogEvent> PrimaryReplies => Side.Of(LogEventKind.PrimaryReplied);
 
     /// <summary>The lines in which nodes give up a silent replication. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> ReplicationDrops { get; init; } = [];
+    internal IReadOnlyList<LogEvent> ReplicationDrops => Side.Of(LogEventKind.ReplicationDropped);
 
     /// <summary>The lines in which nodes report slots without a primary. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> UnservedSlots { get; init; } = [];
+    internal IReadOnlyList<LogEvent> UnservedSlots => Side.Of(LogEventKind.SlotsUnserved);
 
     /// <summary>The results of the attempts of agents to register. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Registrations { get; init; } = [];
 
     /// <summary>The lines in which processes give up their shutdown. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> AbortedShutdowns { get; init; } = [];
+    internal IReadOnlyList<LogEvent> AbortedShutdowns => Side.Of(LogEventKind.ShutdownAborted);
 
     /// <summary>The results of the attempts to write a snapshot. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Saves { get; init; } = [];
@@ -104,16 +107,16 @@ public sealed record ClusterLog
     internal IReadOnlyList<LogEvent> DiskLoads { get; init; } = [];
 
     /// <summary>The lines about new tags of a member. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> Updates { get; init; } = [];
+    internal IReadOnlyList<LogEvent> Updates => Side.Of(LogEventKind.Updated);
 
     /// <summary>The name or address that a line has beside the id of its subject, by the index of its text.</summary>
     internal IReadOnlyDictionary<int, string> Labels { get; init; } = new Dictionary<int, string>();
 
     /// <summary>The lines in which processes reject their configuration. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> RejectedConfigurations { get; init; } = [];
+    internal IReadOnlyList<LogEvent> RejectedConfigurations => Side.Of(LogEventKind.ConfigurationRejected);
 
     /// <summary>The lines in which processes try their saved members. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> Rejoins { get; init; } = [];
+    internal IReadOnlyList<LogEvent> Rejoins => Side.Of(LogEventKind.Rejoining);
 
     /// <summary>The names in those lines, by host.</summary>
     internal IReadOnlyDictionary<string, string> FormerNames { get; init; } = new Dictionary<string, string>();
@@ -144,6 +147,15 @@ public sealed record ClusterLog
 
     /// <summary>Number of members, without the addresses that belong to none.</summary>
     public int MemberCount => Members.Count(member => !member.IsAddress);
+
+    /// <summary>That number in words. A log that does not tell its author can be that of another member.</summary>
+    public string DescribeMemberCount()
+    {
+        var mayOverlap = Members.Any(member => member.IsAnonymous)
+            && Members.Any(member => member is { HasFile: false, IsAddress: false });
+        var count = LogFacts.Count(MemberCount, "member");
+        return mayOverlap ? $"{count} (some may be counted twice)" : count;
+    }
 
     /// <summary>The messages that have an explanation, those to act on first.</summary>
     public IReadOnlyList<SeenMessage> Messages { get; init; } = [];

@@ -178,77 +178,13 @@ internal sealed class ClusterLogBuilder
         log = LateStarts.DateBack(log);
         log = OwnLines.WithoutAbortedShutdowns(log);
         log = OwnLines.WithExitsAsStops(log);
-        log = WithSideEventsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        log = SideEvents.SetApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateElections.Remove(log);
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
         log = StaleJoins.Remove(OwnLines.WithoutFailedStarts(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
-    }
-
-    // These lines are not about the membership, so the rules that read all events must not see them.
-    private static ClusterLog WithSideEventsApart(ClusterLog log)
-    {
-        LogEvent[] side = [.. log.Events.Where(IsSideEvent)];
-        return side.Length == 0 ? log : log with
-        {
-            Elections = [.. side.Where(IsOfLeader)],
-            KnownLeaders = [.. side.Where(found => found.Kind == LogEventKind.LeaderKnown)],
-            ServerSearches = KnownServers.FindSearches(log.Events),
-            ServerRemovals = [.. side.Where(found => found.Kind == LogEventKind.ServerRemoved)],
-            RaftRefusals = [.. side.Where(found => found.Kind == LogEventKind.RaftRefused)],
-            RaftTimeouts = [.. side.Where(found => found.Kind == LogEventKind.RaftTimeout)],
-            RaftStalls = [.. side.Where(found => found.Kind == LogEventKind.RaftStalled)],
-            RaftConnections = [.. side.Where(found => found.Kind == LogEventKind.RaftReached)],
-            FailedRequests = [.. side.Where(found => FailedRequests.IsSign(found.Kind))],
-            RaftExclusions = [.. side.Where(found => found.Kind == LogEventKind.RaftExcluded)],
-            OwnHosts = [.. side.Where(found => found.Kind == LogEventKind.OwnHost)],
-            PrimaryReplies = [.. side.Where(found => found.Kind == LogEventKind.PrimaryReplied)],
-            Candidacies = [.. side.Where(found => found.Kind == LogEventKind.VotesAwaited)],
-            StandaloneStarts = [.. side.Where(found => found.Kind == LogEventKind.Standalone)],
-            RejectedConfigurations = [.. side.Where(found => found.Kind == LogEventKind.ConfigurationRejected)],
-            ReplicationDrops = side.Where(found => found.Kind == LogEventKind.ReplicationDropped).ToArray(),
-            UnservedSlots = [.. side.Where(found => found.Kind == LogEventKind.SlotsUnserved)],
-            Registrations =
-                [.. side.Where(found => found.Kind is LogEventKind.NameTaken or LogEventKind.Registered)],
-            AbortedShutdowns = [.. side.Where(found => found.Kind == LogEventKind.ShutdownAborted)],
-            Saves = [.. side.Where(found => found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved)],
-            DiskLoads =
-                [.. side.Where(found => found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded)],
-            FullReplicaBuffers = [.. side.Where(found => found.Kind == LogEventKind.ReplicaBufferFull)],
-            OpenFileErrors = [.. side.Where(found => found.Kind == LogEventKind.OutOfFiles)],
-            StoreErrors = [.. side.Where(found => found.Kind == LogEventKind.StoreFailed)],
-            TlsErrors = [.. side.Where(found => found.Kind == LogEventKind.TlsFailed)],
-            LoadStarts = [.. side.Where(found => found.Kind == LogEventKind.Loading)],
-            MissingLinks = [.. side.Where(found => found.Kind == LogEventKind.NoInboundLink)],
-            Panics = [.. side.Where(found => found.Kind == LogEventKind.Panic)],
-            ForgetRequests = [.. side.Where(found => found.Kind == LogEventKind.Forgotten)],
-            VoteChanges = [.. side.Where(IsOfVote)],
-            Updates = [.. side.Where(found => found.Kind == LogEventKind.Updated)],
-            Rejoins = [.. side.Where(found => found.Kind == LogEventKind.Rejoining)],
-            Events = [.. log.Events.Where(found => !IsSideEvent(found))],
-        };
-
-        static bool IsOfLeader(LogEvent found) =>
-            found.IsElection || found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeadershipLost;
-
-        static bool IsOfVote(LogEvent found) =>
-            found.Kind is LogEventKind.NonVoterAdded or LogEventKind.VoterAdded or LogEventKind.PeerRemoved;
-
-        static bool IsSideEvent(LogEvent found) => IsOfLeader(found) || FailedRequests.IsSign(found.Kind)
-            || found.Kind is LogEventKind.PrimaryReplied or LogEventKind.ConfigurationRejected or LogEventKind.Rejoining
-            || found.Kind is LogEventKind.ReplicationDropped or LogEventKind.Updated or LogEventKind.LeaderKnown
-            || found.Kind is LogEventKind.RaftTimeout or LogEventKind.RaftExcluded or LogEventKind.OwnHost
-            || found.Kind is LogEventKind.RaftRefused or LogEventKind.ServerMissing or LogEventKind.ServerFound
-            || found.Kind is LogEventKind.ServerRemoved or LogEventKind.SlotsUnserved or LogEventKind.RaftReached
-            || found.Kind is LogEventKind.SaveFailed or LogEventKind.Saved or LogEventKind.VotesAwaited
-            || found.Kind is LogEventKind.SnapshotLoaded or LogEventKind.AppendFileLoaded or LogEventKind.Standalone
-            || found.Kind is LogEventKind.NameTaken or LogEventKind.Registered or LogEventKind.ShutdownAborted
-            || found.Kind is LogEventKind.Forgotten or LogEventKind.ReplicaBufferFull or LogEventKind.OutOfFiles
-            || found.Kind is LogEventKind.Panic or LogEventKind.StoreFailed or LogEventKind.RaftStalled
-            || found.Kind is LogEventKind.TlsFailed or LogEventKind.Loading or LogEventKind.NoInboundLink
-            || IsOfVote(found);
     }
 
     // A time without its events would read as one without problems.

@@ -292,6 +292,7 @@ public sealed class ClusterLogReader
             source.AddOwnName(own.ToString());
         }
 
+        source.HasLineOfCluster = true;
         source.IsVerbose = source.IsVerbose || Debug.IsIn(line);
         var isExplained = _messages.Add(line, isKnown);
         var isUnread = isKnown ? IsOnlyHint(message.Kind) : !isExplained;

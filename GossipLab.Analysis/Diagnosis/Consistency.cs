@@ -84,6 +84,11 @@ internal static class Consistency
             return $"Nobody has been declared failed, but {facts.NamesOf(missing)} may not run. {Advice}";
         }
 
+        if (LoneLeaders.DescribeLasting(facts, [], state) is not null)
+        {
+            return "The gossip shows no fault, but the servers may not form one cluster.";
+        }
+
         var hasLostPrimary = facts.Authors.Any(member => ReplicaCauses.FindLastingLoss(facts, member) is not null);
         if (hasLostPrimary || LastEvidence.HasRefusingAddress(facts, state.Absent))
         {

@@ -7,10 +7,13 @@ internal static class DataLosses
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
 
-    /// <summary>Returns for each node the first time that it loaded no keys, where lines suggest a loss.</summary>
-    public static IEnumerable<LogEvent> Find(LogFacts facts) => facts.Log.Program.ReportsProbes
-        ? [] : facts.Authors.Select(member => FindCopies(facts, member).FirstOf(load => HasReason(facts, load)))
-            .OfType<LogEvent>();
+    /// <summary>Returns the times at which nodes loaded no keys, where lines suggest a loss.</summary>
+    /// <remarks>Those of one crash loop count once. Of many, each node has its latest.</remarks>
+    public static IEnumerable<LogEvent> Find(LogFacts facts) => facts.Log.Program.ReportsProbes ? [] :
+        from member in facts.Authors
+        from run in LogFacts.Split(FindCopies(facts, member), ProblemPeriod.Pause).TakeLast(MaxTold)
+        from load in run.Where(load => HasReason(facts, load)).Take(1)
+        select load;
 
     /// <summary>Returns the warnings about lost data; empty if no lines suggest a loss.</summary>
     public static List<DataWarning> Describe(LogFacts facts)
@@ -25,8 +28,9 @@ internal static class DataLosses
             warnings.Add(new DataWarning(loads, text));
         }
 
-        var turns = facts.Authors.Except(loads.Select(load => load.Author))
-            .SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1)).ToList();
+        var turns = facts.Authors.SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1))
+            .Where(turn => !loads.Exists(load => load.Author == turn.Author && turn.At - load.At < ProblemPeriod.Pause))
+            .ToList();
         warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => same.ToList())
             .Select(same => new DataWarning(same, DescribeAfterRestarts(facts, same))));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));

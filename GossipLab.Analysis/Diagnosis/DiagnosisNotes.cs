@@ -29,10 +29,8 @@ internal static class DiagnosisNotes
     private static string Describe(DeploymentRisk risk) => string.Create(
         CultureInfo.InvariantCulture, $"Line {risk.Note.Line} of the configuration: {risk.Note.Key} {risk.Note.Text}.");
 
-    // Such a line has the time of the one before it, so any later time shows that a process ran after it.
-    private static IEnumerable<string> DescribeFailedStarts(ClusterLog log) => log.RejectedConfigurations
-        .Where(found => found.Line >= 0 && log.Members[found.Author].Last <= found.At)
-        .DistinctBy(found => found.Author).Take(MaxFailedStarts)
+    private static IEnumerable<string> DescribeFailedStarts(ClusterLog log) => FailedStarts.FindRejected(log)
+        .Take(MaxFailedStarts)
         .Select(found => $"{log.Members[found.Author].Name} could not start: its log ends with an error in its "
             + $"configuration, \"{log.Texts[found.Line]}\". The lines after that one have the reason.");
 

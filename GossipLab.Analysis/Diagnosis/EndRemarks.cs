@@ -35,6 +35,11 @@ internal static class EndRemarks
                 + $"{facts.TimeOf(ends[0].From)}; otherwise its node can be cut off.";
         }
 
+        if (ends.Exists(end => !end.MayHang && facts.Log.Members[end.Member] is { IsInferred: true, HasLog: false }))
+        {
+            yield return "That holds only if these are the logs of all nodes. CLUSTER NODES shows which has failed.";
+        }
+
         if (ends is [{ Kind: EndKind.Stopped } late]
             && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
         {

@@ -62,6 +62,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var listed = LastEvidence.FindListed(facts, absent);
         absent.AddRange(listed);
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
+        absent.AddRange(Removals.FindReaped(facts, absent));
         return Describe(facts, causes, Witnesses.Date(facts, absent), listed);
     }
 
@@ -191,6 +192,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
     private static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
         one.Kind == Absence.Down && causes.Any(cause => SilentMembers.IsOnlySilent(cause, one.Member)
+            || facts.Log.Members[one.Member] is { IsInferred: true, HasLog: false }
+            || (cause is { Kind: FaultKind.Partition, Period.Until: null } && !facts.Log.Members[one.Member].HasFile)
             || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
             || HeldFlags.MayBeAwake(facts, cause, one.Member) || HeldFlags.MayNotHaveNoticed(facts, cause, one.Member));
 

@@ -80,14 +80,22 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     public Interruption ToInterruption(LogFacts facts)
     {
         var last = Attempts[^1].At;
-        var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered
+        var failing = Array.FindAll(Authors, author => !facts.Log.Registrations
+            .Any(found => found.Kind == LogEventKind.Registered && found.Author == author && found.At > last));
+        var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered && failing.Length > 0
             && RaftServers.FindSignOfRepair(facts, last) is null;
         var end = isOngoing ? "A success leaves no line, so that may be still going on."
             : "No known line tells when that ended.";
+        if (failing.Length < Authors.Length)
+        {
+            var rest = isOngoing ? $" For {facts.NamesOf(failing)}, it may be still going on." : "";
+            end = $"A later request of {facts.NamesOf([.. Authors.Except(failing)])} succeeded.{rest}";
+        }
+
         var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];
-        int[] followers = [.. Authors.Intersect(facts.Servers).Except(leader)];
+        int[] followers = [.. failing.Intersect(facts.Servers).Except(leader)];
         var writes = leader is [var only] && followers.Length > 0
-            ? $" {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
+            ? $" If it is: {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
         return new Interruption(Authors, From, Until: null, isOngoing)
         {
             Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "

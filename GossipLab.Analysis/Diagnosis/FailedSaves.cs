@@ -11,12 +11,16 @@ internal static class FailedSaves
     /// <summary>Returns an effect for each such node that has not ended or restarted since.</summary>
     public static IEnumerable<Interruption> Find(LogFacts facts, EndState state)
     {
-        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
-            .Concat(LastEvidence.FindRefusing(facts));
+        var down = FindEnded(facts, state);
         return facts.Log.Saves.GroupBy(found => found.Author).ExceptBy(down, own => own.Key)
             .Select(own => FindFirstLasting(facts, own)).OfType<LogEvent>().Take(MaxListed)
             .Select(failure => Describe(facts, failure));
     }
+
+    /// <summary>Returns the nodes that no longer run, so that their last error has no effect.</summary>
+    public static IEnumerable<int> FindEnded(LogFacts facts, EndState state) => state.Absent
+        .Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
+        .Concat(LastEvidence.FindRefusing(facts));
 
     private static LogEvent? FindFirstLasting(LogFacts facts, IGrouping<int, LogEvent> own)
     {

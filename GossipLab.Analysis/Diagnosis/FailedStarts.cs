@@ -49,9 +49,14 @@ internal static class FailedStarts
         }
 
         var steps = cause.Members.Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold).ToList();
+        var rejected = FindRejected(facts.Log).Select(found => found.Author).Intersect(cause.Members).ToList();
+        if (steps.Count == 0 && rejected.Count > 0)
+        {
+            steps.Add($"Correct the configuration with which {facts.NamesOf(rejected)} cannot start.");
+        }
 
         // A shutdown is no longer planned work if the start after it fails.
-        if (steps.Count == 0 || cause.Advice != StoppedProcesses.ShutdownAdvice)
+        if (steps.Count == 0 || cause.Advice is not (StoppedProcesses.ShutdownAdvice or ReplicaCauses.ShutdownAdvice))
         {
             steps.Add(cause.Advice);
         }
@@ -63,6 +68,12 @@ internal static class FailedStarts
     public static IEnumerable<string> FindNotes(LogFacts facts, IEnumerable<LikelyCause> incidents) => facts.Authors
         .Except(incidents.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members))
         .Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold);
+
+    /// <summary>Returns the errors in a configuration with which logs end.</summary>
+    /// <remarks>Such a line has the time of the one before it, so any later time shows that a process ran.</remarks>
+    public static IEnumerable<LogEvent> FindRejected(ClusterLog log) => log.RejectedConfigurations
+        .Where(found => found.Line >= 0 && log.Members[found.Author].Last <= found.At)
+        .DistinctBy(found => found.Author);
 
     private static string? Describe(LogFacts facts, int member) => FindError(facts, member) is { } error
         ? $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\"."

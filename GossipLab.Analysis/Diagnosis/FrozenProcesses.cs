@@ -19,6 +19,14 @@ internal static class FrozenProcesses
     public static Explanation? FindStated(LogFacts facts) => FindAmong(facts,
         facts.Outages.Where(outage => IsStated(facts, outage)));
 
+    /// <summary>Returns when a frozen member that is still missed refuted and ran on; null if it did not.</summary>
+    public static TimeSpan? FindWaking(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.FrozenProcess, Members: [var member] }
+        && facts.By(member, cause.From + MinFreeze, facts.End)
+            .LastOf(found => found.Kind == LogEventKind.Refutation) is { } refutation
+        && cause.Outages.All(outage => outage.Member != member || outage.From < refutation.At)
+            ? refutation.At : null;
+
     private static Explanation? FindAmong(LogFacts facts, IEnumerable<LogOutage> all)
     {
         var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.

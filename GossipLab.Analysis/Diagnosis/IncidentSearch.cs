@@ -10,7 +10,6 @@ internal sealed class IncidentSearch(LogFacts facts)
     private const int MaxOfKind = 8;
     private const int MaxUnexplained = 20;
     private const int MaxListedOutages = 3;
-    private const int Passes = 2;
     private const double MinShare = 0.1;
     private const double MinTotalShare = 0.3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
@@ -38,6 +37,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     ];
 
     private List<ProblemPeriod> _skipped = [];
+    private bool _isAtLimit; // Whether a finder may have had more causes in the last pass.
 
     /// <summary>Returns the causes: the latest period first, and in each the one that explains most problems.</summary>
     public List<LikelyCause> FindCauses()
@@ -64,7 +64,8 @@ internal sealed class IncidentSearch(LogFacts facts)
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringDowntime(outage, cause)))
             .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage))
             .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
-            .SelectMany(outages => outages.Count() <= MaxListedOutages ? outages.Chunk(1) : [[.. outages]])
+            .ThenBy(outages => (facts.End - outages.Last().End).Ticks / ProblemPeriod.Pause.Ticks)
+            .SelectMany(outages => Divide([.. outages]))
             .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages)));
     }
 
@@ -131,6 +132,19 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
     }
 
+    // Many failures of a member are one incident. But one that follows long after the others has a start of its own.
+    private static IEnumerable<LogOutage[]> Divide(LogOutage[] outages)
+    {
+        if (outages.Length <= MaxListedOutages)
+        {
+            return outages.Chunk(1);
+        }
+
+        var start = Enumerable.Range(1, outages.Length - 1)
+            .LastOrDefault(place => outages[place].From - outages[place - 1].End > ProblemPeriod.Pause);
+        return start == 0 ? [outages] : [outages[start..], outages[..start]];
+    }
+
     // A scanner causes the same lines, but no failure of the member at its address.
     private static bool IsFailureByKey(LikelyCause cause) => cause.Kind == FaultKind.KeyMismatch
         && cause.Outages.Any(outage => outage.IsFailed && cause.Members.Contains(outage.Member));
@@ -150,12 +164,18 @@ internal sealed class IncidentSearch(LogFacts facts)
     private List<LikelyCause> FindInPeriod()
     {
         var total = facts.Problems.Count;
+        var causes = FindSpecific();
 
         // One incident can hide another from a finder that comes earlier.
-        var causes = new List<LikelyCause>();
-        for (var pass = 0; pass < Passes && (pass == 0 || causes.Count > 0); pass++)
+        if (causes.Count > 0)
         {
-            causes.AddRange(Specific.SelectMany(Apply));
+            causes.AddRange(FindSpecific());
+        }
+
+        // A fault that lasts for days makes one period of all others. Without its problems, they fall apart.
+        if (_isAtLimit && ProblemPeriod.Find(facts) is [_, _, ..] parts)
+        {
+            causes.AddRange(facts.SearchEach(parts.OrderByDescending(PriorityOf).Take(MaxOfKind), FindSpecific));
         }
 
         causes.AddRange(Remaining.SelectMany(Apply));
@@ -172,6 +192,13 @@ internal sealed class IncidentSearch(LogFacts facts)
         ];
 
         double ShareOf(LikelyCause cause) => (double)cause.Problems.Count / total;
+    }
+
+    private List<LikelyCause> FindSpecific()
+    {
+        var found = Array.ConvertAll(Specific, finder => Apply(finder).ToList());
+        _isAtLimit = Array.Exists(found, causes => causes.Count == MaxOfKind);
+        return [.. found.SelectMany(causes => causes)];
     }
 
     private IEnumerable<LikelyCause> Apply(Func<LogFacts, Explanation?> finder)

@@ -21,7 +21,8 @@ internal static class InterruptionSearch
     // A server that starts waits for up to 10 s until its first election.
     private static readonly TimeSpan FirstElection = TimeSpan.FromSeconds(15);
 
-    /// <summary>Returns the interruptions that last, then the others, by start; of very many, the longest.</summary>
+    /// <summary>Returns the interruptions that last, then the others, by start.</summary>
+    /// <remarks>Of very many, those of the last hours are told, and of these the longest.</remarks>
     /// <param name="facts">The log.</param>
     /// <param name="state">Who is missing at its end.</param>
     public static List<Interruption> Find(LogFacts facts, EndState state) =>
@@ -47,7 +48,8 @@ internal static class InterruptionSearch
         var apart = missing.Where(gap => !vacancies.Exists(vacancy => Covers(vacancy, gap)));
         var gaps = Longest(Group(apart, IsSameGap));
         var leaderless = vacancies.Select(vacancy => Summarize(facts, vacancy, missing)).OfType<Interruption>()
-            .OrderByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
+            .OrderBy(one => HoursSince(one.Until ?? facts.End))
+            .ThenByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
         var searches = FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling).Select(WithDoubt);
         var serverless = Longest(Group(searches, IsSameGap));
         var described = outages.Select(same => Summarize(same) with
@@ -63,6 +65,7 @@ internal static class InterruptionSearch
             .Concat(RefusalPeriods.FindSinceStarts(facts, state))
             .Concat(TotalOutages.Find(facts))
             .Concat(FailedSaves.Find(facts, state))
+            .Concat(FailedAppends.Find(facts, state))
             .Concat(leaderless)
             .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
@@ -75,8 +78,10 @@ internal static class InterruptionSearch
             && facts.End - facts.Log.Members[gap.First.Author].Last > FirstElection)
             ? gap with { IsOngoing = false } : gap;
 
-        static IEnumerable<List<Report>> Longest(List<List<Report>> groups) => groups
-            .OrderByDescending(same => (Summarize(same).IsOngoing, EndOf(same) - same[0].First.At)).Take(MaxListed);
+        IEnumerable<List<Report>> Longest(List<List<Report>> groups) => groups.OrderBy(same => HoursSince(EndOf(same)))
+            .ThenByDescending(same => (Summarize(same).IsOngoing, EndOf(same) - same[0].First.At)).Take(MaxListed);
+
+        int HoursSince(TimeSpan time) => (int)(facts.End - time).TotalHours;
     }
 
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
@@ -222,9 +227,9 @@ internal static class InterruptionSearch
         && facts.Log.Members[miss.Author].Silences.Any(silence =>
             silence.From <= outage.From && (miss.At - silence.To).Duration() <= Moment));
 
-    // A server that leaves is no longer told of the leader.
+    // A server that leaves is no longer told of the leader. That does not explain a miss well before.
     private static bool IsOfLeave(LogFacts facts, Report gap) => facts
-        .About(gap.First.Author, gap.Last - MaxElection, gap.Last + MaxElection)
+        .About(gap.First.Author, gap.Last - MaxElection, gap.First.At + FirstElection)
         .Any(found => found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped);
 
     // A process that has just started has yet to learn of the leader. Its log may begin right after the start.
@@ -396,25 +401,11 @@ internal static class InterruptionSearch
         // A primary that is flagged because of old suspicions has served all the time.
         var mayBeHealthy = facts.AllOutages.Any(outage => (outage.From - all.From).Duration() <= SameEnd
             && Recoveries.FindLossBefore(facts, outage) is not null);
-        var before = IsCertain(same) && !mayBeHealthy ? DescribeTimeBefore(facts, same.First(IsForAll).First) : "";
+        var before = IsCertain(same) && !mayBeHealthy
+            ? RefusalPeriods.DescribeTimeBefore(facts, same.First(IsForAll).First) : "";
 
         // A node can also freeze while it refuses commands, and without a majority no line shows that.
         return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(facts, same)}{before}.";
-    }
-
-    // The nodes refuse commands only from the verdict on, but the slots of a primary are down from its end on.
-    private static string DescribeTimeBefore(LogFacts facts, LogEvent refusal)
-    {
-        var verdict = facts.By(refusal.Author, refusal.At - Moment, refusal.At).LastOf(found => found.IsFailure);
-        if (verdict is { Subject: var primary } && facts.By(primary, TimeSpan.MinValue, refusal.At)
-            .LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Stopped } stop
-            && StaleReplicas.IsOfPrimary(facts, stop))
-        {
-            return $"; the slots of {facts.NameOf(primary)} had taken no writes for "
-                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since its shutdown began";
-        }
-
-        return "; requests to the failed primary may have failed before that";
     }
 
     // One duration stands for several nodes only if they began together and ended together.

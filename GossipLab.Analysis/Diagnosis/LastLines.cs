@@ -94,8 +94,7 @@ internal static class LastLines
         var inferred = SilentMembers.FindInferredEnds(causes);
         int[] gone =
         [
-            .. absent.Where(one => one.Kind is Absence.Left or Absence.LeftOrRemoved
-                    || (one.Kind == Absence.Down && HasLog(one.Member)))
+            .. absent.Where(one => one.Kind is Absence.Left or Absence.LeftOrRemoved or Absence.Down)
                 .Where(one => facts.End - one.Since.At > Ending).Select(one => one.Member).Except(inferred),
         ];
         if (mayBeDivided && gone.Length > 0)
@@ -103,8 +102,6 @@ internal static class LastLines
             yield return $"A new start of {facts.NamesOf(gone)} behind a cut of the network would not show if the logs "
                 + "of that side are missing, or were copied before the others.";
         }
-
-        bool HasLog(int member) => facts.Log.Members[member].HasLog;
     }
 
     private static string DescribeReturn(LogFacts facts, int member)

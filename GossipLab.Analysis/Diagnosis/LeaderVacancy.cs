@@ -33,7 +33,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     {
         LogEvent[] lines = [.. facts.Log.Elections];
         var vacancies = new List<LeaderVacancy>();
-        foreach (var won in lines.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(MaxTerms))
+        var terms = lines.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(MaxTerms);
+        foreach (var won in terms.Where(won => !LoneLeaders.IsLone(facts, won)))
         {
             var later = EventIndex.Within(lines, won.At, TimeSpan.MaxValue).Where(found => found != won);
             if (FindEnd(facts, won, later) is not { } end)
@@ -64,6 +65,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             }
         }
 
+        vacancies.RemoveAll(vacancy => !HasLogsOfAllServers(facts, vacancy.From) && vacancy.HasCalmTime(facts, lines));
         return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts));
     }
 
@@ -157,6 +159,14 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         var misses = facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
             .Where(found => facts.Servers.Contains(found.Author));
         return misses.GroupBy(found => found.Author).Select(own => own.Last().At).DefaultIfEmpty(facts.End).Max();
+    }
+
+    // Members without a leader say so every few seconds. So a long calm means that a server without a log has led.
+    private bool HasCalmTime(LogFacts facts, LogEvent[] elections)
+    {
+        var until = Election?.At ?? facts.End;
+        var signs = EventIndex.Within(elections, End.At, until).Prepend(End).Append(End with { At = until });
+        return LogFacts.Split(signs, ProblemPeriod.Pause).Count > 1;
     }
 
     private LeaderVacancy WithSilence(LogFacts facts)

@@ -117,6 +117,12 @@ public enum FaultKind
     /// <summary>Some slots belong to no node, so that commands are refused while all nodes run.</summary>
     UnassignedSlots,
 
+    /// <summary>Two servers led at the same time, each with its own data.</summary>
+    SplitBrain,
+
+    /// <summary>A server was started again as a client, so it no longer votes.</summary>
+    DemotedServer,
+
     /// <summary>A member was taken for failed, and no cause was found.</summary>
     Unknown,
 }

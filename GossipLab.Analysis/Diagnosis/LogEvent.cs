@@ -430,4 +430,25 @@ public enum LogEventKind
 
     /// <summary>The author has got new tags of the subject, which therefore runs.</summary>
     Updated,
+
+    /// <summary>The author has won an election with its own vote alone, so it is the only voter.</summary>
+    ElectedAlone,
+
+    /// <summary>The author replaces the peers of Raft with those of a file that an administrator has written.</summary>
+    PeersRecovered,
+
+    /// <summary>The author, a leader, takes the subject out of the catalog, because the gossip lacks it.</summary>
+    Reaped,
+
+    /// <summary>A failover that somebody asked for was not completed in time.</summary>
+    FailoverTimedOut,
+
+    /// <summary>The author ends, although its replica at the address has not confirmed all writes.</summary>
+    ReplicaLagging,
+
+    /// <summary>The author cannot write to its append-only file.</summary>
+    AppendFailed,
+
+    /// <summary>The author can write to its append-only file again.</summary>
+    AppendRecovered,
 }

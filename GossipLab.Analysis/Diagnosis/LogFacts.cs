@@ -239,6 +239,7 @@ internal sealed class LogFacts
     /// </summary>
     public List<LikelyCause> SearchEach(IEnumerable<ProblemPeriod> periods, Func<List<LikelyCause>> search)
     {
+        var events = Events;
         var causes = new List<LikelyCause>();
         var problems = new List<LogEvent>();
         var outages = new List<LogOutage>();
@@ -246,7 +247,8 @@ internal sealed class LogFacts
         {
             Problems = period.Problems;
             Outages = period.Outages;
-            Events = Problems.Count == _total ? _events : [.. period.Times.SelectMany(one => Within(one.From, one.To))];
+            Events = Problems.Count == _total
+                ? events : [.. period.Times.SelectMany(time => EventIndex.Within(events, time.From, time.To))];
             causes.AddRange(search());
             problems.AddRange(Problems);
             outages.AddRange(Outages);
@@ -254,7 +256,7 @@ internal sealed class LogFacts
 
         Problems = [.. problems.OrderBy(found => found.At)];
         Outages = [.. outages.OrderBy(outage => outage.From)];
-        Events = _events;
+        Events = events;
         return causes;
     }
 
@@ -393,7 +395,8 @@ internal sealed class LogFacts
 
         var end = outages.Count == 0 ? cause.To : outages.Max(outage => outage.End);
         var isOpen = outages.Exists(outage => outage.IsOpen);
-        return cause with { Period = new IncidentPeriod(cause.From, isOpen ? null : end) };
+        var until = isOpen ? FrozenProcesses.FindWaking(this, cause) : end;
+        return cause with { Period = new IncidentPeriod(cause.From, until) };
     }
 }
 

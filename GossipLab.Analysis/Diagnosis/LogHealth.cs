@@ -206,6 +206,16 @@ internal static class LogHealth
             return $"{DescribeQuiet(facts)}, but a node may have lost data.";
         }
 
+        if (facts.Log.Side.Of(LogEventKind.AppendFailed).Length > 0)
+        {
+            return $"{DescribeQuiet(facts)}, but a node could not write its append-only file.";
+        }
+
+        if (facts.Log.Side.Of(LogEventKind.FailoverTimedOut) is [.., var timeout])
+        {
+            return $"{DescribeQuiet(facts)}, but a requested failover timed out at {facts.TimeOf(timeout.At)}.";
+        }
+
         if (UnreachedVoters.FindOthers(facts, []).Any())
         {
             return "The gossip shows no fault, but connections to a peer of Raft have failed.";

@@ -152,7 +152,11 @@ public sealed class LogOutage
 
     /// <summary>Returns whether the outage lasts at a time.</summary>
     /// <param name="time">The time.</param>
-    public bool Contains(TimeSpan time) => time >= From - Moment && (time <= End || ReturnedAt is null);
+    public bool Contains(TimeSpan time) =>
+        time >= From - Moment && (time <= End || (ReturnedAt is null && !HasLapsed(time)));
+
+    /// <summary>Returns whether it is a suspicion that has led to no verdict for long. No line need end one.</summary>
+    internal bool HasLapsed(TimeSpan time) => !IsFailed && time - To > ProblemPeriod.Pause;
 
     // A member can restart or wake up within its side of a partition. That is no return to the other side.
     private static void WaitForListers(ClusterLog log, List<LogOutage> outages)
@@ -318,7 +322,7 @@ public sealed class LogOutage
 
     private void AddConnection(LogEvent? found)
     {
-        if (found is { } connection && Contains(connection.At)
+        if (found is { } connection && Contains(connection.At) && (IsFailed || connection.At - To <= 2 * MaxPause)
             && !(_hasRunOn && IsFailed && !_accusers.Contains(connection.Author)))
         {
             IsListening |= connection.Kind == LogEventKind.ConnectionSilent;
@@ -330,7 +334,7 @@ public sealed class LogOutage
     // Members that were away themselves learn of the return later.
     private void Return(TimeSpan at)
     {
-        if (!(ReturnedAt > To) || at - ReturnedAt <= Moment)
+        if ((!(ReturnedAt > To) || at - ReturnedAt <= Moment) && !HasLapsed(at))
         {
             ReturnedAt = at;
         }

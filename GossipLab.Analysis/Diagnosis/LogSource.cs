@@ -82,6 +82,12 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Whether a line has a time.</summary>
     public bool HasTimes => First <= Last;
 
+    /// <summary>Whether it has lines, but no known message, no warning, and no sign of a known program.</summary>
+    public bool SeemsForeign => HasTimes && !HasLineOfCluster && !Trail.HasProcess;
+
+    /// <summary>Whether a line has a phrase of a known program, or is a warning.</summary>
+    public bool HasLineOfCluster { get; set; }
+
     /// <summary>The times without a line, from 2 s on. Of very many, old and short ones are left out.</summary>
     public IEnumerable<LogSilence> Silences => _silences.Select(silence => silence.Time);
 
@@ -128,6 +134,7 @@ internal sealed class LogSource(int index, string path)
         Trail.Sign ??= later.Trail.Sign;
         Warnings.Append(later.Warnings);
         Unexplained.Append(later.Unexplained);
+        HasLineOfCluster |= !later.SeemsForeign;
         IsVerbose |= later.IsVerbose;
         IsUnfiltered |= later.IsUnfiltered;
         later.First = TimeSpan.MaxValue;

@@ -40,7 +40,10 @@ internal static class LostService
         var hasLeader = facts.Servers.Except(state.Absent.Select(one => one.Member))
             .Where(server => facts.End - facts.Log.Members[server].Last < MaxElection)
             .Any(server => RaftServers.Leads(facts, server));
-        return causes.ConvertAll(cause => cause with { Advice = AdviceOn(facts, cause, !hasLeader && IsLost(cause)) });
+        return causes.ConvertAll(cause => cause with
+        {
+            Advice = AdviseAfterRestart(causes, cause) ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause)),
+        });
 
         bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection));
     }
@@ -68,6 +71,12 @@ internal static class LostService
         var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
     }
+
+    private static string? AdviseAfterRestart(List<LikelyCause> causes, LikelyCause cause) =>
+        cause is { Kind: FaultKind.Shutdown, Period.Until: { } restart } && causes.Exists(other =>
+            other is { Kind: FaultKind.DemotedServer or FaultKind.SplitBrain, Period.Until: null }
+            && other.Members.Intersect(cause.Members).Any() && other.From >= restart - MaxElection)
+            ? "Even if you planned the restart, it came back with other settings: see its other incident." : null;
 
     private static bool IsLastingEnd(LikelyCause cause) =>
         cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Period.Until: null };

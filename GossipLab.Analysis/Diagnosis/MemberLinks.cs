@@ -20,6 +20,7 @@ internal sealed partial class MemberLinks(
     private readonly Dictionary<string, string> _aliases = []; // The member for a name that changes with each start.
     private readonly HashSet<string> _anonymous = [];
     private readonly HashSet<string> _inferred = [];
+    private readonly List<string> _foreign = [];
     private readonly List<(string Log, string Member)> _guesses = [];
     private readonly ILookup<string, string> _byStem =
         names.Where(name => LogName.WithoutSuffix(name) != name).ToLookup(LogName.WithoutSuffix);
@@ -84,6 +85,11 @@ internal sealed partial class MemberLinks(
 
     private IEnumerable<string> DescribeGuesses()
     {
+        if (_foreign.Count > 0)
+        {
+            yield return $"Not counted as a member, because no line is about a cluster: {LogFacts.List(_foreign)}.";
+        }
+
         if (_guesses.Count > 0)
         {
             var guesses = LogFacts.List([.. _guesses.Select(guess => $"{guess.Member} for \"{guess.Log}\"")]);
@@ -164,6 +170,13 @@ internal sealed partial class MemberLinks(
                 _guesses.Add((LabelOf(log), MemberOf(name)));
             }
         }
+
+        // A folder of logs can have those of other programs.
+        var foreign = logs.FindAll(log => authors[log.Index] is null && events.Count > 0
+            && parts[log.Path].All(part => part.SeemsForeign));
+        _foreign.AddRange(foreign.Select(LabelOf).Distinct());
+        logs = [.. logs.Except(foreign)];
+        parts = logs.ToLookup(log => log.Path);
 
         var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
         foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, _aliases.ContainsKey, IsOfReplica))

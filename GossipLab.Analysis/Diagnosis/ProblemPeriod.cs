@@ -72,11 +72,14 @@ internal sealed record ProblemPeriod(
         public void LinkReturns(LogFacts facts)
         {
             var restarts = new EventIndex(facts.Log with { Events = facts.Restarts }, found => found.Author);
+            var reports = new EventIndex(facts.Log with { Events = facts.Problems }, found => found.Author,
+                found => found.Subject == found.Author);
             foreach (var outage in facts.Outages.Where(outage => outage.IsFailed))
             {
                 var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
                 var restart = restarts.Of(outage.Member, outage.From, until).FirstOrNull();
-                TimeSpan[] signs = [outage.To, outage.End, restart?.At ?? outage.End];
+                var report = reports.Of(outage.Member, outage.To, until).FirstOrNull();
+                TimeSpan[] signs = [outage.To, outage.End, restart?.At ?? outage.End, report?.At ?? outage.End];
                 foreach (var sign in signs.Where(at => at <= runs[RunAt(at)][^1].At + Margin))
                 {
                     Link(RunAt(outage.From), RunAt(sign));

@@ -152,7 +152,12 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         }
 
         var joins = cause.Members.Select(member => FindJoin(facts, cause, member)).ToList();
-        return joins.Contains(null) ? null : joins.Max(join => join?.At);
+        var last = joins.Contains(null) ? null : joins.Max(join => join?.At);
+
+        // If silence shows the end too, a join long after the last return belongs to another fault.
+        var isLate = Recovery == Recovery.ReturnOrSilence
+            && last - outages.Select(outage => outage.End).Append(cause.To).Max() > ProblemPeriod.Pause;
+        return isLate ? null : last;
     }
 
     private LogEvent? FindJoin(LogFacts facts, LikelyCause cause, int member)
@@ -162,7 +167,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             .Where(found => cause.Kind != FaultKind.SendRefused || found.Subject == member || !IsOfProbe(found))
             .DefaultIfEmpty(cause.Problems[^1]).ToList();
         var last = reports[^1];
-        var stated = reports.LastOf(found => !IsOfProbe(found))?.At ?? TimeSpan.MinValue;
+        var stated = reports.LastOf(found => !IsOfProbe(found) && found.Kind != LogEventKind.OnlyTcpAnswered)?.At
+            ?? TimeSpan.MinValue;
         var since = stated > last.At - Aftermath ? stated : last.At - Aftermath;
         if (Recovery == Recovery.NewAddress)
         {

@@ -10,6 +10,23 @@ internal static class RefusalPeriods
     private static readonly TimeSpan SameStart = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
+    /// <summary>Returns the end of a sentence about the time before a refusal.</summary>
+    /// <remarks>Nodes refuse commands from the verdict on, but the slots of a primary are down from its end.</remarks>
+    public static string DescribeTimeBefore(LogFacts facts, LogEvent refusal)
+    {
+        var verdict = facts.By(refusal.Author, refusal.At - Moment, refusal.At).LastOf(found => found.IsFailure);
+        if (verdict is { Subject: var primary } && facts.By(primary, TimeSpan.MinValue, refusal.At)
+            .LastOf(found => OwnLines.IsStartOrStop(found) || found.IsCrash) is { Kind: not LogEventKind.Started } stop
+            && StaleReplicas.IsOfPrimary(facts, stop))
+        {
+            var end = stop.IsCrash ? "it ended" : "its shutdown began";
+            return $"; the slots of {facts.NameOf(primary)} had taken no writes for "
+                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since {end}";
+        }
+
+        return "; requests to the failed primary may have failed before that";
+    }
+
     /// <summary>Returns the refusals that began before the logs. A node reports only changes of its state.</summary>
     public static IEnumerable<Interruption> FindEarlier(LogFacts facts)
     {
@@ -17,7 +34,7 @@ internal static class RefusalPeriods
             .Select(member => facts.By(member).FirstOf(found => MajorityLosses.IsRefusal(found) || found.Kind
                 is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed))
             .OfType<LogEvent>().Where(found => found.Kind == LogEventKind.Available).OrderBy(found => found.At);
-        foreach (var same in LogFacts.Split(ends, SameStart).Take(MaxListed))
+        foreach (var same in LogFacts.Split(ends, SameStart).TakeLast(MaxListed))
         {
             int[] members = [.. same.Select(found => found.Author).Order()];
             var from = members.Min(member => facts.Log.Members[member].First).GetValueOrDefault();
@@ -39,7 +56,7 @@ internal static class RefusalPeriods
         var starts = facts.Authors.SelectMany(member => FindPeriods(facts, member))
             .Where(period => period.End.Kind == LogEventKind.Started).Select(period => period.Start)
             .OrderBy(found => found.At);
-        foreach (var same in LogFacts.Split(starts, SameStart).Take(MaxListed))
+        foreach (var same in LogFacts.Split(starts, SameStart).TakeLast(MaxListed))
         {
             int[] members = [.. same.Select(found => found.Author).Distinct().Order()];
             var first = facts.TimeOf(same[0].At);
@@ -80,7 +97,7 @@ internal static class RefusalPeriods
 
     /// <summary>Returns the refusals whose node may have stood still, and then reports their end late.</summary>
     public static IEnumerable<Interruption> FindAroundSilences(LogFacts facts) => facts.Authors
-        .SelectMany(member => FindAroundSilences(facts, member)).Take(MaxListed);
+        .SelectMany(member => FindAroundSilences(facts, member)).TakeLast(MaxListed);
 
     /// <summary>Returns the last time within a refusal in which its node was flagged and wrote nothing.</summary>
     public static LogOutage? FindSilence(LogFacts facts, LogEvent start, TimeSpan until) => facts

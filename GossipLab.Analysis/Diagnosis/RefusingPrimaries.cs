@@ -74,9 +74,10 @@ internal static class RefusingPrimaries
     {
         if (facts.Log.Program.ReportsProbes || end.Outage is not { FirstFailure: { } flag } outage
             || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed
-            || facts.Within(closed, flag.At - Moment).Any(MajorityLosses.IsRefusal))
+            || facts.Within(closed, flag.At - Moment)
+                .Any(found => MajorityLosses.IsRefusal(found) || found.Kind == LogEventKind.Resumed))
         {
-            return null;
+            return null; // A verdict needs a majority, and a node that restarts waits for a whole timeout again.
         }
 
         // No node is flagged before a timeout, and each within one and a half.

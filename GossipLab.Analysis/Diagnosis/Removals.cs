@@ -10,6 +10,17 @@ internal static class Removals
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(90);
 
+    /// <summary>Returns the further members that a leader has missed in the gossip, and that stay away.</summary>
+    /// <remarks>Servers that restart forget a failed member. Only the catalog still has it.</remarks>
+    public static List<AbsentMember> FindReaped(LogFacts facts, List<AbsentMember> known) =>
+    [
+        .. from line in facts.Log.Side.Of(LogEventKind.Reaped).LatestFirst().DistinctBy(found => found.Subject)
+           where known.TrueForAll(one => one.Member != line.Subject)
+               && !(facts.Log.Members[line.Subject].Last > line.At) && !facts.Log.IsFiltered
+               && !facts.About(line.Subject, line.At, facts.End).Any(found => found.Kind == LogEventKind.Joined)
+           select new AbsentMember(line.Subject, Absence.LeftOrRemoved, new(line.At, TimeBasis.Noticed)),
+    ];
+
     /// <summary>Makes a removal a leave after an end on purpose, and a failure after a suspicion.</summary>
     public static ClusterLog Classify(ClusterLog log)
     {

@@ -3,7 +3,7 @@ using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>A warning or error that a member has written, with all its repetitions.</summary>
+/// <summary>A warning or error that a member has written, with its repetitions since the last long pause.</summary>
 /// <param name="Text">One of its last lines.</param>
 /// <param name="Count">Number of its lines.</param>
 /// <param name="First">Time of the earliest line.</param>
@@ -15,6 +15,13 @@ internal readonly record struct RepeatedWarning(string Text, long Count, TimeSpa
 
     /// <summary>Whether it is no routine, and no missing member or leader is known to cause it.</summary>
     public bool IsOwnFault { get; init; }
+
+    /// <summary>Returns whether a line at a time comes after so long a pause that it is about another fault.</summary>
+    public bool HasEndedBy(TimeSpan at)
+    {
+        var maxPause = Count == 1 ? TimeSpan.FromHours(2) : 10 * (Last - First) / (Count - 1);
+        return at - Last > maxPause && at - Last > ProblemPeriod.Pause;
+    }
 }
 
 /// <summary>
@@ -94,13 +101,14 @@ internal sealed class RepeatedWarnings
         }
 
         ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(_byMessage, key, out var exists);
-        if (!exists)
+        var isNew = !exists || known.HasEndedBy(at);
+        if (isNew)
         {
             known = new RepeatedWarning("", 0, at, at) { IsOwnFault = isOwnFault };
         }
 
         // An old line can be about another fault.
-        if (!exists || at - known.QuotedAt > MinPause)
+        if (isNew || at - known.QuotedAt > MinPause)
         {
             known = known with { Text = line[..Math.Min(line.Length, MaxLength)].Trim().ToString(), QuotedAt = at };
         }
@@ -115,7 +123,7 @@ internal sealed class RepeatedWarnings
     {
         foreach (var (key, warning) in later._byMessage)
         {
-            _byMessage[key] = _byMessage.TryGetValue(key, out var known)
+            _byMessage[key] = _byMessage.TryGetValue(key, out var known) && !known.HasEndedBy(warning.First)
                 ? warning with { Count = known.Count + warning.Count, First = known.First } : warning;
         }
 

@@ -237,8 +237,7 @@ internal static class ReplicaCauses
     {
         var requests = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }
             || IsGrantedRequest(facts, found)).ToList();
-        var missed = facts.AllOutages.Select(outage => outage.Member).ToHashSet();
-        var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !missed.Contains(one.Author))
+        var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !WasMissedAround(facts, one))
             .Except(facts.StartsAfterTotalOutages.SelectMany(starts => starts));
         var planned = requests.Where(found => !found.IsForced).Concat(restarts).OrderBy(found => found.At);
         return LogFacts.Split(planned, MaxPauseOfWork)
@@ -246,6 +245,9 @@ internal static class ReplicaCauses
             .Where(steps => steps.Exists(found => found.Kind != LogEventKind.Started))
             .OrderBy(steps => steps[0].At).TakeLast(MaxPlanned).Select(steps => DescribeRequests(facts, steps));
     }
+
+    private static bool WasMissedAround(LogFacts facts, LogEvent start) => facts.OutagesOf(start.Author).Any(outage =>
+        outage.From <= start.At + MaxPauseOfWork && (outage.IsOpen || outage.End >= start.At - MaxPauseOfWork));
 
     // A request times out at a primary that hangs. The replica is elected later, because that one is flagged.
     private static bool IsGrantedRequest(LogFacts facts, LogEvent found) => found.Kind == LogEventKind.FailoverRequested
@@ -259,7 +261,7 @@ internal static class ReplicaCauses
         int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
         var times = steps.ConvertAll(found => found.At);
 
-        // The restarts of members that were ever missed are left out.
+        // The restarts of members that were missed are left out.
         var near = facts.Restarts.Count(one => !facts.Starts.IsAfterCrash(one)
             && one.At >= times[0] - MaxPauseOfWork && one.At <= times[^1] + MaxPauseOfWork);
         var bound = near > restarts.Count ? "At least " : "";

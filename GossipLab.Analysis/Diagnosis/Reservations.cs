@@ -71,7 +71,8 @@ internal static class Reservations
         cause.Outages.Any(outage => outage.From < cause.Period.From - 2 * Together);
 
     private static bool IsOfProcess(LikelyCause cause) => cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown
-        or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.CrashLoop or FaultKind.FrozenProcess;
+        or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.CrashLoop or FaultKind.FrozenProcess
+        or FaultKind.DemotedServer;
 
     private static bool Overlap(LikelyCause other, LikelyCause cause) => !ReferenceEquals(other, cause)
         && !(other.Period.Until < cause.Period.From) && !(cause.Period.Until < other.Period.From);

@@ -26,7 +26,8 @@ internal static class SecondPool
             found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing || IsLeave(found));
         var returns = FindReturns(first, outages);
         var attempts = new EventIndex(first, found => found.Subject, found => found.IsReconnect);
-        var byEcho = log.Events.ToLookup(found => found.IsSecondPool && IsEcho(found));
+        var lasting = FindLastingVerdicts(log, IsEcho);
+        var byEcho = log.Events.ToLookup(found => found.IsSecondPool && IsEcho(found) && !lasting.Contains(found));
         return log with { Events = [.. byEcho[false]], Echoes = [.. byEcho[true]] };
 
         static bool IsLeave(LogEvent found) => found.Kind is LogEventKind.Left or LogEventKind.Stopped;
@@ -58,6 +59,17 @@ internal static class SecondPool
         int[] members = [.. failed.Select(outage => outage.Member).Distinct().Order()];
         return members.Length == 0
             ? "" : $" in the LAN pool, but the WAN pool has reported {facts.NamesOf(members)} as failed";
+    }
+
+    // A fault of the second pool can begin during one of the first. Then two servers still try each other long after.
+    private static HashSet<LogEvent> FindLastingVerdicts(ClusterLog log, Func<LogEvent, bool> isEcho)
+    {
+        var sinceJoin = log.Events.Where(found => found.IsSecondPool).GroupBy(found => (found.Author, found.Subject))
+            .Select(pair => pair.LatestFirst().TakeWhile(found => found.Kind != LogEventKind.Joined).ToList())
+            .Where(lines => lines.FirstOf(found => found.IsReconnect) is { } last && !isEcho(last))
+            .ToDictionary(lines => (lines[0].Author, lines[0].Subject));
+        var mutual = sinceJoin.Where(pair => sinceJoin.ContainsKey((pair.Key.Subject, pair.Key.Author)));
+        return [.. mutual.SelectMany(pair => pair.Value).Where(found => found.IsFailure)];
     }
 
     // Logs without their start can have the return of a member, but not its failure. Null for the other members.

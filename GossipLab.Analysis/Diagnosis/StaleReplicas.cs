@@ -102,6 +102,12 @@ internal static class StaleReplicas
             .SkipWhile(found => found != won).Skip(1)
             .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Started
                 or LogEventKind.Promoted or LogEventKind.Reset)).ToList();
+        if (FailedHandovers.FindLag(facts, won) is { } lag)
+        {
+            var primary = facts.NameOf(lag.Author);
+            return Warn(facts, won, $"was behind {primary} when that one shut down at {facts.TimeOf(lag.At)}");
+        }
+
         if (FindOwnAbsence(facts, won) is { } away)
         {
             return Warn(facts, won, $"had itself been missed from {facts.TimeOf(away.From)} until its primary failed");

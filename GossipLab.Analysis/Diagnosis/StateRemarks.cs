@@ -45,6 +45,8 @@ internal static class StateRemarks
     public static List<string> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
     [
         .. LastCopies.Describe(facts, causes, state),
+        .. LoneLeaders.FindCautions(facts, causes),
+        .. FailedHandovers.DescribeTimeouts(facts),
         .. RestartedPrimaries.DescribeStandalone(facts),
 
         // Without another fault, the summary quotes them.
@@ -62,6 +64,18 @@ internal static class StateRemarks
             yield return $"Only an empty log points to {facts.NamesOf(members)}: it can also be a node whose log is "
                 + "missing.";
         }
+
+        int[] unseen =
+        [
+            .. Enumerable.Range(0, facts.MemberCount).Except(state.Absent.Select(one => one.Member))
+                .Where(member => facts.Log.Members[member] is { HasFile: true, HasLog: false })
+                .Where(member => !facts.About(member).Any()),
+        ];
+        if (unseen.Length > 0 && !facts.Log.Program.ReportsProbes && !facts.Log.IsFiltered)
+        {
+            var run = unseen.Length == 1 ? "runs: its log is" : "run: their logs are";
+            yield return $"Nothing shows that {facts.NamesOf(unseen)} {run} empty.";
+        }
     }
 
     private static IEnumerable<string> DescribeForgotten(LogFacts facts, EndState state) =>
@@ -78,7 +92,11 @@ internal static class StateRemarks
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        string?[] faults = [FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes)];
+        string?[] faults =
+        [
+            LoneLeaders.DescribeLasting(facts, causes, state), DemotedServers.DescribeLasting(facts, causes),
+            FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
+        ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, state));
         foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>())
         {
@@ -99,6 +117,12 @@ internal static class StateRemarks
         if (FailedSaves.Find(facts, state).SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
         {
             yield return $"{facts.NamesOf(unsaved)} cannot save a snapshot, so writes may fail.";
+        }
+
+        var appends = FailedAppends.Find(facts, state).Where(one => one.IsOngoing);
+        if (appends.SelectMany(one => one.Members).ToList() is [_, ..] stuck)
+        {
+            yield return $"{facts.NamesOf(stuck)} cannot write the append-only file, so writes may fail.";
         }
 
         if (state.Absent.Count == 0 && FindCandidacy(facts) is { } waiting)

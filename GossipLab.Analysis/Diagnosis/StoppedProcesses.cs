@@ -290,7 +290,8 @@ internal static class StoppedProcesses
             }
 
             // A suspicion that was about an earlier process does not last until the next restart.
-            if (restart is { At: var at } && at - outage.To > notice && fresh.FindEndOf(outage, at) is not null)
+            if (restart is { At: var at } && at - outage.To > notice
+                && (outage.HasLapsed(at) || fresh.FindEndOf(outage, at) is not null))
             {
                 continue;
             }
@@ -385,8 +386,11 @@ internal static class StoppedProcesses
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)
     {
         var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
-        var last = facts.By(outage.Member, outage.From - MaxDetection, until)
-            .LastOf(OwnLines.IsStartOrStop);
+
+        // Without a majority, the verdict on a member whose log ends with its shutdown can come at any later time.
+        var isSilent = outage.IsOpen && facts.Log.Members[outage.Member].Last < outage.From;
+        var from = isSilent && !facts.Log.Program.ReportsProbes ? TimeSpan.MinValue : outage.From - MaxDetection;
+        var last = facts.By(outage.Member, from, until).LastOf(OwnLines.IsStartOrStop);
         if (!outage.IsFailed || last is not { Kind: LogEventKind.Stopped } stop)
         {
             return null;

@@ -96,7 +96,7 @@ internal static class UnreachedVoters
                 + $"{facts.TimeOf(refusals[0].At)}: it refuses connections, and has not joined since "
                 + $"{facts.NameOf(refusals[^1].Author)} was started.",
             Advice = "Start that server. If it is gone for good or has another address now, remove this one from the "
-                + "peers of Raft. A voter that is down still counts for the size of the majority.",
+                + "peers of Raft, if they still list it. A voter that is down counts for the size of the majority.",
             IsStated = true,
             From = refusals[0].At,
             To = refusals[^1].At,

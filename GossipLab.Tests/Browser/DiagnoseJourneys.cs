@@ -66,6 +66,26 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_timeline_of_several_days_shows_the_latest_changes_and_offers_the_earlier_ones()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/diagnose");
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+        await files.SetInputFilesAsync(PathOf("sequences/consul-four-days"));
+        var timeline = visit.Find("diagnose-timeline");
+        await Expect(timeline.Locator(".away")).ToHaveCountAsync(1);
+        await Expect(timeline.Locator(".restart")).ToHaveCountAsync(0);
+
+        await visit.Find("diagnose-shown-time").ClickAsync();
+        await visit.Page.GetByRole(AriaRole.Option, new() { Name = "2026-12-29" }).ClickAsync();
+
+        await Expect(timeline.Locator(".restart")).ToHaveCountAsync(1);
+        await Expect(timeline.Locator(".away")).ToHaveCountAsync(0);
+        Assert.Equal(0, await visit.OverflowAsync());
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_bar_of_a_failure_that_lasts_reaches_the_end_of_the_timeline()
     {
         await using var visit = await browser.VisitAsync();

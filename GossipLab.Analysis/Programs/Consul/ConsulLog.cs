@@ -21,6 +21,7 @@ internal static class ConsulLog
         ReadProcess = ReadProcess,
         SecondPoolMarks = [".wan: ", ".wan\""],
         InUseMarks = ["address already in use"],
+        ClientMarks = ["agent.client."],
         EarlyStartMarks = ["agent.server."],
 
         // A client has yet to find a server, and a new server has yet to get the log of Raft. Attempts to join are
@@ -95,6 +96,13 @@ internal static class ConsulLog
             OfAuthor("adding server", LogEventKind.ServerFound) with { Read = ReadServer },
             new("removing server", LogEventKind.ServerRemoved) { Read = ReadRemoved, Condition = NamesServer },
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
+            OfAuthor("election won", LogEventKind.ElectedAlone) with { Condition = HasOneVote },
+            OfAuthor("found peers.json file", LogEventKind.PeersRecovered),
+            new("deregistering member", LogEventKind.Reaped)
+            {
+                Field = "member",
+                Condition = text => LogName.FindField(text, "reason") is "reaped",
+            },
             OfAuthor("cluster leadership acquired", LogEventKind.LeadershipAcquired),
             OfAuthor("cluster leadership lost", LogEventKind.LeadershipLost),
             OfAuthor("entering follower state", LogEventKind.LeaderKnown) with { Condition = NamesLeader },
@@ -126,6 +134,8 @@ internal static class ConsulLog
             "Two agents have different values of \"datacenter\", and reject each other. Correct the setting, or the "
             + "list of contacts.") { HasPriority = true },
     ];
+
+    private static bool HasOneVote(ReadOnlySpan<char> text) => LogName.FindField(text, "tally") is "1";
 
     private static bool NamesServer(ReadOnlySpan<char> text) => text.Contains(BeforeServer, StringComparison.Ordinal);
 

@@ -106,6 +106,9 @@ internal static class RedisLog
             OfAuthor("Shutdown manually aborted", LogEventKind.ShutdownAborted),
             OfAuthor("Background saving error", LogEventKind.SaveFailed),
             OfAuthor("Background saving terminated by signal 9", LogEventKind.SaveFailed),
+            OfAuthor("Error writing to the AOF file", LogEventKind.AppendFailed),
+            OfAuthor("Short write while writing to the AOF file", LogEventKind.AppendFailed),
+            OfAuthor("AOF write error looks solved", LogEventKind.AppendRecovered),
             OfAuthor("DB saved on disk", LogEventKind.Saved),
             OfAuthor(" is now ready to exit", LogEventKind.Exited),
             .. Crashes.Select(text => OfAuthor(text, LogEventKind.Crashed) with
@@ -146,6 +149,8 @@ internal static class RedisLog
                 OfAuthor($"Taking over the {word} (user request", LogEventKind.Promoted) with { IsForced = true }),
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
             OfAuthor("failover primary request accepted", LogEventKind.FailoverRequested),
+            OfAuthor("Manual failover timed out", LogEventKind.FailoverTimedOut),
+            OfAuthor("Lagging replica ", LogEventKind.ReplicaLagging) with { Read = ReadAddress },
             new("Cluster forget ", LogEventKind.Forgotten) { Read = ReadForgotten },
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),

@@ -117,8 +117,10 @@ public sealed class AdministrationTests
         Assert.Single(Of("consul-leave-taken-for-a-failure-then-restart").Incidents).Title);
 
     [Fact]
-    public void A_server_that_is_started_again_as_a_client_has_restarted() => Assert.StartsWith(
-        "s2 was shut down and restarted", Assert.Single(Of("consul-server-returns-as-a-client").Causes).Title);
+    public void A_server_that_is_started_again_as_a_client_has_restarted() => Assert.Collection(
+        Of("consul-server-returns-as-a-client").Causes,
+        cause => Assert.StartsWith("s2 was shut down and restarted", cause.Title),
+        cause => Assert.StartsWith("s2 had been a server", cause.Title));
 
     [Fact]
     public void A_running_server_that_was_removed_from_Raft_is_named() => Assert.Contains(

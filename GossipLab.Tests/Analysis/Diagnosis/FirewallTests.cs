@@ -86,4 +86,21 @@ public sealed class FirewallTests
 
         Assert.Contains("from or to s2", Assert.Single(causes, one => one.Kind == FaultKind.LargePackets).Title);
     }
+
+    [Fact]
+    public void A_flag_that_is_late_because_its_witnesses_restarted_shows_no_firewall() =>
+        Assert.Equal("n3 stopped.", Of("redis-power-failure-and-one-stays-down").OngoingFirst[0].Title);
+
+    [Fact]
+    public void Missing_connections_after_a_new_address_point_to_that_address() => Assert.Equal(
+        FaultKind.WrongAddress, Assert.Single(Of("valkey-replica-announces-a-wrong-address").Causes).Kind);
+
+    [Fact]
+    public void A_request_that_succeeds_ends_the_claim_that_writes_through_its_agent_fail() => Assert.EndsWith(
+        "A later request of srv3 succeeded. For web3, it may be still going on.",
+        Assert.Single(Of("consul-request-succeeds-after-a-block").Interruptions).Text);
+
+    [Fact]
+    public void A_block_of_the_second_pool_that_outlasts_a_partition_is_in_the_headline() => Assert.EndsWith(
+        "are listed as failed in the WAN pool.", Of("consul-wan-blocked-during-a-partition").State?.Headline);
 }

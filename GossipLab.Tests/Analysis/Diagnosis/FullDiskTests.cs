@@ -58,4 +58,17 @@ public sealed class FullDiskTests
 
         Assert.Equal("s2 cannot write the log of Raft to its disk.", Assert.Single(Diagnose(text).Incidents).Title);
     }
+
+    [Theory]
+    [InlineData(true, "n2 could not write its append-only file between 18:13:02 and 18:13:06.")]
+    [InlineData(false, "n2 could not write its append-only file at 18:13:02, and no known line ends that.")]
+    public void A_primary_refuses_writes_while_its_append_only_file_has_no_room(bool isRepaired, string effect)
+    {
+        var lines = LinesOf("sequences/redis-append-file-on-a-full-disk");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => isRepaired || !line.Text.Contains("looks solved"))));
+
+        Assert.StartsWith(effect, Assert.Single(diagnosis.Interruptions).Text);
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+    }
 }

@@ -142,6 +142,15 @@ public sealed class ImperfectLogTests
         DiagnosisVerdict.Healthy,
         Diagnose(PartsOf("situations/redis-10").Where(part => IsOf(part, "n2") || IsOf(part, "n4"))).Verdict);
 
+    [Fact]
+    public void The_log_of_another_program_is_on_no_side_of_a_partition()
+    {
+        var diagnosis = Diagnose(Read("partition"), "==> cron.log <==\n2026/12/24 12:00:00 backup finished\n");
+
+        Assert.Equal(Diagnose(Read("partition")).Summary, diagnosis.Summary);
+        Assert.Contains("Not counted as a member, because no line is about a cluster: cron.", diagnosis.Notes);
+    }
+
     private static bool IsOf(string part, string member) =>
         part.StartsWith($"==> {member} <==", StringComparison.Ordinal);
 

@@ -31,4 +31,12 @@ public sealed class RestartBesideCutTests
         var restart = Assert.Single(causes, cause => cause.Kind == FaultKind.StoppedProcess);
         Assert.StartsWith("noticed at 13:28:18", $"{restart.Period}", StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_member_without_a_log_can_have_been_started_again_behind_a_cut() => Assert.Contains(
+        "n6 seems to be down", Of("consul-unseen-start-behind-a-cut").State?.Headline);
+
+    [Fact]
+    public void A_member_that_wakes_up_behind_a_cut_is_not_down() => Assert.DoesNotContain(
+        Of("consul-wakes-up-between-two-cuts").State!.Absent, absent => absent.Kind == Absence.Down);
 }

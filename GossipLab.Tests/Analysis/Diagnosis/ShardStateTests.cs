@@ -135,4 +135,17 @@ public sealed class ShardStateTests
     [Fact]
     public void A_spare_replica_that_moves_in_does_not_hide_the_end_of_the_others() => Assert.Equal(
         "r5 and r6 stopped.", Assert.Single(Of("redis-spare-replica-moves-to-a-primary").Incidents).Title);
+
+    [Fact]
+    public void Neither_headline_nor_title_is_certain_of_a_node_that_only_an_empty_log_points_to()
+    {
+        var diagnosis = Of("redis-empty-log-and-a-missing-primary");
+
+        Assert.Contains("n4 seems to be down", diagnosis.State?.Headline);
+        Assert.Contains("only if these are the logs of all nodes", Assert.Single(diagnosis.Incidents).Title);
+    }
+
+    [Fact]
+    public void An_empty_log_that_no_failure_is_tied_to_is_named() => Assert.Contains(
+        "Nothing shows that n4 runs: its log is empty.", Of("redis-empty-log-beside-a-missing-one").State?.Details);
 }

@@ -11,7 +11,7 @@ public sealed class StatedTimeTests
     [InlineData("consul-server-killed-beside-a-cut", "server3 is down (noticed at 21:38:39)")]
     [InlineData("consul-killed-during-a-partition", "(noticed at 21:37:13; missed already at 21:36:44, and not back")]
     [InlineData("consul-tails-after-a-kill", "server1 is down (since 21:31:09 or earlier)")]
-    [InlineData("redis-tails-without-a-majority", "redis-2 is down (since 21:34:15 or earlier)")]
+    [InlineData("redis-tails-without-a-majority", "redis-2 seems to be down (since 21:34:15 or earlier)")]
     [InlineData("redis-late-failover-in-three-logs", "271635b4 seems to be down (since 21:34:01 at the latest)")]
     [InlineData("redis-crash-loop-then-down", "redis-1 is down (since 21:35:10 at the latest)")]
     public void The_state_at_the_end_gives_the_basis_of_each_time(string log, string text) =>

@@ -112,7 +112,7 @@ internal static class DiagnoseText
     public static string Read(ClusterLog log) => string.Create(CultureInfo.InvariantCulture,
         $"{log.Lines:N0} {(log.Lines == 1 ? "line" : "lines")} read, ") + string.Create(
         CultureInfo.InvariantCulture,
-        $"{log.KnownLines:N0} of them about the cluster, {log.MemberCount:N0} members.");
+        $"{log.KnownLines:N0} of them about the cluster, {log.DescribeMemberCount()}.");
 
     public static string Lines(long count) => string.Create(
         CultureInfo.InvariantCulture, $"{count:N0} {(count == 1 ? "line" : "lines")}");

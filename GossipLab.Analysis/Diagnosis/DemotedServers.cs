@@ -1,0 +1,62 @@
+using GossipLab.Analysis.Programs;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds servers that were started again as clients. The gossip lists them as alive, but they no longer vote. Seen with
+/// Consul 1.7.3.
+/// </summary>
+internal static class DemotedServers
+{
+    private static readonly PhraseSearch OfClient = new(ProgramCatalog.Logs.SelectMany(log => log.ClientMarks));
+
+    /// <summary>Returns an incident for the latest such start of each server.</summary>
+    public static IEnumerable<LikelyCause> Find(LogFacts facts) =>
+        facts.Servers.Select(server => FindOf(facts, server)).OfType<LikelyCause>();
+
+    /// <summary>Returns a sentence if some are still clients at the end of the logs; otherwise null.</summary>
+    public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes)
+    {
+        var lasting = causes.Where(cause => cause is { Kind: FaultKind.DemotedServer, Period.Until: null });
+        int[] members = [.. lasting.SelectMany(cause => cause.Members).Order()];
+        var what = members.Length == 1 ? "is no longer a server" : "are no longer servers";
+        return members.Length == 0 ? null : $"{facts.NamesOf(members)} {what}.";
+    }
+
+    private static LikelyCause? FindOf(LogFacts facts, int server)
+    {
+        // A process lists itself when it starts, and only a server joins the second pool.
+        var asClient = facts.By(server).Where(found => found is { Kind: LogEventKind.Joined, Line: >= 0 })
+            .Where(found => found.Subject == server && OfClient.IsIn(facts.Log.Texts[found.Line])).ToList();
+        if (asClient.Count == 0)
+        {
+            return null;
+        }
+
+        var asServer = facts.About(server).Where(IsStartOfServer).ToList();
+        var before = asServer.LastOf(found => found.At < asClient[^1].At);
+        var start = asClient.First(found => !(found.At < before?.At));
+        var back = asServer.FirstOf(found => found.Author == server && found.At > start.At);
+        if (before is null && back is not null)
+        {
+            return null; // A client that has become a server.
+        }
+
+        var name = facts.NameOf(server);
+        return new LikelyCause(FaultKind.DemotedServer, [server])
+        {
+            Title = $"{name} had been a server, and was started as a client, which has no vote.",
+            Advice = back is not null ? "It was started as a server again. Check that it is among the peers of Raft."
+                : $"If you did not intend that, set \"server\" in the configuration of {name}, and restart it. Restart "
+                    + "no other server before it votes again: writes need a majority of the servers.",
+            IsStated = true,
+            From = start.At,
+            To = start.At,
+            Period = new IncidentPeriod(start.At, back?.At),
+            For = [new("Its lines are those of a client.", RaftPort.LinesOf(facts, [start]))],
+        };
+    }
+
+    private static bool IsStartOfServer(LogEvent found) => found
+        is { Kind: LogEventKind.Started, IsLateStart: false } or { Kind: LogEventKind.Joined, IsSecondPool: true };
+}

@@ -1,0 +1,136 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds a server that elects itself as the only voter, although the cluster had others. It does so in bootstrap mode
+/// without its data, and after a recovery from peers.json. The others can keep their leader. Seen with Consul 1.7.3.
+/// </summary>
+internal static class LoneLeaders
+{
+    private const string Check = "Ask each server for /v1/status/leader and /v1/status/peers.";
+    private const int MaxElections = 20;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    // A leader that has been replaced steps down within this time, also after a freeze.
+    private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
+
+    // A server elects itself within this time of its start, and adds the others within this time of its election.
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns whether a term begins with such an election, so that it is not that of the cluster.</summary>
+    public static bool IsLone(LogFacts facts, LogEvent won) => FindElections(facts)
+        .Any(alone => alone.Author == won.Author && (won.At - alone.At).Duration() <= Moment);
+
+    /// <summary>Returns an incident for each such server beside which another one is known to have led.</summary>
+    public static IEnumerable<LikelyCause> FindSplitBrains(LogFacts facts)
+    {
+        var pairs =
+            from alone in FindElections(facts)
+            from other in FindOthers(facts, alone)
+            from won in facts.Log.Elections.Where(found => found.Author == other).Where(RaftServers.IsOfLeader)
+                .TakeLast(MaxElections)
+            where won.Kind == LogEventKind.LeadershipAcquired
+                && (LeadsBeside(facts, won, alone) || LeadsBeside(facts, alone, won))
+            select (Alone: alone, Rival: won);
+        return pairs.DistinctBy(pair => pair.Alone.Author).Select(pair => Describe(facts, pair.Alone, pair.Rival));
+    }
+
+    /// <summary>Returns a sentence for the headline if there can be two leaders at the end; otherwise null.</summary>
+    public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
+        if (FindLasting(facts).FirstOf(one => FindOthers(facts, one).Except(gone).Any()) is not { } alone
+            || gone.Contains(alone.Author))
+        {
+            return null;
+        }
+
+        var result = IsSplit(causes, alone.Author)
+            ? "Another server led too, so there are two clusters, each with its own data"
+            : "If the other servers have a leader too, there are two clusters";
+        return $"{facts.NameOf(alone.Author)} has elected itself as the only voter. {result}.";
+    }
+
+    /// <summary>Warns of such servers that no incident names.</summary>
+    public static IEnumerable<string> FindCautions(LogFacts facts, List<LikelyCause> causes) =>
+        from alone in FindLasting(facts)
+        where !IsSplit(causes, alone.Author)
+        select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
+            + $"their old data, they may elect a second leader. {Check}";
+
+    private static bool IsSplit(List<LikelyCause> causes, int server) =>
+        causes.Exists(cause => cause.Kind == FaultKind.SplitBrain && cause.Members.Contains(server));
+
+    // The first server of a new cluster can elect itself too, and then adds the others.
+    private static IEnumerable<LogEvent> FindElections(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
+        .TakeLast(MaxElections).Where(alone => FindOthers(facts, alone).Length > 1)
+        .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting));
+
+    private static IEnumerable<LogEvent> FindLasting(LogFacts facts) => FindElections(facts).LatestFirst()
+        .DistinctBy(alone => alone.Author)
+        .Where(alone => FindEnd(facts, alone) is null && FindAddition(facts, alone) is null);
+
+    // Servers of another data center have their own leader, and share only the second pool.
+    private static int[] FindOthers(LogFacts facts, LogEvent alone) =>
+    [
+        .. facts.Servers.Where(server => server != alone.Author)
+            .Where(server => facts.About(server, TimeSpan.MinValue, alone.At).Any())
+            .Where(server => facts.About(server).Concat(facts.By(server))
+                .Any(found => !found.IsSecondPool && found.Concerns(alone.Author))),
+    ];
+
+    private static LogEvent? FindAddition(LogFacts facts, LogEvent alone) => facts.Log.VoteChanges.FirstOf(found =>
+        found.Author == alone.Author && found.At >= alone.At && found.Kind != LogEventKind.PeerRemoved);
+
+    private static TimeSpan? FindEnd(LogFacts facts, LogEvent won)
+    {
+        LogEvent?[] ends =
+        [
+            facts.By(won.Author, won.At + Moment, facts.End).FirstOf(OwnLines.IsStartOrStop),
+            facts.Log.Elections.FirstOf(found =>
+                found.Kind == LogEventKind.LeadershipLost && found.Author == won.Author && found.At > won.At),
+        ];
+        return ends.Min(end => end?.At);
+    }
+
+    // A leader that is killed or frozen writes no end of its term. So it needs a line well within both terms.
+    private static bool LeadsBeside(LogFacts facts, LogEvent earlier, LogEvent later)
+    {
+        var member = facts.Log.Members[earlier.Author];
+        var from = later.At + MaxLease;
+        var line = member.FindSilenceBefore(from) is { } silence && silence.To > from ? silence.To : from;
+        return earlier.At <= later.At && line <= member.Last && !(FindEnd(facts, earlier) < line + MaxLease);
+    }
+
+    private static string DescribeElection(LogFacts facts, LogEvent alone)
+    {
+        var isRecovery = facts.Log.Side.Of(LogEventKind.PeersRecovered)
+            .Any(found => found.Author == alone.Author && (alone.At - found.At).Duration() <= Starting);
+        var reason = isRecovery ? ", after a recovery from peers.json" : "";
+        return $"{facts.NameOf(alone.Author)} elected itself as the only voter at {facts.TimeOf(alone.At)}{reason}.";
+    }
+
+    // A server that steps down can elect itself again, so only a leader that adds it shows the end.
+    private static LikelyCause Describe(LogFacts facts, LogEvent alone, LogEvent rival)
+    {
+        var name = facts.NameOf(alone.Author);
+        var from = alone.At > rival.At ? alone.At : rival.At;
+        var last = FindElections(facts).Last(found => found.Author == alone.Author);
+        var lastSeen = last.At > from ? last.At : from;
+        var end = FindEnd(facts, last);
+        var added = facts.Log.VoteChanges.FirstOf(found =>
+            found.Kind == LogEventKind.VoterAdded && found.Subject == alone.Author && found.At > end);
+        return new LikelyCause(FaultKind.SplitBrain, [alone.Author])
+        {
+            Title = $"{name} and {facts.NameOf(rival.Author)} led at the same time, each with its own data. "
+                + DescribeElection(facts, alone),
+            Advice = $"{Check} If they differ, save a snapshot of each side: both can have taken writes. Then stop the "
+                + "side that you give up, and start it with an empty data folder, and without bootstrap mode "
+                + "(bootstrap, bootstrap_expect = 1).",
+            IsStated = true,
+            From = from,
+            To = lastSeen,
+            Period = new IncidentPeriod(from, added?.At) { LastSeen = lastSeen, MayEndEarlier = true },
+            For = [new("Neither stepped down when the other was elected.", RaftPort.LinesOf(facts, [alone, rival]))],
+        };
+    }
+}
