@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis.Collectors;
+using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -264,6 +265,7 @@ public sealed class ClusterLogReader
 
         source.Advance(now);
         source.IsUnfiltered = source.IsUnfiltered || !FilteredLogs.PassesFilter(line);
+        source.HasLineOfCluster = source.HasLineOfCluster || HasKnownForm(line);
         source.Trail.AddLine(process, now, isNewRole);
         return source;
     }
@@ -322,6 +324,19 @@ public sealed class ClusterLogReader
             source.OnEvent();
             _found.Add(source, message, line);
         }
+    }
+
+    private static bool HasKnownForm(ReadOnlySpan<char> line)
+    {
+        foreach (var log in ProgramCatalog.Logs)
+        {
+            if (log.IsOwnLine?.Invoke(line) == true)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     // No cause may account for such a line, so it is also counted as a warning.

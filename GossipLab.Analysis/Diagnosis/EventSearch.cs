@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>Finds single events. For none it returns null, since the default event is a failed ping.</summary>
@@ -22,8 +24,25 @@ internal static class EventSearch
 
     /// <summary>Returns the last event that fits; null if there is none.</summary>
     /// <remarks>A list is searched from its end, so the length of the log before the event costs nothing.</remarks>
-    public static LogEvent? LastOf(this IEnumerable<LogEvent> events, Func<LogEvent, bool> which) =>
-        events.LatestFirst().FirstOf(which);
+    public static LogEvent? LastOf(this IEnumerable<LogEvent> events, Func<LogEvent, bool> which)
+    {
+        var all = events switch
+        {
+            LogEvent[] array => array,
+            ArraySegment<LogEvent> segment => segment,
+            List<LogEvent> list => CollectionsMarshal.AsSpan(list),
+            _ => events.ToArray(),
+        };
+        for (var index = all.Length - 1; index >= 0; index--)
+        {
+            if (which(all[index]))
+            {
+                return all[index];
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Returns the last event; null if there is none.</summary>
     public static LogEvent? LastOrNull(this IEnumerable<LogEvent> events) => events.LastOf(_ => true);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -407,19 +408,24 @@ internal sealed class EventIndex
 
     public EventIndex(ClusterLog log, Func<LogEvent, int> member, Func<LogEvent, bool>? which = null)
     {
-        var all = which is null ? AsArray(log.Events) : [.. log.Events.Where(which)];
+        var all = log.Events is List<LogEvent> list ? CollectionsMarshal.AsSpan(list) : AsArray(log.Events);
         var counts = new int[log.Members.Count];
-        foreach (var found in all)
+        var places = new List<(int Index, int Owner)>(which is null ? all.Length : 0);
+        for (var index = 0; index < all.Length; index++)
         {
-            counts[member(found)]++;
+            if (which is null || which(all[index]))
+            {
+                var owner = member(all[index]);
+                places.Add((index, owner));
+                counts[owner]++;
+            }
         }
 
         _events = Array.ConvertAll(counts, count => new LogEvent[count]);
         Array.Clear(counts);
-        foreach (var found in all)
+        foreach (var (index, owner) in places)
         {
-            var owner = member(found);
-            _events[owner][counts[owner]++] = found;
+            _events[owner][counts[owner]++] = all[index];
         }
     }
 

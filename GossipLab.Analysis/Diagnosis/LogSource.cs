@@ -83,9 +83,9 @@ internal sealed class LogSource(int index, string path)
     public bool HasTimes => First <= Last;
 
     /// <summary>Whether it has lines, but no known message, no warning, and no sign of a known program.</summary>
-    public bool SeemsForeign => HasTimes && !HasLineOfCluster && !Trail.HasProcess;
+    public bool SeemsForeign => HasTimes && !HasLineOfCluster;
 
-    /// <summary>Whether a line has a phrase of a known program, or is a warning.</summary>
+    /// <summary>Whether a line has a phrase or the form of a known program, or is a warning.</summary>
     public bool HasLineOfCluster { get; set; }
 
     /// <summary>The times without a line, from 2 s on. Of very many, old and short ones are left out.</summary>

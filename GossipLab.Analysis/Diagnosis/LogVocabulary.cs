@@ -51,6 +51,9 @@ internal sealed record LogVocabulary
     /// <summary>Finds what a line tells about the process that wrote it, such as its role; default none.</summary>
     public ProcessReader? ReadProcess { get; init; }
 
+    /// <summary>Tells by its form whether the program wrote a line with an unknown message; default none.</summary>
+    public Func<ReadOnlySpan<char>, bool>? IsOwnLine { get; init; }
+
     /// <summary>Texts in the lines of an agent that is no server.</summary>
     public IReadOnlyList<string> ClientMarks { get; init; } = [];
 

@@ -50,13 +50,15 @@ internal static class Partitions
     private static List<List<LogEvent>> SplitWhereHealed(LogFacts facts, List<LogEvent> losses)
     {
         var parts = new List<List<LogEvent>>();
+        var near = facts.Outages.TakeWhile(outage => outage.From <= losses[^1].At)
+            .Where(outage => outage.IsOpen || outage.End >= losses[0].At - Detection).ToList();
         foreach (var part in LogFacts.Split(losses, Detection / 2).Take(MaxIncidents))
         {
             // The false reports that come with a repair are refuted at once, so a lasting one has a new cause.
-            var next = facts.Outages.FirstOrDefault(outage => outage.FirstFailure == part[0]
+            var next = near.FirstOrDefault(outage => outage.FirstFailure == part[0]
                 && (outage.IsOpen || outage.End - outage.From > Detection / 2));
             var limit = next?.From > part[0].At - Detection / 3 ? next.From : part[0].At - Detection / 3;
-            var isHealed = !facts.Outages.Any(outage => outage.IsFailed && outage.From <= parts.LastOrDefault()?[^1].At
+            var isHealed = !near.Exists(outage => outage.IsFailed && outage.From <= parts.LastOrDefault()?[^1].At
                 && (outage.IsOpen || outage.End >= limit));
             if (isHealed)
             {
@@ -163,8 +165,8 @@ internal static class Partitions
     }
 
     // A member that one side had missed before is cut off from all only since its own side misses it too.
-    private static TimeSpan? FindIsolation(LogFacts facts, int? member, TimeSpan to) => facts.Outages
-        .Where(outage => outage.Member == member && !outage.First.IsSecondPool).Select(outage => outage.Next)
+    private static TimeSpan? FindIsolation(LogFacts facts, int? member, TimeSpan to) => member is null ? null : facts
+        .Outages.Where(outage => outage.Member == member && !outage.First.IsSecondPool).Select(outage => outage.Next)
         .LastOrDefault(next => next is { IsWithinSide: true } && next.From <= to)?.From - Moment;
 
     // A verdict that reaches both sides before they miss each other is about an earlier fault of a third member.
@@ -190,6 +192,7 @@ internal static class Partitions
 
     // The suspicions that lead to a failure, but not those of a partition that had healed before.
     private static TimeSpan Since(LogFacts facts, TimeSpan failure) => facts.Outages
+        .TakeWhile(outage => outage.From < failure)
         .Where(outage => outage is { IsFailed: true, IsOpen: false } && outage.End < failure - Detection / 3)
         .Select(outage => outage.End).Append(failure - Detection).Max();
 

@@ -61,10 +61,11 @@ internal sealed class ProcessStarts
                 knownSince[found.Author] = found.At;
             }
 
-            if (!found.IsJoin && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
+            if (knownSince[found.Subject] is null && !found.IsJoin
+                && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
             {
                 // If the clocks differ, the first start of a member seems to follow its join.
-                knownSince[found.Subject] ??= found.Kind == LogEventKind.Joined ? found.At + MaxSkew : found.At;
+                knownSince[found.Subject] = found.Kind == LogEventKind.Joined ? found.At + MaxSkew : found.At;
             }
         }
     }

@@ -385,13 +385,18 @@ internal static class StoppedProcesses
 
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)
     {
+        if (!outage.IsFailed || !facts.HasLeft(outage.Member))
+        {
+            return null;
+        }
+
         var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
 
         // Without a majority, the verdict on a member whose log ends with its shutdown can come at any later time.
         var isSilent = outage.IsOpen && facts.Log.Members[outage.Member].Last < outage.From;
         var from = isSilent && !facts.Log.Program.ReportsProbes ? TimeSpan.MinValue : outage.From - MaxDetection;
         var last = facts.By(outage.Member, from, until).LastOf(OwnLines.IsStartOrStop);
-        if (!outage.IsFailed || last is not { Kind: LogEventKind.Stopped } stop)
+        if (last is not { Kind: LogEventKind.Stopped } stop)
         {
             return null;
         }

@@ -30,9 +30,6 @@ internal sealed class AuthorTrail
     /// <summary>The latest times at which the id of the process changed without a line about a start.</summary>
     public List<TimeSpan> NewProcesses { get; } = [];
 
-    /// <summary>Whether a line has told its process in the form of a known program.</summary>
-    public bool HasProcess => _processes.Count > 0;
-
     /// <summary>Returns what a line tells about the process that wrote it; empty if it tells nothing.</summary>
     public static ReadOnlySpan<char> FindProcess(ReadOnlySpan<char> line)
     {

@@ -19,6 +19,7 @@ internal static class ConsulLog
     {
         ReadMember = ReadMember,
         ReadProcess = ReadProcess,
+        IsOwnLine = line => line.Contains("]  agent", StringComparison.Ordinal),
         SecondPoolMarks = [".wan: ", ".wan\""],
         InUseMarks = ["address already in use"],
         ClientMarks = ["agent.client."],

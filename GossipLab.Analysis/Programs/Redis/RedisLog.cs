@@ -59,6 +59,7 @@ internal static class RedisLog
     public static LogVocabulary Format { get; } = new()
     {
         IsWarning = IsWarning,
+        IsOwnLine = line => RoleOf(line) is not null,
         PassingWarnings = Passing,
         InUseMarks = ["Failed listening on port", "is already used by a different"],
         ReadMember = ReadMember,
