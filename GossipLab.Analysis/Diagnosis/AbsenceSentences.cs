@@ -123,6 +123,7 @@ internal static class AbsenceSentences
                 ($"was back, but is still {word}", $"were back, but are still {word}"),
             Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
             Absence.Reset => ("was reset, and is outside the cluster", "were reset, and are outside the cluster"),
+            Absence.Retired => ("was replaced by a new server", "were replaced by new servers"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined when same.Exists(absent => facts.Restarts.All(one => one.Author != absent.Member)) =>
                 ("has started, but has not joined", "have started, but have not joined"),
@@ -152,7 +153,7 @@ internal static class AbsenceSentences
 
     private static string DescribeStart(LogFacts facts, AbsentMember absent)
     {
-        if (absent.Kind == Absence.Removed)
+        if (absent.Kind is Absence.Removed or Absence.Retired)
         {
             return $"by {facts.TimeOf(absent.Since.At)}";
         }

@@ -53,6 +53,9 @@ public enum Absence
 
     /// <summary>It was told to forget its cluster, and no line shows it there since.</summary>
     Reset,
+
+    /// <summary>It was a server, and a new one has its vote.</summary>
+    Retired,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -67,4 +70,7 @@ public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since)
 
     /// <summary>Its own last line, if it wrote that after the last line against it; otherwise null.</summary>
     public TimeSpan? RanUntil { get; internal init; }
+
+    /// <summary>Returns whether it was retired, or has been away for so long that this is likely.</summary>
+    internal bool IsOld(TimeSpan end) => Kind == Absence.Retired || end - Since.At > TimeSpan.FromDays(1);
 }

@@ -39,17 +39,25 @@ public sealed record ClusterDiagnosis
     public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
 
     /// <summary>All incidents as a report lists them: the ongoing faults first, and those that are over last.</summary>
-    /// <remarks>Those that are over are in the order of their start, or the latest first if they span hours.</remarks>
-    public IReadOnlyList<LikelyCause> OngoingFirst =>
-    [
-        .. Incidents.OrderByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
-            .ThenBy(one => one.Period.Status == IncidentStatus.Over)
-            .ThenByDescending(one => one.Period.LastSeen)
-            .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing })
-            .ThenByDescending(one => SpansHours ? one.Period.Until : null),
-    ];
+    /// <remarks>What is hours older than the others comes after them: the reader seldom asks about it.</remarks>
+    public IReadOnlyList<LikelyCause> OngoingFirst
+    {
+        get
+        {
+            var incidents = Incidents;
+            return
+            [
+                .. incidents.OrderBy(one => one.Period.Status == IncidentStatus.Over)
+                    .ThenBy(HoursSince)
+                    .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
+                    .ThenByDescending(one => one.Period.LastSeen)
+                    .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing }),
+            ];
 
-    private bool SpansHours => Log.Events[^1].At - Log.Events[0].At > TimeSpan.FromHours(1);
+            int HoursSince(LikelyCause one) =>
+                (int)(incidents[^1].Period.From - (one.Period.LastSeen ?? one.Period.From)).TotalHours;
+        }
+    }
 
     /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
     public string? Coverage { get; init; }
@@ -151,7 +159,7 @@ public sealed record ClusterDiagnosis
             Notes =
             [
                 .. cautions, .. dataWarnings, .. DataLosses.DescribeUnsure(facts), .. open, .. rest,
-                .. search.Notes(causes), .. DiagnosisNotes.Of(log),
+                .. search.Notes(causes.ConvertAll(one => ReplacedServers.Amend(facts, one))), .. DiagnosisNotes.Of(log),
                 .. Reservations.DescribeCommonStart(facts, dated), .. RepeatedIncidents.Describe(facts, dated),
                 .. FindUntold(facts, [.. causes, .. unexplained], [.. causes, .. others], state),
                 .. LastLines.FindNotes(facts, causes, state.Absent),
@@ -208,7 +216,7 @@ public sealed record ClusterDiagnosis
     // Limits the start and the end of an incident to what its lines show.
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
-        var dated = LastingCuts.Amend(facts, Onsets.Amend(facts, incident));
+        var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
@@ -259,10 +267,11 @@ public sealed record ClusterDiagnosis
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(FailedSynchronizations.Find(facts, causes));
         causes.AddRange(BlockedBusPorts.Find(facts, causes));
-        causes.AddRange(OpenFileLimits.Find(facts));
-        causes.AddRange(FailedStores.Find(facts));
-        causes.AddRange(TlsFailures.Find(facts));
+        causes.AddRange(FindLocalFaults(facts));
     }
+
+    private static List<LikelyCause> FindLocalFaults(LogFacts facts) =>
+        [.. OpenFileLimits.Find(facts), .. FailedStores.Find(facts), .. TlsFailures.Find(facts)];
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
@@ -344,8 +353,21 @@ public sealed record ClusterDiagnosis
 
     private static ClusterDiagnosis WithoutEvents(ClusterLog log)
     {
+        // A stable cluster has no line about its members for weeks, but a full disk or a certificate still shows.
+        var facts = new LogFacts(log);
+        var state = new EndState(facts.End, [], "");
+        var effects = Interruption.InOrder(FailedSaves.Find(facts, state).Concat(FailedAppends.Find(facts, state)));
+        var causes = FindLocalFaults(facts).ConvertAll(Reservations.WithConditionalAdvice);
         var (verdict, summary) = OpenQuestions.WithoutEvents(log);
-        return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary, Notes = DiagnosisNotes.Of(log) };
+        return new ClusterDiagnosis
+        {
+            Log = log,
+            Verdict = effects.Count + causes.Count > 0 ? DiagnosisVerdict.Unclear : verdict,
+            Summary = causes.Count > 0 ? SummaryOf(causes) : summary,
+            Notes = DiagnosisNotes.Of(log),
+            Causes = causes,
+            Interruptions = effects,
+        };
     }
 
     private static ClusterDiagnosis WithoutUsableLog(ClusterLog log, string summary) => new()

@@ -249,6 +249,9 @@ public sealed record LogMember(string Name)
     /// <summary>Whether its log has a line that a filter for trouble would have dropped.</summary>
     internal bool IsUnfiltered { get; init; }
 
+    /// <summary>The names or ids under which its log shows a start.</summary>
+    internal IReadOnlyList<string> OwnNames { get; init; } = [];
+
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];
 

@@ -84,7 +84,9 @@ internal sealed class ClusterLogBuilder
         }
 
         LearnOwnName(source, found, line);
-        if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
+        var hasOwnEnd = found.IsConnectionError
+            || found.Kind is LogEventKind.SendRefused or LogEventKind.RaftRefused or LogEventKind.RaftTimeout;
+        if (source.OwnHost is null && hasOwnEnd
             && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host
             && !LogAddress.IsLocal(host))
         {
@@ -178,7 +180,8 @@ internal sealed class ClusterLogBuilder
         log = LateStarts.DateBack(log);
         log = OwnLines.WithoutAbortedShutdowns(log);
         log = OwnLines.WithExitsAsStops(log);
-        log = SideEvents.SetApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        log = LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] });
+        log = SideEvents.SetApart(ReusedAddresses.Resolve(log));
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateElections.Remove(log);
         log = ReplacedConnections.Remove(log);

@@ -89,12 +89,11 @@ public sealed class ClusterLogReader
         if (_file >= 0)
         {
             var source = _latest[_file.Value];
+            source.BeginFile();
             if (isNew && source.HasTimes && _sources.Count < MaxMembers)
             {
-                source = BeginSource(_file.Value); // Its times will tell whether it is a rotated part of that log.
+                BeginSource(_file.Value); // Its times will tell whether it is a rotated part of that log.
             }
-
-            source.BeginFile();
         }
     }
 

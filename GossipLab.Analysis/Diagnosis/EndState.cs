@@ -6,7 +6,6 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Text">The same as sentences.</param>
 public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, string Text)
 {
-    private const string Forgetting = "A member that restarts does not learn of those that failed while it was down";
     private const int MaxRemarks = 3;
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan MaxJoin = TimeSpan.FromSeconds(10);
@@ -63,7 +62,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent.AddRange(listed);
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
         absent.AddRange(Removals.FindReaped(facts, absent));
-        return Describe(facts, causes, Witnesses.Date(facts, absent), listed);
+        return Describe(facts, causes, ReplacedServers.Mark(facts, Witnesses.Date(facts, absent)), listed);
     }
 
     /// <summary>Returns the time to which the absence of a member is dated; null if there is no such limit.</summary>
@@ -77,7 +76,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. absent.Where(one => one is { Kind: Absence.Down, AsOf: null }).Select(one => one.Member)
                 .Where(member => causes.Any(cause => HeldFlags.MayBeAwake(facts, cause, member))),
         ];
-        var sentences = DescribeAbsent(facts, causes, absent).DefaultIfEmpty(DescribeNobody(facts));
+        var sentences = DescribeAbsent(facts, causes, absent).DefaultIfEmpty(UnseenFailures.DescribeNobody(facts));
         var away = absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged));
         int[] refusing =
         [
@@ -87,9 +86,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var text = $"At the end of the logs, {facts.TimeOf(facts.End)}, {string.Join("; ", sentences)}.";
         var state = new EndState(facts.End, absent, text) { Headline = text };
         text = string.Join(' ', LastEvidence.DescribeUnnamedDetails(facts, absent).Prepend(text));
-        if (absent.Count > 0 && HaveAllReturned(facts) && !AreAllAccountedFor(facts, absent))
+        if (absent.Count > 0 && UnseenFailures.HaveAllReturned(facts)
+            && !UnseenFailures.AreAllAccountedFor(facts, absent))
         {
-            text = $"{text} {Forgetting}.";
+            text = $"{text} {UnseenFailures.Forgetting}.";
         }
 
         string[] details =
@@ -147,19 +147,23 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
             found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
 
-    // Those that run come last, and then those of which only an earlier state is known.
+    // Last come those that run, those of which only an earlier state is known, and those that went days ago.
     private static IEnumerable<string> DescribeAbsent(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
         var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
+        var old = absent.Except(last).Where(one => one.IsOld(facts.End)).ToList();
 
         // A silent or failed member whose address refuses connections is told with that stronger sign.
         var ended = LastEvidence.FindStillRefusing(facts, absent).ToHashSet();
         var first = absent.Except(last)
             .Where(one => one.Kind is not (Absence.Silent or Absence.ListedAsFailed) || !ended.Contains(one.Member));
-        return AbsenceSentences.Describe(facts, [.. first], absent, one => MayRun(facts, causes, one))
+        return AbsenceSentences.Describe(facts, [.. first.Except(old)], absent, MayRunNow)
             .Concat(LastEvidence.DescribeUnnamed(facts, absent))
-            .Concat(AbsenceSentences.Describe(facts, last, absent, _ => false));
+            .Concat(AbsenceSentences.Describe(facts, last, absent, _ => false))
+            .Concat(AbsenceSentences.Describe(facts, [.. first.Intersect(old)], absent, MayRunNow));
+
+        bool MayRunNow(AbsentMember one) => MayRun(facts, causes, one);
     }
 
     private static List<string> FindRemarks(
@@ -444,56 +448,4 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 && found.Kind is not (LogEventKind.Joined or LogEventKind.Started or LogEventKind.Left))
             .Where(found => found.Kind == LogEventKind.Reconnecting),
     ];
-
-    // A failure is reported once. Only a log that begins with the first start has all of them.
-    private static string DescribeNobody(LogFacts facts)
-    {
-        var isWhole = Enumerable.Range(0, facts.MemberCount).Where(member => facts.Log.Members[member].HasFile)
-            .All(member => facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Started, TimeSpan.MinValue)));
-        var word = facts.Log.Program.FailedWord + SecondPool.DescribeFailed(facts);
-        var noLine = $"no known line shows a member that is {word}";
-        if (!isWhole || facts.Restarts.Any(restart => facts.Starts.BeginsLog(restart)))
-        {
-            return $"{noLine}. Logs without their start cannot show one that failed earlier";
-        }
-
-        // A node that refuses commands may be cut off, and then does not hear of the verdicts of the others.
-        if (facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)))
-        {
-            return noLine;
-        }
-
-        if (HaveAllReturned(facts))
-        {
-            return $"{noLine}. {Forgetting}";
-        }
-
-        // A member whose log is missing can list others as failed.
-        return facts.OnlyAuthor >= 0 || (facts.Log.Program.ReportsProbes && facts.Authors.Count < facts.MemberCount)
-            ? noLine : $"no member is {word}";
-    }
-
-    /// <summary>Returns whether all authors have restarted, so that they know only the members they reach.</summary>
-    internal static bool HaveAllReturned(LogFacts facts) =>
-        facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member));
-
-    // The logs know the members from the time before, and each that is not named was there at the last restart.
-    // One log alone has a gap while its author is down.
-    private static bool AreAllAccountedFor(LogFacts facts, List<AbsentMember> absent)
-    {
-        var restarts = facts.Restarts.Where(start => !facts.Starts.BeginsLog(start)).ToList();
-        if (facts.OnlyAuthor >= 0 || !facts.Authors.All(author => restarts.Exists(start => start.Author == author)))
-        {
-            return false;
-        }
-
-        var since = restarts.Max(start => start.At) - MaxSilence;
-        return Enumerable.Range(0, facts.MemberCount).Except(absent.Select(one => one.Member))
-            .All(member => facts.About(member, since, facts.End).Any(found => found.Kind == LogEventKind.Joined));
-    }
-
-    // A process that has to refute at its start was a member before.
-    private static bool HasReturned(LogFacts facts, int member) => facts.Restarts.Any(one => one.Author == member)
-        || facts.Log.Rejoins.Any(one => one.Author == member)
-        || facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Refutation, TimeSpan.MinValue));
 }

@@ -8,19 +8,41 @@ internal static class FailedSaves
 {
     private const int MaxListed = 3;
 
-    /// <summary>Returns an effect for each such node that has not ended or restarted since.</summary>
+    /// <summary>Returns an effect for each such node that has not ended or restarted, and for repairs.</summary>
     public static IEnumerable<Interruption> Find(LogFacts facts, EndState state)
     {
         var down = FindEnded(facts, state);
         return facts.Log.Saves.GroupBy(found => found.Author).ExceptBy(down, own => own.Key)
             .Select(own => FindFirstLasting(facts, own)).OfType<LogEvent>().Take(MaxListed)
-            .Select(failure => Describe(facts, failure));
+            .Select(failure => Describe(facts, failure)).Concat(FindRepaired(facts).TakeLast(MaxListed));
     }
 
     /// <summary>Returns the nodes that no longer run, so that their last error has no effect.</summary>
     public static IEnumerable<int> FindEnded(LogFacts facts, EndState state) => state.Absent
         .Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
         .Concat(LastEvidence.FindRefusing(facts));
+
+    private static IEnumerable<Interruption> FindRepaired(LogFacts facts)
+    {
+        var failures = new Dictionary<int, LogEvent>();
+        foreach (var save in facts.Log.Saves)
+        {
+            if (save.Kind == LogEventKind.SaveFailed)
+            {
+                failures.TryAdd(save.Author, save);
+            }
+            else if (failures.Remove(save.Author, out var first)
+                && !facts.By(save.Author, first.At, save.At).Any(found => found.Kind == LogEventKind.Started))
+            {
+                yield return new Interruption([save.Author], first.At, save.At, IsOngoing: false)
+                {
+                    Basis = TimeBasis.Exact,
+                    Text = $"{facts.AuthorOf(save)} could not save a snapshot {facts.Between(first.At, save.At)}. With "
+                        + "the default settings, a primary refuses all writes meanwhile.",
+                };
+            }
+        }
+    }
 
     private static LogEvent? FindFirstLasting(LogFacts facts, IGrouping<int, LogEvent> own)
     {

@@ -12,10 +12,14 @@ internal static class HeldFlags
     // The nodes notice a cut up to half of a usual timeout apart.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(7.5);
 
+    // Two timeouts of 30 minutes, which is far more than any in use.
+    private static readonly TimeSpan MaxHeld = TimeSpan.FromHours(1);
+
     /// <summary>Returns whether a member that counts as down may have woken up without a line.</summary>
     public static bool MayBeAwake(LogFacts facts, LikelyCause cause, int member) =>
         cause is { Kind: FaultKind.StoppedOrHung, Period.Until: null }
-        && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen && MayKeepSlots(facts, outage));
+        && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen
+            && facts.End - outage.From < MaxHeld && MayKeepSlots(facts, outage));
 
     /// <summary>Returns whether the logs end before a silent member would have had to report a cut.</summary>
     public static bool MayNotHaveNoticed(LogFacts facts, LikelyCause cause, int member) =>

@@ -28,6 +28,10 @@ internal static class LastingFailures
     public static List<LikelyCause> FindUnnamed(LogFacts facts, EndState state, List<LikelyCause> incidents)
     {
         var named = incidents.SelectMany(incident => incident.Affected).ToHashSet();
+
+        // The advice to reach such a server would be the wrong one.
+        named.UnionWith(incidents.Where(one => one is { Kind: FaultKind.SplitBrain, Period.Until: null })
+            .SelectMany(incident => incident.Members));
         var unnamed = state.Absent.Where(one => !named.Contains(one.Member))
             .Where(one => one.Kind is Absence.Down or Absence.ListedAsFailed or Absence.Removed or Absence.Unreached)
             .Select(one => facts.OutagesOf(one.Member)

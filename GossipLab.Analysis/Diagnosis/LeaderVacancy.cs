@@ -189,7 +189,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     }
 
     private static bool HasLogsOfAllServers(LogFacts facts, TimeSpan from) => facts.AreAllServersKnown
-        && facts.Servers.TrueForAll(server => facts.Log.Members[server].First <= from);
+        && ReplacedServers.ServersAt(facts, from).All(server => facts.Log.Members[server].First <= from);
 
     // A member that is cut off misses a healthy leader too.
     private static bool HasWitness(LogFacts facts, LogOutage outage) => outage.Accusers.Union(outage.Listers)

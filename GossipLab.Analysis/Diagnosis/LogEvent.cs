@@ -451,4 +451,7 @@ public enum LogEventKind
 
     /// <summary>The author can write to its append-only file again.</summary>
     AppendRecovered,
+
+    /// <summary>The author, a leader, has removed a server from Raft; the number has the voters left.</summary>
+    VoterRemoved,
 }

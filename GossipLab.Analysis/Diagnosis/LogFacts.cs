@@ -93,8 +93,14 @@ internal sealed class LogFacts
     /// <summary>The warnings about lost data.</summary>
     public List<DataWarning> DataWarnings => field ??= DataLosses.Describe(this);
 
-    /// <summary>The members that the lines show as servers of Raft.</summary>
-    public List<int> Servers => field ??= RaftServers.Find(this);
+    /// <summary>The members that the lines show as servers of Raft, without those that were replaced.</summary>
+    public List<int> Servers => field ??= [.. AllServers.Except(Replacements.Select(one => one.Server))];
+
+    /// <summary>The servers that were replaced.</summary>
+    public List<Replacement> Replacements => field ??= ReplacedServers.Find(this, AllServers);
+
+    /// <summary>The members that were servers at some time.</summary>
+    public List<int> AllServers => field ??= RaftServers.Find(this);
 
     /// <summary>Whether a log shows that there are no further servers.</summary>
     public bool AreAllServersKnown => _areAllServersKnown ??= RaftServers.AreAllKnown(this);

@@ -107,11 +107,9 @@ internal static class LogHealth
             return "No fault was found, but these lines cover only some seconds. Use a longer part of the log.";
         }
 
-        if (facts.Authors.Count < facts.MemberCount && (EndState.HaveAllReturned(facts) || HasJustReturned(facts)))
+        if (FindDoubtAfterRestarts(facts) is { } restarted)
         {
-            return $"{(HadElection(facts) ? Election : "No fault was found.")} After a restart, a member lists only "
-                + "those that it reaches. Add the log of a member that has run all the time, or compare the list of "
-                + "members with what you expect.";
+            return restarted;
         }
 
         return CountGroups(facts) > 1
@@ -163,6 +161,22 @@ internal static class LogHealth
         + (facts.Log.Members.Any(member => member.IsVerbose) || !facts.Log.Program.ReportsProbes ? ""
             : " Single lost pings and faulty links appear only at level DEBUG: in these logs, a cut link between "
                 + "two members can leave no line at all.");
+
+    private static string? FindDoubtAfterRestarts(LogFacts facts)
+    {
+        if (facts.Authors.Count < facts.MemberCount
+            && (UnseenFailures.HaveAllReturned(facts) || HasJustReturned(facts)))
+        {
+            return $"{(HadElection(facts) ? Election : "No fault was found.")} After a restart, a member lists only "
+                + "those that it reaches. Add the log of a member that has run all the time, or compare the list of "
+                + "members with what you expect.";
+        }
+
+        var haveAllResumed = facts.Authors.Count > 1 && facts.Authors
+            .All(member => facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Resumed, TimeSpan.MinValue)));
+        return !haveAllResumed ? null : "No fault was found, but every log begins with a restart. Add the older logs, "
+            + "which tell whether the nodes had crashed.";
+    }
 
     private static string? FindOtherTrouble(LogFacts facts)
     {

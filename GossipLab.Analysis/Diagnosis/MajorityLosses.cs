@@ -9,12 +9,14 @@ internal static class MajorityLosses
     /// <summary>The sides of a partition time out at about the same time. A usual timeout is 15 s.</summary>
     public static readonly TimeSpan Together = TimeSpan.FromSeconds(20);
 
+    private const int MaxStarts = 200;
+    private static readonly TimeSpan WritableDelay = TimeSpan.FromSeconds(2); // Until a primary counts the others.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the log with <see cref="LogEventKind.LostMajority"/> and its missing nodes.</summary>
     public static ClusterLog Infer(ClusterLog log)
     {
-        log = WithLossesDuringRefusals(log);
+        log = WithLossesDuringRefusals(WithoutVerdictsOfStart(log));
         if (!log.Events.Any(found => found.Kind == LogEventKind.Unavailable))
         {
             return log;
@@ -59,6 +61,25 @@ internal static class MajorityLosses
     /// <summary>Returns whether the author of a line begins to refuse requests.</summary>
     public static bool IsRefusal(LogEvent found) =>
         found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
+
+    // A primary of Valkey 9.1.0 that restarts in a minority turns its saved suspicions into verdicts, and spreads them.
+    private static ClusterLog WithoutVerdictsOfStart(ClusterLog log)
+    {
+        var events = EventIndex.AsArray(log.Events);
+        var unfounded = (
+            from start in events.Where(found => found.Kind == LogEventKind.Resumed).TakeLast(MaxStarts)
+            let next = EventIndex.Within(events, start.At, start.At + 3 * WritableDelay / 2)
+            where next.Any(found => found.Kind == LogEventKind.InMinority && found.Author == start.Author)
+            from same in next.Where(found => found.IsFailure).GroupBy(found => found.Subject)
+            where same.Where(found => found.Kind == LogEventKind.DeclaredFailed).ToList() is [var only]
+                && only.Author == start.Author && only.At - start.At <= WritableDelay
+            from verdict in same
+            select verdict).ToHashSet();
+        return unfounded.Count == 0 ? log : log with { Events = Array.ConvertAll(events, Weaken) };
+
+        LogEvent Weaken(LogEvent found) =>
+            unfounded.Contains(found) ? found with { Kind = LogEventKind.PossiblyFailing } : found;
+    }
 
     // A node that refuses requests already has no change of its state to report, but can report its new reason. That
     // counts as a loss if a node that has a majority declares it failed. The other such lines are dropped.

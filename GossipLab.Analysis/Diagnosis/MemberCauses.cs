@@ -80,10 +80,11 @@ internal static class MemberCauses
         var peers = pairs[member].ToHashSet();
         var others = facts.NamesOf([.. peers.Order()]);
         var isRefused = refused.Exists(found => found.Subject == member);
+        var name = ReusedAddresses.NameSender(facts, member, refused[0].At);
         var exclusion = Exclusion.Of(facts, member, refused.FindAll(Concerns));
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
-            Title = $"{facts.NameOf(member)} has another encryption key or label than {others}.",
+            Title = $"{name} has another encryption key or label than {others}.",
             Advice = "Compare the keys (encrypt, keyring file) and labels of these members; one side may have none. If "
                 + "an address is not a member's, another cluster or a port scanner sends to the gossip port.",
             For =
@@ -94,8 +95,7 @@ internal static class MemberCauses
             ],
         }, found => Concerns(found) && exclusion.Contains(found))
         {
-            Recurrence = new(Recovery.Join,
-                $"{facts.NameOf(member)} had another encryption key or label than {others}."),
+            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {others}."),
         };
 
         // Other problems of a member that only received such packets have another cause.

@@ -319,6 +319,7 @@ internal sealed partial class MemberLinks(
     {
         HasFile = true,
         Paths = [.. logs.Select(log => log.Path)],
+        OwnNames = [.. logs.SelectMany(log => log.OwnNames)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
         NewProcesses = [.. logs.SelectMany(log => log.Trail.NewProcesses)],

@@ -40,6 +40,20 @@ internal static class MemberLists
         return rows;
     }
 
+    /// <summary>Says which failed members no list has, although one has all others; null if there are none.</summary>
+    public static string? DescribeUnlisted(LogFacts facts, EndState state)
+    {
+        var listed = facts.Log.Listed.Select(row => row.Name).ToHashSet();
+        var byListing = facts.Log.Members.Index().Where(one => one.Item.OwnNames.Count > 0)
+            .ToLookup(one => listed.Overlaps(one.Item.OwnNames), one => one.Index);
+        var failed = state.Absent.Where(one => one.Kind <= Absence.ListedAsFailed).Select(one => one.Member);
+        int[] unlisted = [.. byListing[false].Intersect(failed)];
+        var isComplete = byListing[true].Any()
+            && !byListing[false].Except(state.Absent.Select(one => one.Member)).Any();
+        return !isComplete || unlisted.Length == 0 ? null
+            : $"The list of members lacks {facts.NamesOf(unlisted)}, which suggests a removal.";
+    }
+
     /// <summary>Returns what the lists say about the members; null if there are none.</summary>
     public static string? Describe(ClusterLog log)
     {

@@ -35,7 +35,9 @@ internal static class NewIdentities
         [
             .. from start in FindStarts(facts)
                where WasMember(facts, start) || FindJoin(facts, start) is null
-               where !facts.OutagesOf(start.Author).Any(outage => EndState.HasNewId(facts, outage))
+               where !facts.OutagesOf(start.Author).Any(outage => EndState.HasNewId(facts, outage)
+                   || (outage.Contains(start.At) && outage.First.Kind != LogEventKind.Unheard
+                       && FindJoin(facts, start) is not null))
                select start.Author,
         ];
         return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {facts.Log.Program.UnflaggedOldId}";
@@ -66,21 +68,28 @@ internal static class NewIdentities
         }
     }
 
-    /// <summary>Says which new members can have replaced a failed id whose log is gone; null if none can.</summary>
+    /// <summary>Says which new members can have replaced failed ones; null if none can.</summary>
     public static string? DescribeSuccessors(LogFacts facts, EndState state)
     {
-        var failed = state.Absent
-            .Where(one => one.Kind <= Absence.ListedAsFailed && !facts.Log.Members[one.Member].HasFile).ToList();
-        int[] members =
-        [
-            .. from start in FindStarts(facts)
-               where !WasMember(facts, start) && state.Absent.All(one => one.Member != start.Author)
-               where failed.Exists(one => FindJoin(facts, start) > one.Since.At
-                   && facts.By(start.Author).All(found => found.Subject != one.Member))
-               select start.Author,
-        ];
-        return members.Length == 0 ? null : $"{facts.NamesOf(members)} joined as a new node since. If that was a "
-            + "replacement and the failed id was forgotten, no line shows it, and that failure is over.";
+        var pairs = (
+            from start in FindStarts(facts)
+            where !WasMember(facts, start)
+            from failed in state.Absent
+            where failed.Kind <= Absence.ListedAsFailed && FindJoin(facts, start) > failed.Since.At
+                && !(facts.Log.Members[failed.Member].Last > start.At)
+                && facts.Log.ForgetRequests.All(request => request.Subject != failed.Member)
+                && facts.By(start.Author).All(found => found.Subject != failed.Member)
+            select (New: start.Author, Old: failed.Member)).ToList();
+        if (pairs.Count == 0)
+        {
+            return null;
+        }
+
+        int[] old = [.. pairs.Select(pair => pair.Old).Distinct().Order()];
+        var since = old.Length == state.Absent.Count ? "since" : $"after {facts.NamesOf(old)} had failed";
+        int[] added = [.. pairs.Select(pair => pair.New).Distinct()];
+        return $"{facts.NamesOf(added)} joined as {(added.Length == 1 ? "a new node" : "new nodes")} {since}. If that "
+            + "was a replacement and the failed id was forgotten, no line shows it, and that failure is over.";
     }
 
     /// <summary>Returns the question about nodes that are outside without an incident; null if there is none.</summary>

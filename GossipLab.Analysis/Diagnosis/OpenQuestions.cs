@@ -196,12 +196,12 @@ internal static class OpenQuestions
         && outage.Contains(found.At)
         && (found.IsFailure || found.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing);
 
-    /// <summary>Returns a sentence and a space if two logs have no time in common; otherwise null.</summary>
+    /// <summary>Returns a sentence and a space if two logs are apart, and no third spans the gap; or null.</summary>
     public static string? Apart(LogFacts facts)
     {
         var logs = facts.Authors.Select(member => facts.Log.Members[member]).ToList();
         return logs.MinBy(log => log.Last) is { } early && logs.MaxBy(log => log.First) is { } late
-            && LogClocks.AreApart(early, late)
+            && LogClocks.AreApart(early, late) && !logs.Exists(log => log.First <= early.Last && log.Last >= late.First)
                 ? $"The logs of {early.Name} and {late.Name} do not overlap in time: check their time zones. " : null;
     }
 

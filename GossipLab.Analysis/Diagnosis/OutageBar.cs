@@ -99,7 +99,8 @@ public sealed record OutageBar(
     {
         OutageBarKind? kind = absent.Kind switch
         {
-            Absence.Down or Absence.Left or Absence.LeftOrRemoved or Absence.NotRejoined => OutageBarKind.Away,
+            Absence.Down or Absence.Left or Absence.LeftOrRemoved or Absence.NotRejoined or Absence.Retired =>
+                OutageBarKind.Away,
             Absence.FailedEarlier or Absence.Removed => OutageBarKind.Failed,
             _ => null,
         };
@@ -142,6 +143,8 @@ public sealed record OutageBar(
             _ when !outage.IsOpen => outage.End,
             Absence.Down or Absence.Unreached or Absence.ListedAsFailed or Absence.Disputed or Absence.StillFlagged
                 or Absence.FailedInSecondPool or Absence.Removed => absent.AsOf ?? state.At,
+            Absence.Retired => absent.Since.At,
+            null when cause is not null && cause.Affected.Contains(outage.Member) => state.At,
             _ when cause is not null && outage.Listers.Any(cause.Affected.Contains) => state.At,
             _ => outage.End,
         };

@@ -33,7 +33,7 @@ internal sealed class ProcessStarts
             if (found.Kind == LogEventKind.Started && !isRepetition)
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
-                    || (found.At - lastLoss <= MaxDowntime && IsResumed(found));
+                    || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found);
                 if (isKnown && IsOfNewProcess(found, started[found.Author]))
                 {
                     Add(found, stops[found.Author]);
@@ -131,6 +131,11 @@ internal sealed class ProcessStarts
     // A member can return from a leave, and end again, before its log begins.
     private bool IsOfUnseenStart(LogEvent found) => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
         && _facts.Log.Members[found.Subject].First - found.At > MaxSkew;
+
+    // After a rotation, the earlier process can have left only routine lines, such as those of snapshots.
+    private bool FollowsRoutine(LogEvent start) => start.At - _facts.Log.Members[start.Author].First > MaxSkew
+        && (IsResumed(start) || _facts.Log.Rejoins
+            .Any(found => found.Author == start.Author && (found.At - start.At).Duration() <= StartDuration));
 
     private bool IsResumed(LogEvent start) =>
         _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);

@@ -132,7 +132,7 @@ internal sealed class RepeatedWarnings
 
     private static bool IsOfClients(LogFacts facts, LikelyCause incident) => facts.AreAllServersKnown
         && incident.Members.Count > 0 && incident.Members.All(member => member < facts.MemberCount)
-        && !incident.Members.Any(facts.Servers.Contains);
+        && !incident.Members.Any(facts.AllServers.Contains);
 
     private static string? Describe(LogFacts facts, IEnumerable<int> authors, Func<RepeatedWarning, bool> which)
     {

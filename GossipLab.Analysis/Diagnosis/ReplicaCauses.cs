@@ -301,7 +301,8 @@ internal static class ReplicaCauses
 
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
     public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is { } isOfReplica
-        && facts.By(member).LastOf(found => found.Line >= 0) is { Kind: not LogEventKind.Started } last
+        && facts.By(member).LastOf(found => found is { Line: >= 0, Kind: not LogEventKind.StartFailed })
+            is { Kind: not LogEventKind.Started } last
         && (last.Kind == LogEventKind.Promoted || !isOfReplica(facts.Log.Texts[last.Line]));
 
     /// <summary>Returns why logs with primaries and replicas do not prove health; null if nothing is open.</summary>

@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class RestartedPrimaries
 {
     private const int MaxStarts = 200;
+    private const int MaxTold = 3;
     private static readonly TimeSpan Greeting = TimeSpan.FromSeconds(0.5);
 
     // A primary that was replaced learns of that at once, and a failover under way ends before the copy begins.
@@ -80,7 +81,10 @@ internal static class RestartedPrimaries
     ];
 
     private static List<LogEvent> LastOfEach(IEnumerable<List<LogEvent>> runs) =>
-        [.. runs.GroupBy(run => run[0].Author).Select(own => own.Last()[0])];
+    [
+        .. runs.Select(run => run[0]).GroupBy(start => start.Author)
+            .SelectMany(own => LogFacts.Split(own, ProblemPeriod.Pause).TakeLast(MaxTold)).Select(loop => loop[^1]),
+    ];
 
     private static bool IsServing(LogEvent found) =>
         found.Kind is LogEventKind.Available or LogEventKind.ReplicaConnected;
@@ -104,7 +108,7 @@ internal static class RestartedPrimaries
     // A primary that is cut off or ends again does not learn that it was replaced.
     private static bool MayBeReplaced(LogFacts facts, LogEvent serving) =>
         facts.OutagesOf(serving.Author).Any(outage => outage.IsOpen || outage.From > serving.At)
-        && facts.Within(serving.At - MaxCopy, facts.End)
+        && facts.Within(serving.At - MaxCopy, serving.At + ProblemPeriod.Pause)
             .Any(found => found.Kind == LogEventKind.Promoted && found.Author != serving.Author);
 
     // Such a process does not learn of a failover that comes before the copy.

@@ -179,7 +179,10 @@ internal static class SecondPool
     private static Explanation Describe(LogFacts facts, List<LogEvent> problems, bool hasRaftTrouble)
     {
         var (members, between) = FindEnds(facts, problems);
-        var hasStart = HasStartBefore(facts, problems[0]);
+
+        // A server that had lost the others in the first pool would have tried to reconnect in a long log.
+        var hasStart = HasStartBefore(facts, problems[0])
+            || facts.Log.Members[problems[0].Author].First < problems[0].At - ProblemPeriod.Pause;
         var pool = hasStart && !hasRaftTrouble ? "Only the WAN pool" : "The WAN pool";
         var doubt = hasStart ? "" : " It would not either if it had failed before these logs begin: then both pools "
             + "have the fault.";

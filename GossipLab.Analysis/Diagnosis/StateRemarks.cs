@@ -108,13 +108,19 @@ internal static class StateRemarks
             yield return successors;
         }
 
+        if (MemberLists.DescribeUnlisted(facts, state) is { } unlisted)
+        {
+            yield return unlisted;
+        }
+
         if (LeaderVacancy.FindLasting(facts, state) is { Until: { } until } vacancy)
         {
             yield return $"No server has led since {facts.TimeOf(vacancy.From)}, as of {facts.TimeOf(until)}, so "
                 + "writes fail.";
         }
 
-        if (FailedSaves.Find(facts, state).SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
+        var saves = FailedSaves.Find(facts, state).Where(one => one.IsOngoing);
+        if (saves.SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
         {
             yield return $"{facts.NamesOf(unsaved)} cannot save a snapshot, so writes may fail.";
         }
@@ -142,22 +148,23 @@ internal static class StateRemarks
         }
     }
 
-    // A headline that names only members which have left reads as an all-clear.
+    // A headline that names only members which have left, or went days ago, reads as an all-clear.
     private static string? DescribeUnnamedIncident(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        if (state.Absent.Any(one => one.Kind != Absence.Left))
+        if (state.Absent.Any(one => one.Kind != Absence.Left && !one.IsOld(facts.End)))
         {
             return null;
         }
 
         var faults = causes.FindAll(one => !one.IsHarmless);
+        var which = state.Absent.All(one => one.Kind is Absence.Left or Absence.Retired) ? "But an" : "Another";
         if (faults.Exists(one => one.Affected.Except(state.Absent.Select(left => left.Member)).Any()))
         {
-            return "But an incident is still going on.";
+            return $"{which} incident is still going on.";
         }
 
         return faults.Max(one => one.Period.LastSeen) is { } last && facts.End - last <= Recent
-            ? $"But an incident was still seen at {facts.TimeOf(last)}." : null;
+            ? $"{which} incident was still seen at {facts.TimeOf(last)}." : null;
     }
 
     // Logs without their start can lack the flag that has led to the election.

@@ -200,7 +200,11 @@ internal sealed class UnheardNodes(ClusterLog log)
     private IEnumerable<LogEvent> Written(int member, TimeSpan from, TimeSpan to) => _written.Of(member, from, to)
         .Where(found => found.Kind != LogEventKind.Unavailable || found.At < _until);
 
-    private bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
+    // A member would have been flagged soon after its shutdown, so the others had been told to forget this node.
+    private bool IsRetired(int member, TimeSpan at) => at - log.Members[member].Last > ProblemPeriod.Pause
+        && AllOf(member).LastOf(OwnLines.IsStartOrStop)?.Kind == LogEventKind.Stopped;
+
+    private bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile && !IsRetired(member, at)
         && !LogCoverage.BeginsAfter(log.Members[member], at) && !IsRefusedAt(member, at + 2 * Moment)
         && !_outages[member].Any(outage => outage.Contains(at))
         && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)

@@ -43,7 +43,7 @@ internal static class UnreachedVoters
         {
             var voter = MemberOf(facts, same.Last());
             var back = facts.About(voter).LastOf(found => found.Kind is LogEventKind.Joined or LogEventKind.Started);
-            var since = same.Where(found => !(found.At <= back?.At)).ToList();
+            var since = LogFacts.Split(same, ProblemPeriod.Pause)[^1].FindAll(found => !(found.At <= back?.At));
             if (since is [var first, .., var last] && last.At - first.At >= MinSpan && facts.End - last.At <= MaxPause
                 && !known.Contains(voter) && !IsMissedByGossip(facts, voter, first.At))
             {

@@ -73,6 +73,7 @@ internal static class ConsulLog
             OfAddress("command=AddNonvoter", LogEventKind.NonVoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddStaging", LogEventKind.VoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddVoter", LogEventKind.VoterAdded) with { Read = ReadAdded },
+            OfAuthor("command=RemoveServer", LogEventKind.VoterRemoved) with { Read = ReadVoters },
             OfAddress("Removed Raft peer: peer=", LogEventKind.PeerRemoved) with { Read = ReadPeerAfter },
 
             // Without the quote, it can be the error of a server that has passed the request on.
@@ -155,8 +156,11 @@ internal static class ConsulLog
     private static LogMessage ReadAdded(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
     {
         var address = LogAddress.At(LogName.FindField(after, "server-addr"));
-        return message with { Subject = address, Address = address };
+        return ReadVoters(message, before, after) with { Subject = address, Address = address };
     }
+
+    private static LogMessage ReadVoters(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Number = byte.CreateSaturating(after.Count("Suffrage:Voter")) };
 
     private static LogMessage ReadPeerAfter(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { Subject = LogAddress.At(after), Address = LogAddress.At(after) };

@@ -68,7 +68,7 @@ public sealed class FullDiskTests
 
         var diagnosis = Diagnose(TextOf(lines.Where(line => isRepaired || !line.Text.Contains("looks solved"))));
 
-        Assert.StartsWith(effect, Assert.Single(diagnosis.Interruptions).Text);
+        Assert.StartsWith(effect, Assert.Single(diagnosis.Interruptions, one => one.Text.StartsWith("n2")).Text);
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
     }
 }

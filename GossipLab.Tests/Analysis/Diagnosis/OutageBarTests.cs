@@ -112,6 +112,15 @@ public sealed class OutageBarTests
         Assert.Equal([OutageBarKind.SecondPool], bars.Select(bar => bar.Kind).Distinct());
     }
 
+    [Fact]
+    public void The_bar_of_a_server_whose_port_of_the_second_pool_stays_blocked_reaches_the_end()
+    {
+        var diagnosis = Of("consul-wan-block-that-lasts");
+        var blocked = Assert.Single(diagnosis.OngoingFirst[0].Affected);
+
+        Assert.Equal(diagnosis.State?.At, OutageBar.Of(diagnosis).Last(bar => bar.Member == blocked).To);
+    }
+
     private static IEnumerable<string> NamesWith(ClusterDiagnosis diagnosis, OutageBarKind kind) => OutageBar
         .Of(diagnosis).Where(bar => bar.Kind == kind).Select(bar => diagnosis.Log.Members[bar.Member].Name)
         .Distinct().Order(StringComparer.Ordinal);

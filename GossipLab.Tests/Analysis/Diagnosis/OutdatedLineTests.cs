@@ -74,7 +74,11 @@ public sealed class OutdatedLineTests
         var log = Read("sequences/valkey-snapshots-fail-in-turn");
         var beforeTheKill = log[..log.LastIndexOf("Background saving started", StringComparison.Ordinal)];
 
-        Assert.Empty(Diagnose(beforeTheKill).Interruptions);
-        Assert.Contains("snapshot at 22:44:41", Assert.Single(Diagnose(log).Interruptions).Text);
+        var over = Assert.Single(Diagnose(beforeTheKill).Interruptions);
+        Assert.False(over.IsOngoing);
+        Assert.Contains("snapshot between 22:44:33 and 22:44:40", over.Text);
+        Assert.Collection(Diagnose(log).Interruptions,
+            lasting => Assert.Contains("snapshot at 22:44:41", lasting.Text),
+            earlier => Assert.Equal(over.Text, earlier.Text));
     }
 }

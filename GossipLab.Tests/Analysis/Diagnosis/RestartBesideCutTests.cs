@@ -39,4 +39,8 @@ public sealed class RestartBesideCutTests
     [Fact]
     public void A_member_that_wakes_up_behind_a_cut_is_not_down() => Assert.DoesNotContain(
         Of("consul-wakes-up-between-two-cuts").State!.Absent, absent => absent.Kind == Absence.Down);
+
+    [Fact]
+    public void A_primary_that_restarts_in_the_minority_has_no_quorum_for_its_verdicts() => Assert.DoesNotContain(
+        Of("valkey-primary-restarts-in-the-minority").Incidents, incident => incident.Title.Contains("n5"));
 }

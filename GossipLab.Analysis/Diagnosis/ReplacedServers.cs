@@ -1,0 +1,95 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>A server that is gone, and whose vote another one has got.</summary>
+/// <param name="Server">Index of the old server.</param>
+/// <param name="Successor">Index of the new one.</param>
+/// <param name="At">Time from which Raft had its usual number of voters without the old one.</param>
+internal sealed record Replacement(int Server, int Successor, TimeSpan At);
+
+/// <summary>
+/// Finds servers that were replaced. Such a server is not missing, and counts for no quorum. A leader lists all voters
+/// with each change, and a complete cluster has an odd number of them. Seen with Consul 1.7.3.
+/// </summary>
+internal static class ReplacedServers
+{
+    private const int MaxChanges = 200;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Forming = TimeSpan.FromSeconds(15);
+
+    // In planned work, the new server is added first.
+    private static readonly TimeSpan MaxLead = TimeSpan.FromDays(1);
+
+    /// <summary>Returns the replacements of some servers, in the order in which these went.</summary>
+    public static List<Replacement> Find(LogFacts facts, List<int> servers)
+    {
+        var added = facts.Log.Side.Of(LogEventKind.VoterAdded).TakeLast(MaxChanges).ToList();
+        var removed = facts.Log.Side.Of(LogEventKind.VoterRemoved).TakeLast(MaxChanges).ToList();
+        var changes = added.Concat(removed).OrderBy(found => found.At).ToList();
+        var newcomers = added.DistinctBy(found => found.Subject).Where(found => IsNew(facts, found))
+            .UnionBy(FindLateFirstStarts(facts, servers), found => found.Subject).OrderBy(found => found.At).ToList();
+        var leaves = servers.Select(server => FindFinalLeave(facts, server)).OfType<LogEvent>();
+        var replacements = new List<Replacement>();
+        foreach (var leave in newcomers.Count == 0 ? [] : leaves.OrderBy(found => found.At).ToList())
+        {
+            var removal = removed.FirstOf(found => (found.At - leave.At).Duration() <= Moment);
+            var newcomer = newcomers.FirstOf(found => found.Subject != leave.Subject && found.At > leave.At - MaxLead);
+            if (newcomer is { } successor
+                && changes.FirstOf(found => found.At >= successor.At && found.At >= removal?.At)
+                    is { Number: >= RaftServers.UsualMinimum } change && change.Number % 2 == 1)
+            {
+                newcomers.Remove(successor);
+                replacements.Add(new Replacement(leave.Subject, successor.Subject, change.At));
+            }
+        }
+
+        return replacements;
+    }
+
+    /// <summary>Returns the servers that had not been replaced by a time.</summary>
+    public static IEnumerable<int> ServersAt(LogFacts facts, TimeSpan time) =>
+        facts.AllServers.Except(facts.Replacements.Where(one => one.At <= time).Select(one => one.Server));
+
+    /// <summary>Returns the absences, with those of such servers as what they are.</summary>
+    public static List<AbsentMember> Mark(LogFacts facts, List<AbsentMember> absent) => absent.ConvertAll(one =>
+        facts.Replacements.Find(replacement => replacement.Server == one.Member) is { } found
+            ? new AbsentMember(one.Member, Absence.Retired, new(found.At, TimeBasis.Exact)) : one);
+
+    /// <summary>Ends an incident with the replacement of all its members.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause incident)
+    {
+        var own = facts.Replacements.FindAll(one => incident.Members.Contains(one.Server));
+        if (incident.Period.Until is not null || own.Count == 0 || own.Count < incident.Members.Count)
+        {
+            return incident;
+        }
+
+        var successors = facts.NamesOf(own.ConvertAll(one => one.Successor));
+        return incident with
+        {
+            Title = $"{incident.Title} Raft then had {successors} in place of {facts.NamesOf(incident.Members)}.",
+            Advice = "A server that was replaced need not be started again.",
+            Period = incident.Period with { Until = own.Max(one => one.At), MayEndEarlier = false },
+        };
+    }
+
+    // The first of the reports after which it has neither joined nor run on.
+    private static LogEvent? FindFinalLeave(LogFacts facts, int server)
+    {
+        var leave = facts.About(server).LatestFirst().Where(found => !found.IsSecondPool)
+            .TakeWhile(found => found.Kind is not (LogEventKind.Joined or LogEventKind.Started))
+            .LastOf(found => found.Kind == LogEventKind.Left);
+        return facts.Log.Members[server].Last > leave?.At + 3 * Moment ? null : leave;
+    }
+
+    // The leader that added a server can be the one that was replaced, and whose log is gone.
+    private static IEnumerable<LogEvent> FindLateFirstStarts(LogFacts facts, List<int> servers) => servers
+        .Select(server => facts.About(server).FirstOrNull()).OfType<LogEvent>()
+        .Where(first => first is { Kind: LogEventKind.Started, Number: 0 } && facts.Starts.BeginsLog(first)
+            && facts.Authors.Any(author => first.At - facts.Log.Members[author].First > ProblemPeriod.Pause));
+
+    // A server that returns is added again, and the first ones are added while the cluster forms.
+    private static bool IsNew(LogFacts facts, LogEvent added) => added.Subject < facts.MemberCount
+        && facts.About(added.Subject, TimeSpan.MinValue, added.At).ToList() is [var first, ..] before
+        && !before.Exists(found => found.IsFailure || found.Kind == LogEventKind.Left)
+        && first.At - facts.Log.Members[added.Author].First > Forming;
+}

@@ -1,0 +1,54 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>A new machine often gets the address of the one that it replaces. The time tells which is meant.</summary>
+internal static class ReusedAddresses
+{
+    /// <summary>Returns the log with the lines about such an address tied to the member that had it then.</summary>
+    public static ClusterLog Resolve(ClusterLog log)
+    {
+        var byHost = log.Members.Index()
+            .SelectMany(one => one.Item.Addresses.Select(address => (Host: LogAddress.Host(address), one.Index)))
+            .Distinct().ToLookup(one => one.Host, one => one.Index);
+        var shared = log.Members.Index().Where(one => one.Item.IsAddress && !LogAddress.IsLocal(one.Item.Name))
+            .ToLookup(one => LogAddress.Host(one.Item.Name), one => one.Index)
+            .Where(same => byHost[same.Key].Count() > 1).ToList();
+        if (shared.Count == 0)
+        {
+            return log;
+        }
+
+        var listings = new EventIndex(log, found => found.Subject, found => found.IsAnnouncement && !found.IsReconnect);
+        var owners = (
+            from same in shared
+            let inTurn = FindOwners(log, listings, same.Key, byHost[same.Key])
+            where inTurn.Count > 1
+            from address in same
+            select (address, inTurn)).ToDictionary();
+        return log with { Events = log.Events.Select(WithOwner).ToArray() };
+
+        LogEvent WithOwner(LogEvent found) => !owners.TryGetValue(found.Subject, out var inTurn) ? found
+            : found with { Subject = (inTurn.LastOf(first => first.At <= found.At) ?? inTurn[0]).Subject };
+    }
+
+    /// <summary>Names the sender of packets, which tell only an address, as the subject of a sentence.</summary>
+    public static string NameSender(LogFacts facts, int member, TimeSpan at)
+    {
+        var last = facts.About(member, TimeSpan.MinValue, at).LastOf(one => one.IsAnnouncement && !one.IsReconnect);
+        var isGone = last is { Kind: not LogEventKind.Joined } gone && at - gone.At > ProblemPeriod.Pause
+            && !(facts.Log.Members[member].Last >= at);
+        return isGone ? $"{facts.NameOf(member)}, or a new member at its former address," : facts.NameOf(member);
+    }
+
+    // Returns the first line of each member at a host; none unless each had failed or left before the next came.
+    private static List<LogEvent> FindOwners(ClusterLog log, EventIndex listings, string host, IEnumerable<int> members)
+    {
+        var tenures = members.Select(member => listings.Of(member, TimeSpan.MinValue, TimeSpan.MaxValue)
+                .Where(found => !found.IsSecondPool && LogAddress.Host(log.Addresses[found.Address]) == host).ToList())
+            .Where(lines => lines.Count > 0).OrderBy(lines => lines[0].At).ToList();
+        var areInTurn = tenures.Zip(tenures.Skip(1)).All(pair => IsGoneBefore(pair.First, pair.Second[0]));
+        return areInTurn ? tenures.ConvertAll(lines => lines[0]) : [];
+
+        static bool IsGoneBefore(List<LogEvent> lines, LogEvent next) => next.Kind == LogEventKind.Joined
+            && lines.LatestFirst().TakeWhile(found => found.Kind != LogEventKind.Joined).Any(gone => gone.At < next.At);
+    }
+}

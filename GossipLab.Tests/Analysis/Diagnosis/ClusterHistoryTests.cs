@@ -1,0 +1,102 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// Clusters that have run for weeks: machines were replaced, and logs were rotated. The lines are those of Consul
+/// 1.7.3, Redis 8.8.0 and Valkey 9.1.0, and the calm times between their events were lengthened to days.
+/// </summary>
+public sealed class ClusterHistoryTests
+{
+    [Fact]
+    public void A_start_after_nothing_but_snapshots_is_a_restart()
+    {
+        var diagnosis = Of("redis-power-failure-after-a-rotation");
+
+        Assert.Equal(6, Assert.Single(diagnosis.Causes).Members.Count);
+        Assert.Contains("restarted from a snapshot", Assert.Single(diagnosis.DataWarnings));
+    }
+
+    [Fact]
+    public void Logs_that_all_begin_with_a_restart_are_not_healthy() => Assert.Contains(
+        "every log begins with a restart",
+        Diagnose(TextOf(LongLogs.DayOf("redis-power-failure-after-a-rotation", 2))).Summary);
+
+    [Fact]
+    public void A_full_disk_shows_in_logs_without_any_line_about_members() => Assert.StartsWith(
+        "n2 could not save a snapshot at", Assert.Single(Of("redis-only-snapshots-on-a-full-disk").Interruptions).Text);
+
+    // A process writes the role of a primary until it has read its saved state.
+    [Fact]
+    public void A_replica_that_fails_to_start_is_no_primary() =>
+        Assert.DoesNotContain("was a primary", Of("valkey-replica-cannot-start-again").State?.Text);
+
+    [Fact]
+    public void A_node_that_was_retired_has_no_part_in_a_later_loss_of_the_majority()
+    {
+        var diagnosis = Of("valkey-lost-majority-and-a-retired-node");
+
+        Assert.Matches("^At the end of the logs, [^,]*, n2 and n4 are down.*n1 has left", diagnosis.State?.Headline);
+        Assert.DoesNotContain(diagnosis.Incidents, incident => incident.Title.StartsWith("n1 "));
+    }
+
+    [Fact]
+    public void Nodes_that_went_weeks_ago_hide_no_fault_of_today()
+    {
+        var diagnosis = Of("redis-retired-nodes-and-a-wrong-password");
+
+        Assert.Equal(FaultKind.ReplicationBroken, diagnosis.OngoingFirst[0].Kind);
+        Assert.Contains("Another incident is still going on. n7 and n8 joined as new nodes after n4 had failed.",
+            diagnosis.State?.Headline);
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("time zone"));
+    }
+
+    [Fact]
+    public void A_list_of_members_that_lacks_a_failed_node_suggests_its_removal()
+    {
+        var log = Parse(Read("sequences/redis-retired-nodes-and-a-wrong-password"));
+        var rows = log.Members.Where(member => member.Name is not ("n4" or "n5"))
+            .Select(member => new MemberListRow(member.OwnNames[^1], "", Trouble: null));
+
+        var diagnosis = ClusterDiagnosis.Of(log with { Listed = [.. rows] });
+
+        Assert.Contains("The list of members lacks n4, which suggests a removal.", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void A_node_that_rejoined_after_its_old_id_was_flagged_needs_no_repair() =>
+        Assert.DoesNotContain(Of("redis-reimaged-weeks-ago").Notes, note => note.Contains("noaddr"));
+
+    [Fact]
+    public void A_rotated_file_that_is_read_after_the_current_one_is_no_step_of_the_clock()
+    {
+        var older = LongLogs.DayOf("consul-four-days", 28).Select(line => ($"{line.Author}.log.1", line.Text));
+        var current = LongLogs.DayOf("consul-four-days", 29).Select(line => ($"{line.Author}.log", line.Text));
+
+        Assert.DoesNotContain(Diagnose(TextOf(current), TextOf(older)).Notes, note => note.Contains("time goes back"));
+    }
+
+    [Fact]
+    public void Servers_that_were_replaced_are_not_missing_and_count_for_no_quorum()
+    {
+        var diagnosis = Of("consul-replaced-servers-and-a-block");
+
+        Assert.True(diagnosis.State?.HasLostQuorum);
+        Assert.Equal([Absence.Retired, Absence.Retired], diagnosis.State!.Absent.Select(one => one.Kind));
+        Assert.Equal(FaultKind.BlockedRaft, Assert.Single(diagnosis.Incidents, one => one.Period.Until is null).Kind);
+    }
+
+    [Fact]
+    public void A_line_about_a_reused_address_is_about_the_member_that_had_it_then() => Assert.Equal(
+        [
+            "Connections to the port of Raft timed out between srv2 and srv4.",
+            "srv3 stopped. Raft then had srv4 in place of srv3.",
+        ],
+        Of("consul-new-server-at-an-old-address").OngoingFirst.Select(incident => incident.Title));
+
+    [Fact]
+    public void Packets_from_the_address_of_a_former_member_can_be_those_of_a_new_one() => Assert.StartsWith(
+        "web2, or a new member at its former address, has another encryption key",
+        Of("consul-wrong-key-at-an-old-address").OngoingFirst[0].Title);
+}
