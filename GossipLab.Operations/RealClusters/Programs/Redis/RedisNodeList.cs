@@ -23,6 +23,9 @@ internal sealed class RedisNodeList(string address)
     // Four of Garnet's default gossip intervals.
     private const long MaxGarnetSilenceMs = 20_000;
 
+    // An answer takes milliseconds.
+    private const long MaxPingMs = 5_000;
+
     // Garnet's times are ticks of .NET, which are far above all times in ms since 1970.
     private const long MinTicks = 1L << 55;
 
@@ -66,7 +69,7 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = DescribeRefusedWrites(self),
+            Doubt = DescribeRefusedWrites(self) ?? DescribeUnanswered(nodes, self),
         };
     }
 
@@ -100,8 +103,27 @@ internal sealed class RedisNodeList(string address)
     }
 
     // The buffers of a replication do not count toward the limit.
-    private bool IsOutOfMemory() => Fact("maxmemory_policy") == "noeviction" && Number("maxmemory") is > 0 and var limit
+    private bool IsOutOfMemory() => !CanEvict() && Number("maxmemory") is > 0 and var limit
         && Number("used_memory") - Number("mem_not_counted_for_evict") > limit;
+
+    // A volatile policy evicts only keys that expire. Each database has a line such as "db0:keys=7,expires=0".
+    private bool CanEvict() => Fact("maxmemory_policy") switch
+    {
+        "noeviction" => false,
+        { } policy when policy.StartsWith("volatile", StringComparison.Ordinal) =>
+            Facts.AsSpan().Count(",expires=") > Facts.AsSpan().Count(",expires=0"),
+        _ => true,
+    };
+
+    // A node whose own pings arrive is never flagged, also if no connection to it can be made.
+    private string? DescribeUnanswered(List<NodeLine> nodes, NodeLine self)
+    {
+        var unanswered = nodes.Find(node => StateOf(node.Flags) == MemberState.Alive && node.Address != ":0"
+            && node.Ping is > 0 and < MinTicks && Now - node.Ping > MaxPingMs);
+        return unanswered is null ? null : $"{self.Id[..NameLetters]} gets no answer from "
+            + $"{unanswered.Id[..NameLetters]} on the cluster bus, but has not flagged it. If that lasts, check its "
+            + "bus port and the address that it announces: a failover can need that connection.";
+    }
 
     private long Number(string name) =>
         long.TryParse(Fact(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
@@ -120,7 +142,7 @@ internal sealed class RedisNodeList(string address)
 
     private NodeLine? Parse(string line)
     {
-        if (line.Split(' ') is not [{ Length: IdLetters } id, var place, var flagList, var primary, _, var pong,
+        if (line.Split(' ') is not [{ Length: IdLetters } id, var place, var flagList, var primary, var ping, var pong,
             var epoch, var link, .. var slots] || !id.All(char.IsAsciiHexDigitLower))
         {
             return null;
@@ -138,6 +160,7 @@ internal sealed class RedisNodeList(string address)
                 Host = PollText.Clean(place.Split(',').ElementAtOrDefault(1) ?? ""),
                 Primary = PollText.Clean(primary[..Math.Min(primary.Length, NameLetters)]),
                 Epoch = PollText.Clean(epoch),
+                Ping = long.TryParse(ping, CultureInfo.InvariantCulture, out var sent) ? sent : 0,
                 Pong = long.TryParse(pong, CultureInfo.InvariantCulture, out var at) ? at : 0,
                 Slots = CountSlots(slots.Take(Slots)),
             };
@@ -228,6 +251,8 @@ internal sealed class RedisNodeList(string address)
         public required string Primary { get; init; }
 
         public required string Epoch { get; init; }
+
+        public long Ping { get; init; }
 
         public long Pong { get; init; }
 

@@ -35,7 +35,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const int MaxVotes = 8;
 
     private static readonly string[] FactCommands =
-        ["CLUSTER INFO", "INFO server", "INFO replication", "INFO persistence", "INFO memory"];
+        ["CLUSTER INFO", "INFO server", "INFO replication", "INFO persistence", "INFO memory", "INFO keyspace"];
 
     private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
 

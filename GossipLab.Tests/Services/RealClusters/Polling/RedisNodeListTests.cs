@@ -83,6 +83,8 @@ public sealed class RedisNodeListTests
     [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:allkeys-lru", null)]
     [InlineData("used_memory:3248112 maxmemory:0 maxmemory_policy:noeviction", null)]
     [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:noeviction mem_not_counted_for_evict:20", null)]
+    [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:volatile-lru db0:keys=7,expires=0", "(OOM).")]
+    [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:volatile-lru db0:keys=7,expires=3", null)]
     [InlineData("min_slaves_good_slaves:0", "(NOREPLICAS).")]
     [InlineData("min_slaves_good_slaves:1", null)]
     public void A_primary_refuses_writes_without_memory_or_without_a_required_replica(string facts, string? error)
@@ -91,6 +93,21 @@ public sealed class RedisNodeListTests
             .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
 
         Assert.Equal(error, answer.Doubt?.Split(' ')[^1]);
+    }
+
+    // With a blocked bus port, Redis 8.8.0 and Valkey 9.1.0 keep the time of the ping and set no flag.
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(99_000, false)]
+    [InlineData(60_000, true)]
+    public void A_ping_that_stays_unanswered_without_a_flag_rules_out_health(long sentAt, bool isDoubtful)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Now = 100_000 }.Read($"""
+            {new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99
+            {new string('2', 40)} 10.0.0.2:6379@1 master - {sentAt} 59000 2 connected 100-16383
+            """);
+
+        Assert.Equal(isDoubtful, answer.Doubt is not null);
     }
 
     [Fact]
