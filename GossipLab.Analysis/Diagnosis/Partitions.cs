@@ -117,7 +117,7 @@ internal static class Partitions
             return null;
         }
 
-        from = FindLastAgreement(facts, side, suspicions, from) ?? from;
+        from = FindLastAgreement(facts, side, suspicions, from) ?? FindEarlierEnd(facts, suspicions) ?? from;
         return new Explanation(Describe(facts, side, gone, from, to), found => IsOfItsTime(found) && IsOfItsKind(found)
             && !IsOfOwnSide(found) && !gone.Unplaced.Contains(found.Subject));
 
@@ -179,6 +179,17 @@ internal static class Partitions
         return verdicts.GroupBy(found => found.Subject).SelectMany(same => LogFacts.Split(same, Moment))
             .Where(same => same.DistinctBy(found => side.Contains(found.Author)).Count() == 2)
             .Max(same => (TimeSpan?)same[^1].At) + Moment;
+    }
+
+    // Members probe every second. If they miss only a silent one until well after its verdict, no cut had begun.
+    private static TimeSpan? FindEarlierEnd(LogFacts facts, List<LogEvent> suspicions)
+    {
+        var member = suspicions[0].Subject;
+        var next = suspicions.FirstOf(found => found.Subject != member)?.At - Lead;
+        var verdict = facts.About(member, suspicions[0].At, suspicions[^1].At).FirstOf(found => found.IsFailure);
+        var isEarlier = verdict?.At < next && !facts.Log.Members[member].HasLog && !facts.Log.Program.SendsOverTcp
+            && suspicions.TrueForAll(found => found.Subject != member || found.At < next);
+        return isEarlier ? next : null;
     }
 
     // Each side loses the other, and not again and again.
