@@ -138,7 +138,7 @@ public sealed record ClusterDiagnosis
         var gap = Consistency.FindGap(facts, state, causes);
         causes = WithAftermath(facts, causes, state);
         AddUnnamed(facts, causes, state, unexplained);
-        state = StateRemarks.Add(facts, causes, state);
+        state = StateRemarks.Add(facts, causes, unexplained, state);
         var interruptions = InterruptionSearch.Find(facts, state);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
@@ -356,8 +356,10 @@ public sealed record ClusterDiagnosis
         // A stable cluster has no line about its members for weeks, but a full disk or a certificate still shows.
         var facts = new LogFacts(log);
         var state = new EndState(facts.End, [], "");
-        var effects = Interruption.InOrder(FailedSaves.Find(facts, state).Concat(FailedAppends.Find(facts, state)));
         var causes = FindLocalFaults(facts).ConvertAll(Reservations.WithConditionalAdvice);
+        var requests = FailedRequests.Find(facts, causes);
+        var effects = Interruption.InOrder(FailedSaves.Find(facts, state).Concat(FailedAppends.Find(facts, state))
+            .Concat(requests.Select(one => one.ToInterruption(facts))));
         var (verdict, summary) = OpenQuestions.WithoutEvents(log);
         return new ClusterDiagnosis
         {
@@ -366,6 +368,7 @@ public sealed record ClusterDiagnosis
             Summary = causes.Count > 0 ? SummaryOf(causes) : summary,
             Notes = DiagnosisNotes.Of(log),
             Causes = causes,
+            Others = requests.ConvertAll(one => one.ToIncident(facts)),
             Interruptions = effects,
         };
     }

@@ -162,6 +162,7 @@ internal sealed class ClusterLogBuilder
         var links = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed)
         {
             IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(texts[found.Line]) == true,
+            Labels = _labels,
         };
         var log = links.Build();
         log = log with

@@ -36,6 +36,23 @@ internal static class DividedViews
         return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
     }
 
+    /// <summary>Says that one member alone has missed several since before the logs began; otherwise null.</summary>
+    public static string? DescribeSoleAccuser(LogFacts facts, EndState state)
+    {
+        if (!state.Absent.Any(one => one.Kind == Absence.FailedEarlier)
+            || state.Absent.Any(one => one.Kind is not (Absence.FailedEarlier or Absence.Left)))
+        {
+            return null;
+        }
+
+        var attempts = facts.Within(facts.End - ProblemPeriod.Pause, facts.End).Where(found => found.IsReconnect)
+            .Concat(facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= ProblemPeriod.Pause)).ToList();
+        var isAboutSeveral = attempts.GroupBy(found => found.Kind)
+            .Any(same => same.DistinctBy(found => found.Subject).Skip(1).Any());
+        return isAboutSeveral && attempts.DistinctBy(found => found.Author).ToList() is [var only]
+            ? $"Only {facts.NameOf(only.Author)} reports that, and it misses several: it may itself be cut off." : null;
+    }
+
     /// <summary>Returns the verdicts on a member that last at the end of the logs.</summary>
     public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];

@@ -64,7 +64,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {facts.NamesOf(Servers)} "
-                + $"{result}. The gossip missed none of them at that time, so the port for requests may be blocked."
+                + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
                 + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
                 + "for TCP. Check also that the servers run.",

@@ -153,6 +153,16 @@ internal static class LastEvidence
     /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
     public static bool StillRefuses(LogFacts facts, int member) => FindStillRefusing(facts, []).Contains(member);
 
+    /// <summary>Returns whether as many addresses still refuse as there are ended members that can have them.</summary>
+    public static bool IsAmongRefusing(LogFacts facts, AbsentMember member, List<AbsentMember> absent)
+    {
+        var refusals = FindRefusals(facts, absent)
+            .Where(refusal => Lasts(facts, refusal) && CanHave(facts, member, refusal, absent)).ToList();
+        var owners = absent.FindAll(one => refusals.Exists(refusal => CanHave(facts, one, refusal, absent)));
+        return owners.Count > 1 && owners.Count == refusals.Count && owners.TrueForAll(one => one.Kind == Absence.Down
+            && refusals.TrueForAll(refusal => facts.Log.Members[one.Member].Last < refusal.First.At));
+    }
+
     /// <summary>Returns the members not yet known as down at whose address a replica is refused at the end.</summary>
     public static IEnumerable<int> FindStillRefusing(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
         FindRefusals(facts, absent).Where(refusal => Lasts(facts, refusal)).Select(one => one.Owner).OfType<int>();
@@ -203,7 +213,7 @@ internal static class LastEvidence
                 $"refuses connections, but still ran at {facts.TimeOf(ran)}: a firewall seems to reject them",
             (true, 1) when IsUnflagged(facts, same[0]) && same[0].Last - same[0].First.At > UsualDetection =>
                 "refuses connections, but is not flagged as failed: a firewall may reject them, or it is down",
-            (true, 1) when IsUnflagged(facts, same[0]) && HasFirstRefusal(facts, same[0]) =>
+            (true, 1) when IsUnflagged(facts, same[0]) =>
                 "refuses connections, but is not flagged yet: it is down, or a firewall rejects them",
             (true, 1) => "seems to be down: it refuses connections",
             (true, _) => "seem to be down: each refuses connections",
@@ -220,8 +230,8 @@ internal static class LastEvidence
         && !facts.OutagesOf(owner).Any(outage => outage.IsOpen) ? last : null;
 
     // A primary that has ended is flagged after a timeout, or the majority is lost.
-    private static bool IsUnflagged(LogFacts facts, Refusal refusal) =>
-        !facts.Within(refusal.First.At, facts.End).Any(found => found.IsFailure || MajorityLosses.IsRefusal(found)
+    private static bool IsUnflagged(LogFacts facts, Refusal refusal) => HasFirstRefusal(facts, refusal)
+        && !facts.Within(refusal.First.At, facts.End).Any(found => found.IsFailure || MajorityLosses.IsRefusal(found)
             || found.Kind == LogEventKind.PossiblyFailing)
         && !facts.AllOutages.Any(outage => outage.IsOpen)
         && !MajorityLosses.WasUnavailable(facts.By(refusal.First.Author), TimeSpan.MaxValue);

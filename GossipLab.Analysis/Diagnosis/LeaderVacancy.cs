@@ -105,6 +105,23 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return until - last.From > UsualElection ? new IncidentPeriod(last.From, until) : null;
     }
 
+    /// <summary>Tells of a leader from before the logs that has stepped down with no successor; else null.</summary>
+    public static string? DescribeStepDown(LogFacts facts)
+    {
+        var last = facts.Log.Elections.LastOf(found => found.IsElection || found.Kind == LogEventKind.LeadershipLost);
+        if (last is not { Kind: LogEventKind.LeadershipLost } end || facts.Log.IsFiltered
+            || facts.Vacancies.Exists(one => one.Election is null) || facts.End - end.At <= UsualElection
+            || facts.Log.KnownLeaders.Any(found => found.At > end.At))
+        {
+            return null;
+        }
+
+        var miss = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeaderMissing);
+        return miss is { } latest && facts.End - latest.At <= UsualElection
+            ? $"{facts.AuthorOf(end)} stepped down as the leader at {facts.TimeOf(end.At)}, and these logs have no "
+                + "election since, so writes may fail." : null;
+    }
+
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>
     public static LogEvent? FindKnown(LogFacts facts, int server, TimeSpan after) =>
         facts.Log.KnownLeaders.FirstOf(found => found.Author == server && found.At > after);

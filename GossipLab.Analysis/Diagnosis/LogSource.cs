@@ -102,6 +102,9 @@ internal sealed class LogSource(int index, string path)
         }
     }
 
+    /// <summary>Records the name under which the member ran before the log begins.</summary>
+    public void AddFormerName(string name) => _ownNames.Insert(0, name);
+
     /// <summary>Returns whether the name under which a member starts cannot be that of this author.</summary>
     public bool IsOfAnother(ReadOnlySpan<char> own)
     {

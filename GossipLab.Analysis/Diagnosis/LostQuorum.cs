@@ -151,8 +151,8 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var servers = facts.Servers;
         var gone = state.Absent
             .Where(one => one.Kind is Absence.Down or Absence.Left && servers.Contains(one.Member)).ToList();
-        var away = state.Absent.Where(one => one.Kind == Absence.Removed).Select(one => one.Member).Intersect(servers)
-            .ToList();
+        var away = state.Absent.Where(one => one.Kind is Absence.Removed or Absence.LeftOrRemoved)
+            .Select(one => one.Member).Intersect(servers).ToList();
         int[] removed = [.. RaftPort.FindNonVoters(facts).Union(away).Except(gone.Select(one => one.Member)).Order()];
         var voters = servers.Count - removed.Length;
         if (servers.Count < RaftServers.UsualMinimum || gone.Count == 0 || 2 * gone.Count < voters)

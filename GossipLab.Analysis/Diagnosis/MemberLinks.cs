@@ -14,6 +14,7 @@ internal sealed partial class MemberLinks(
     IReadOnlyList<LogSource> sources, IReadOnlyList<MemberListRow> listed)
 {
     private const int MaxSiblings = 16;
+    private static readonly TimeSpan MaxStart = TimeSpan.FromSeconds(5); // From the first line to the one with the id.
 
     private readonly HashSet<string> _known = [.. names];
     private readonly NameSearch _search = new(names);
@@ -35,6 +36,12 @@ internal sealed partial class MemberLinks(
 
     /// <summary>Whether a line is known to be that of a replica.</summary>
     public required Func<LogEvent, bool> IsOfReplica { get; init; }
+
+    /// <summary>For a node id, the address or name that the lines give with it.</summary>
+    public required IReadOnlyDictionary<string, string> Labels { get; init; }
+
+    private List<LogEvent> OwnHosts =>
+        field ??= events.FindAll(found => found is { Kind: LogEventKind.OwnHost, Address: >= 0 });
 
     /// <summary>Returns the members, and the events with their indexes in the order of time.</summary>
     public ClusterLog Build()
@@ -143,6 +150,11 @@ internal sealed partial class MemberLinks(
         string LabelOf(LogSource log) => labels[log.Path];
         foreach (var log in logs.Where(log => log.OwnNames.Count > 0))
         {
+            if (FindFormerId(log) is { } former)
+            {
+                log.AddFormerName(former);
+            }
+
             authors[log.Index] = FromOwnNames(log, parts[log.Path].Count() == 1 ? LabelOf(log) : null);
         }
 
@@ -201,6 +213,36 @@ internal sealed partial class MemberLinks(
         }
 
         return authors;
+    }
+
+    // A rotation drops the line with the first id of a node. The others have flagged that id at the same address.
+    private string? FindFormerId(LogSource log)
+    {
+        if (Labels.Count == 0 || OwnHosts.FirstOf(found => found.Author == log.Index) is not { } place
+            || OwnHosts.Exists(other => other.Author != log.Index && other.Address == place.Address))
+        {
+            return null;
+        }
+
+        var there = Labels.Where(label => LogAddress.Host(label.Value) == addresses[place.Address]).ToList();
+        if (there.DistinctBy(label => label.Value).Count() > 1 || LogAddress.IsLocal(addresses[place.Address])
+            || there.Select(label => label.Key).Except(log.OwnNames).ToList() is not [var id]
+            || sources.Any(other => other.OwnNames.Contains(id)))
+        {
+            return null;
+        }
+
+        var start = events.FirstOf(found => found.Author == log.Index
+            && found.Kind is LogEventKind.Identified or LogEventKind.Resumed);
+        if (start is not { Kind: LogEventKind.Identified, At: var at } || at - log.First <= MaxStart)
+        {
+            return null;
+        }
+
+        var earlier = events.FindAll(found => found.At < at - MaxStart && found.Subject >= 0
+            && names[found.Subject] == id);
+        return earlier.Exists(found => found.IsFailure) && earlier.TrueForAll(found => found.Author != log.Index)
+            ? id : null;
     }
 
     // A random name tells nothing, so the member gets the name of its log.

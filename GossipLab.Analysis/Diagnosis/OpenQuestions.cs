@@ -10,6 +10,7 @@ internal static class OpenQuestions
     private static readonly TimeSpan MaxPauseOfTrouble = TimeSpan.FromHours(1);
     private static readonly TimeSpan UsualSuspicion = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan MaxWork = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinSteady = TimeSpan.FromMinutes(10);
 
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
     public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log)
@@ -40,6 +41,15 @@ internal static class OpenQuestions
         {
             return (DiagnosisVerdict.Unclear, $"{missing} No cause was found. Use longer parts of the logs, "
                 + "of all servers.");
+        }
+
+        var empty = log.Members.Where(member => member is { HasFile: true, HasLog: false }).ToList();
+        var steady = log.Members.Count(member => member.Last - member.First > MinSteady);
+        if (log.KnownLines > 0 && empty.Count > 0 && steady > empty.Count && steady + empty.Count == log.Members.Count)
+        {
+            return (DiagnosisVerdict.Unclear, "These lines alone do not tell the state of the cluster. Nothing was "
+                + $"written by {LogFacts.List(empty.ConvertAll(member => member.Name))} while the others wrote, which "
+                + "can mean an earlier failure. Add the logs from before their rotation, or the list of the members.");
         }
 
         if (log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0
@@ -210,8 +220,8 @@ internal static class OpenQuestions
             .Where(found => !facts.About(found.Subject, found.At, facts.End)
                 .Any(later => later.Kind is LogEventKind.Joined or LogEventKind.Started or LogEventKind.Left
                     or LogEventKind.Removed))
-            .Select(found =>
-                $"{facts.NameOf(found.Subject)} failed or left before, and is still tried at its last address. ")
+            .Select(found => $"In the view of {facts.NameOf(found.Author)}, {facts.NameOf(found.Subject)} failed or "
+                + "left before, and is still tried at its last address. ")
             .FirstOrDefault("");
 
     private static string OfJoins(LogFacts facts)

@@ -19,6 +19,7 @@ internal static class ReservedNames
         var name = facts.NameOf(own[0].Author);
         var last = refusals[^1].At;
         var accepted = own.FirstOf(found => found.Kind == LogEventKind.Registered && found.At > last);
+        var left = facts.About(own[0].Author, last, facts.End).FirstOf(found => found.Kind == LogEventKind.Left);
         var duplicate = facts.About(own[0].Author).Any(found => found.Kind == LogEventKind.AddressConflict)
             ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
         return new LikelyCause(FaultKind.Rejected, [own[0].Author])
@@ -31,7 +32,7 @@ internal static class ReservedNames
             IsStated = true,
             From = refusals[0].At,
             To = last,
-            Period = new IncidentPeriod(refusals[0].At, accepted?.At) { LastSeen = last },
+            Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
             For = [new($"{LogFacts.Count(refusals.Count, "attempt")} failed.", RaftPort.LinesOf(facts, refusals))],
         };
     }

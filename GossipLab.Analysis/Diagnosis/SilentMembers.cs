@@ -81,7 +81,8 @@ internal static class SilentMembers
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
         var inferred = FindInferredEnds(causes);
-        var down = absent.FindAll(one => one.Kind == Absence.Down && inferred.Contains(one.Member));
+        var down = absent.FindAll(one => one.Kind == Absence.Down && inferred.Contains(one.Member)
+            && !facts.By(one.Member).LastOrDefault().IsLoadFailure);
         if (down.Count > 0)
         {
             var names = facts.NamesOf([.. down.Select(one => one.Member)]);

@@ -6,8 +6,11 @@ internal static class StateRemarks
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Recent = TimeSpan.FromSeconds(10);
 
+    // An agent repeats a request that has failed within this time.
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(30);
+
     /// <summary>Returns the state with these sentences.</summary>
-    public static EndState Add(LogFacts facts, List<LikelyCause> causes, EndState state)
+    public static EndState Add(LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
         var remarks = DescribeEmptyLogs(facts, state).Concat(StaleVerdicts.Describe(facts, state.Absent))
             .Concat(RaftPort.DescribeLasting(facts, causes))
@@ -36,7 +39,7 @@ internal static class StateRemarks
 
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
         amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
-            : FindUrgent(facts, causes, state).Aggregate(amended, (told, sentence) => told.WithHeadline(sentence));
+            : FindUrgent(facts, causes, others, state).Aggregate(amended, (told, next) => told.WithHeadline(next));
         return HasFault(causes, state) && OwnFaults.DescribeAuthors(facts, state) is { } further
             ? amended.WithHeadline(further) : amended;
     }
@@ -90,14 +93,16 @@ internal static class StateRemarks
             : $"CLUSTER FORGET was run for {name} {place}, so it seems to have been removed on purpose.";
 
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
-    private static IEnumerable<string> FindUrgent(LogFacts facts, List<LikelyCause> causes, EndState state)
+    private static IEnumerable<string> FindUrgent(
+        LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
         string?[] faults =
         [
             LoneLeaders.DescribeLasting(facts, causes, state), DemotedServers.DescribeLasting(facts, causes),
             FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
+            DividedViews.DescribeSoleAccuser(facts, state), LeaderVacancy.DescribeStepDown(facts),
         ];
-        var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, state));
+        var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>())
         {
             yield return sentence;
@@ -149,9 +154,10 @@ internal static class StateRemarks
     }
 
     // A headline that names only members which have left, or went days ago, reads as an all-clear.
-    private static string? DescribeUnnamedIncident(LogFacts facts, List<LikelyCause> causes, EndState state)
+    private static string? DescribeUnnamedIncident(
+        LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
-        if (state.Absent.Any(one => one.Kind != Absence.Left && !one.IsOld(facts.End)))
+        if (state.Absent.Any(one => one.Kind is not (Absence.Left or Absence.FailedEarlier) && !one.IsOld(facts.End)))
         {
             return null;
         }
@@ -163,8 +169,12 @@ internal static class StateRemarks
             return $"{which} incident is still going on.";
         }
 
-        return faults.Max(one => one.Period.LastSeen) is { } last && facts.End - last <= Recent
+        faults.AddRange(others.Where(one => one.Members.Except(state.Absent.Select(left => left.Member)).Any()));
+        return faults.Where(IsRecent).Max(one => one.Period.LastSeen) is { } last
             ? $"{which} incident was still seen at {facts.TimeOf(last)}." : null;
+
+        bool IsRecent(LikelyCause one) => facts.End - one.Period.LastSeen
+            <= (one is { Kind: FaultKind.Unknown or FaultKind.Rejected, Problems: [] } ? MaxRetry : Recent);
     }
 
     // Logs without their start can lack the flag that has led to the election.

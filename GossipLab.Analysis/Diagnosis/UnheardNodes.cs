@@ -9,6 +9,7 @@ internal sealed class UnheardNodes(ClusterLog log)
     private const int MinMajority = 3;
     private const int MinMissing = 2;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongSilence = TimeSpan.FromMinutes(10);
 
     // Nodes notice a loss up to half of a usual timeout apart, and a primary reports its end 5 s late.
     private static readonly TimeSpan Noticing = TimeSpan.FromSeconds(12.5);
@@ -49,6 +50,8 @@ internal sealed class UnheardNodes(ClusterLog log)
                     .Where(member => IsSilent(member, loss.At) && !MayRefuseAlready(member, loss)),
             ];
 
+            silent = WithoutLongSilent(silent, loss.At);
+
             // If the logs end here, a majority that still runs has had no time to name this node. Then only those
             // count that have reported their end, if they can have taken the majority. Nodes without a log can
             // belong to that majority.
@@ -88,6 +91,14 @@ internal sealed class UnheardNodes(ClusterLog log)
                 }
             }
         }
+    }
+
+    // A log that stayed empty while all others grew tells nothing about this moment, and the others can explain it.
+    private int[] WithoutLongSilent(int[] silent, TimeSpan at)
+    {
+        var active = Array.FindAll(silent, member => log.Members[member].HasLog);
+        var haveAllWritten = log.Members.Where(member => member.HasLog).All(member => at - member.First > LongSilence);
+        return haveAllWritten && active.Length >= MinMissing ? active : silent;
     }
 
     private LogEvent? FindEnd(LogEvent loss) =>

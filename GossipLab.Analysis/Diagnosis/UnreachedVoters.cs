@@ -110,12 +110,15 @@ internal static class UnreachedVoters
         int[] authors = [.. attempts.Select(found => found.Author).Distinct().Order()];
         var count = LogFacts.Count(attempts.Count, "connection");
         var result = attempts[^1].Kind == LogEventKind.RaftRefused ? "was refused" : "timed out";
+        var ownSide = authors is [var only] && attempts[^1].Kind != LogEventKind.RaftRefused
+            ? $" If others reach it, look at the network of {facts.NameOf(only)}." : "";
         return new LikelyCause(FaultKind.Unknown, [voter])
         {
             Title = $"{facts.NamesOf(authors)} could not reach the Raft peer {NameOf(facts, voter, attempts[0])}: "
                 + $"the last connection {result}. No cause was found."
                 + RaftServers.DescribeSignOfRepair(facts, attempts[^1].At),
-            Advice = "Look whether that server runs, and whether its port in the quoted lines is open for TCP.",
+            Advice = "Look whether that server runs, and whether its port in the quoted lines is open for TCP."
+                + ownSide,
             From = attempts[0].At,
             To = attempts[^1].At,
             Period = new IncidentPeriod(attempts[0].At, Until: null) { LastSeen = attempts[^1].At },

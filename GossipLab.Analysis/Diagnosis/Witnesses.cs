@@ -76,7 +76,8 @@ internal static class Witnesses
         var dated = one with { RanUntil = own - charges.Max(found => found.At) > Moment ? own : null };
 
         if (IsOwnWitness(facts, one) || charges.Count >= MaxComplete
-            || charges.Exists(found => Runs(facts, found.Author, absent)) || StillRefuses(facts, one.Member))
+            || charges.Exists(found => Runs(facts, found.Author, absent)) || StillRefuses(facts, one.Member)
+            || LastEvidence.IsAmongRefusing(facts, one, absent))
         {
             return dated;
         }

@@ -44,7 +44,11 @@ internal static class ConsulLog
         StoreErrorMarks = ["/raft.db: "],
         TlsErrorMarks = ["remote error: tls: ", "x509: "],
         ClosedConnections = ["stream closed"],
-        UnrelatedWarnings = ["Failed to check for updates"],
+        UnrelatedWarnings =
+        [
+            "Failed to check for updates", "Check is now critical", "Check is now warning",
+            "Check socket connection failed", "Check missed TTL",
+        ],
         Programs =
         [
             new("Consul, LAN", ConsulFormat.Instance.DefaultsOf(),

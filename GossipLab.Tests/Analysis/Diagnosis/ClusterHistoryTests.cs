@@ -99,4 +99,53 @@ public sealed class ClusterHistoryTests
     public void Packets_from_the_address_of_a_former_member_can_be_those_of_a_new_one() => Assert.StartsWith(
         "web2, or a new member at its former address, has another encryption key",
         Of("consul-wrong-key-at-an-old-address").OngoingFirst[0].Title);
+
+    [Fact]
+    public void A_node_whose_first_id_was_rotated_away_is_known_by_its_address()
+    {
+        var diagnosis = Of("valkey-replica-replaced-after-a-rotation");
+
+        Assert.Contains("n6 is back under a new id", diagnosis.State?.Headline);
+        Assert.All(diagnosis.Incidents, incident => Assert.Equal(IncidentStatus.Over, incident.Period.Status));
+    }
+
+    [Fact]
+    public void A_log_that_begins_with_refusals_does_not_show_that_nobody_was_flagged() =>
+        Assert.Contains("seems to be down", Of("redis-refusals-after-a-rotation").State?.Headline);
+
+    [Fact]
+    public void A_log_that_has_long_been_empty_has_no_part_in_a_loss_of_the_majority()
+    {
+        var diagnosis = Of("valkey-lost-majority-and-an-empty-log");
+
+        Assert.Contains(", n2 and n3 seem to be down", diagnosis.State?.Headline);
+        Assert.Equal(IncidentStatus.Ongoing, Assert.Single(diagnosis.Causes).Period.Status);
+    }
+
+    [Fact]
+    public void An_empty_log_among_logs_with_only_snapshots_is_named() =>
+        Assert.Contains("Nothing was written by n5", Of("redis-only-snapshots-and-an-empty-log").Summary);
+
+    [Fact]
+    public void The_only_member_that_misses_others_may_be_cut_off() => Assert.EndsWith(
+        "Only srv1 reports that, and it misses several: it may itself be cut off.",
+        Of("consul-cut-off-before-a-rotation").State?.Headline);
+
+    [Fact]
+    public void A_leader_from_before_the_logs_that_steps_down_is_in_the_headline() => Assert.EndsWith(
+        "srv1 stepped down as the leader at 10:09:08, and these logs have no election since, so writes may fail.",
+        Of("consul-step-down-after-a-rotation").State?.Headline);
+
+    [Fact]
+    public void Failed_requests_show_in_logs_without_any_line_about_members() => Assert.StartsWith(
+        "Requests of web-d failed", Assert.Single(Of("consul-only-failed-requests").Incidents).Title);
+
+    [Fact]
+    public void The_headline_has_failed_requests_and_not_the_check_of_a_service()
+    {
+        var diagnosis = Of("consul-failed-requests-and-a-failing-service");
+
+        Assert.EndsWith("But an incident was still seen at 2026-12-21 09:08:50.", diagnosis.State?.Headline);
+        Assert.Single(diagnosis.Incidents, incident => incident.Period.Status != IncidentStatus.Over);
+    }
 }
