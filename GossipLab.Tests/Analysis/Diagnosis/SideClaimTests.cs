@@ -107,7 +107,7 @@ public sealed class SideClaimTests
     [Fact]
     public void A_member_that_had_failed_before_any_other_was_missed_is_on_no_side() => Assert.Equal(
         "The network was divided: n4 and n6 on one side, n1, n2 and n5 on the other.",
-        Assert.Single(Of("consul-shutdown-just-before-a-cut").Causes).Title);
+        Assert.Single(Of("shutdown-just-before-a-cut").Causes).Title);
 
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/consul-{recording}"));
 }
