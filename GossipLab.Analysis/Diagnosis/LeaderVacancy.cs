@@ -84,7 +84,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         {
             yield return new IncidentPeriod(FindLastingStart(facts), Until: null);
         }
-        else if (FindLasting(facts, state) is { } lasting)
+        else if (FindLasting(facts, state) is { } lasting && !MayLeadElsewhere(facts, state))
         {
             // A server without a leader writes only at each election, so its log can end that much earlier.
             yield return facts.End - lasting.Until <= UsualElection ? lasting with { Until = null } : lasting;
@@ -164,6 +164,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return $"The cluster had no leader for at least {LogFacts.Duration(election.At - From)}{condition}: {end}, and "
             + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
     }
+
+    // Unless the loss of the quorum is certain, a majority whose logs end can run behind a cut.
+    private static bool MayLeadElsewhere(LogFacts facts, EndState state) => facts.Servers.Count
+        < 2 * state.Absent.Count(one => one.Kind == Absence.Down && facts.Servers.Contains(one.Member));
 
     // A server that is cut off misses the leader earlier than the others, so the one that misses it last counts.
     private static TimeSpan FindLastingStart(LogFacts facts)

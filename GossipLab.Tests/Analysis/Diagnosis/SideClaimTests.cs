@@ -109,5 +109,9 @@ public sealed class SideClaimTests
         "The network was divided: n4 and n6 on one side, n1, n2 and n5 on the other.",
         Assert.Single(Of("shutdown-just-before-a-cut").Causes).Title);
 
+    [Fact]
+    public void A_majority_whose_logs_end_is_not_drawn_without_a_leader() =>
+        Assert.Empty(Of("leader-cut-off-and-older-logs-of-the-others").TimesWithoutLeader);
+
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/consul-{recording}"));
 }
