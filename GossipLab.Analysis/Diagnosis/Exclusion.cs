@@ -23,6 +23,7 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         var isMutual = lines[0].Kind != LogEventKind.AddressConflict;
         var join = facts.Within(lines[^1].At, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
+            && !(lines[0].Kind == LogEventKind.SameId && LacksServer(facts, member, found.At))
             && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
         return new Exclusion(member, lines[0].At, join?.At);
 
@@ -30,6 +31,11 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
             .Any(own => own.Kind == LogEventKind.Started);
     }
+
+    /// <summary>Returns whether a client knows no server. A rejected one can still meet other clients.</summary>
+    public static bool LacksServer(LogFacts facts, int member, TimeSpan at) =>
+        facts.Log.Members[member].Last >= at - Start && facts.Log.ServerSearches
+            .LastOf(found => found.Author == member && found.At <= at + Start)?.Kind == LogEventKind.ServerMissing;
 
     /// <summary>Returns whether a problem concerns the member in this time.</summary>
     public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)

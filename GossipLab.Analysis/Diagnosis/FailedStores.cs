@@ -11,6 +11,9 @@ internal static class FailedStores
     // A follower is sent the entries again every 10 s. A leader steps down, and fails again when it is next elected.
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
 
+    // A leader that has just failed to write still opens its pipelines.
+    private static readonly TimeSpan SteppingDown = TimeSpan.FromSeconds(1);
+
     private static readonly PhraseSearch NoSpace = new(["no space left on device", "disk quota exceeded"]);
 
     /// <summary>Returns an incident for each time in which a server reports that.</summary>
@@ -65,5 +68,6 @@ internal static class FailedStores
     // A leader resumes its pipeline after an entry was accepted. One that cannot write itself has sent none.
     private static TimeSpan? FindRepair(LogFacts facts, int member, TimeSpan last) => facts.Log.RaftConnections
         .FirstOf(found => found.Concerns(member) && found.At > last && !facts.Log.StoreErrors
-            .Any(error => error.Author == found.Author && error.At >= found.At && error.At - found.At <= MaxPause))?.At;
+            .Any(error => error.Author == found.Author && error.At >= found.At - SteppingDown
+                && error.At - found.At <= MaxPause))?.At;
 }

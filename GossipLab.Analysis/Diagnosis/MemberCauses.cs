@@ -122,9 +122,12 @@ internal static class MemberCauses
         var own = lines.FindAll(found => found.Concerns(member));
         int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except([member]).Order()];
         int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
+        var clone = facts.By(member).LastOf(found => found.Kind == kind && found.Subject != member)?.Subject;
         string Reason(string has, string runs, string @is) => (kind, named) switch
         {
             (LogEventKind.SameId, []) => $"it {has} the node id of another member",
+            (LogEventKind.SameId, [var only]) when only == member && clone is { } other =>
+                $"its name {@is} still listed with the same node id as {facts.NameOf(other)}",
             (LogEventKind.SameId, [var only]) when only == member =>
                 $"it {runs} under a new name, with the node id of the old one",
             (LogEventKind.SameId, _) => $"it {has} the node id of {facts.NamesOf([.. named.Except([member])])}",

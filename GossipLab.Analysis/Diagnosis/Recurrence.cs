@@ -180,6 +180,7 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         return facts.Within(since, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
             && found.At >= missed && found.IsSecondPool == (cause.Kind == FaultKind.SecondPool)
             && found.Author != found.Subject && found.Concerns(member)
+            && !(cause.Kind == FaultKind.Rejected && Exclusion.LacksServer(facts, member, found.At))
             && OwnSideReturns.IsBack(facts, member, found.At));
     }
 

@@ -79,13 +79,23 @@ internal static class ReplicationPeers
     }
 
     /// <summary>Returns a sentence for each replica that runs, and has not replicated since a timeout.</summary>
-    public static IEnumerable<string> DescribeTimeouts(LogFacts facts, EndState state) => facts.Authors
-        .Where(member => state.Absent.All(one => one.Member != member))
-        .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
-        .Where(loss => IsDropped(facts.Log, loss)).Take(MaxTold)
+    public static IEnumerable<string> DescribeTimeouts(LogFacts facts, EndState state) => FindTimeouts(facts, state)
         .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
             + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
             + "primary runs, check the network between the two.");
+
+    /// <summary>Returns the first of those for the headline if no missing member explains it; otherwise null.</summary>
+    public static string? DescribeUnreachedPrimary(LogFacts facts, EndState state)
+    {
+        if (state.Absent.Count > 0 || facts.Log.IsFiltered || FindTimeouts(facts, state).FirstOrNull() is not { } loss)
+        {
+            return null;
+        }
+
+        var place = AddressIn(facts, loss) is { } address ? $" at {address}" : "";
+        return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check whether "
+            + "clients reach that port.";
+    }
 
     /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>
     public static string? DescribeRepaired(LogFacts facts) => FindBreaks(facts).MaxBy(same => same[^1].At) is { } last
@@ -120,6 +130,11 @@ internal static class ReplicationPeers
         select $"Beside the incidents, {facts.NameOf(loss.Author)} got nothing from its primary until a timeout at "
             + $"{facts.TimeOf(loss.At)}, and replicated again at {facts.TimeOf(next.GetValueOrDefault().At)}. Clients "
             + "may not have reached that primary either: check the way to its port.").TakeLast(MaxTold);
+
+    private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, EndState state) => facts.Authors
+        .Where(member => state.Absent.All(one => one.Member != member))
+        .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
+        .Where(loss => IsDropped(facts.Log, loss)).Take(MaxTold);
 
     // The times in which a replica got no connection, unless the start or the end of a process explains them.
     private static IEnumerable<List<LogEvent>> FindBreaks(LogFacts facts) => facts.Authors

@@ -108,6 +108,11 @@ internal static class StateRemarks
             yield return sentence;
         }
 
+        if (ReplicationPeers.DescribeUnreachedPrimary(facts, state) is { } unreached)
+        {
+            yield return unreached;
+        }
+
         if (NewIdentities.DescribeSuccessors(facts, state) is { } successors)
         {
             yield return successors;
@@ -164,14 +169,20 @@ internal static class StateRemarks
 
         var faults = causes.FindAll(one => !one.IsHarmless);
         var which = state.Absent.All(one => one.Kind is Absence.Left or Absence.Retired) ? "But an" : "Another";
-        if (faults.Exists(one => one.Affected.Except(state.Absent.Select(left => left.Member)).Any()))
+        var absent = state.Absent.Select(one => one.Member).ToList();
+        if (faults.FindAll(one => one.Affected.Except(absent).Any()) is [_, ..] ongoing)
         {
-            return $"{which} incident is still going on.";
+            return $"{which} incident is still going on{Whom(ongoing.SelectMany(one => one.Affected))}.";
         }
 
-        faults.AddRange(others.Where(one => one.Members.Except(state.Absent.Select(left => left.Member)).Any()));
-        return faults.Where(IsRecent).Max(one => one.Period.LastSeen) is { } last
-            ? $"{which} incident was still seen at {facts.TimeOf(last)}." : null;
+        faults.AddRange(others.Where(one => one.Members.Except(absent).Any()));
+        return faults.Where(IsRecent).MaxBy(one => one.Period.LastSeen) is { Period.LastSeen: { } last } latest
+            ? $"{which} incident was still seen at {facts.TimeOf(last)}{Whom(latest.Members)}." : null;
+
+        string Whom(IEnumerable<int> members) => members.Except(absent).Where(HasName).Order().ToList()
+            is [_, ..] named ? $", involving {facts.NamesOf(named)}" : "";
+
+        bool HasName(int member) => member != facts.OnlyAuthor || !facts.Log.Members[member].IsAnonymous;
 
         bool IsRecent(LikelyCause one) => facts.End - one.Period.LastSeen
             <= (one is { Kind: FaultKind.Unknown or FaultKind.Rejected, Problems: [] } ? MaxRetry : Recent);

@@ -146,7 +146,8 @@ public sealed class AftermathTests
 
     [Fact]
     public void A_member_that_has_left_does_not_hide_a_fault_from_the_headline() => Assert.EndsWith(
-        "But an incident was still seen at 09:04:25.", Of("consul-side-that-cannot-send").State!.Headline);
+        "But an incident was still seen at 09:04:25, involving c1 and s1.",
+        Of("consul-side-that-cannot-send").State!.Headline);
 
     [Fact]
     public void While_nodes_refuse_commands_the_advice_is_to_start_those_that_are_down() => Assert.Contains(

@@ -47,7 +47,8 @@ public sealed class ClusterHistoryTests
         var diagnosis = Of("redis-retired-nodes-and-a-wrong-password");
 
         Assert.Equal(FaultKind.ReplicationBroken, diagnosis.OngoingFirst[0].Kind);
-        Assert.Contains("Another incident is still going on. n7 and n8 joined as new nodes after n4 had failed.",
+        Assert.Contains(
+            "Another incident is still going on, involving n6. n7 and n8 joined as new nodes after n4 had failed.",
             diagnosis.State?.Headline);
         Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("time zone"));
     }
@@ -145,7 +146,32 @@ public sealed class ClusterHistoryTests
     {
         var diagnosis = Of("consul-failed-requests-and-a-failing-service");
 
-        Assert.EndsWith("But an incident was still seen at 2026-12-21 09:08:50.", diagnosis.State?.Headline);
+        Assert.EndsWith("was still seen at 2026-12-21 09:08:50, involving web-d.", diagnosis.State?.Headline);
         Assert.Single(diagnosis.Incidents, incident => incident.Period.Status != IncidentStatus.Over);
     }
+
+    [Fact]
+    public void A_replica_that_fails_to_load_its_snapshot_is_no_primary() =>
+        Assert.DoesNotContain("was a primary", Of("valkey-replica-cannot-load-its-snapshot").State?.Text);
+
+    [Fact]
+    public void A_rejected_client_is_not_back_when_it_meets_another_client()
+    {
+        var causes = Of("consul-clone-meets-another-client").Causes;
+
+        var rejection = Assert.Single(causes, cause => cause.Kind == FaultKind.Rejected);
+        Assert.Equal(IncidentStatus.Ongoing, rejection.Period.Status);
+    }
+
+    [Fact]
+    public void The_original_of_a_clone_has_no_new_name() =>
+        Assert.DoesNotContain("new name", Of("consul-original-of-a-clone-is-wiped").Summary);
+
+    [Fact]
+    public void A_pipeline_of_a_leader_that_has_just_failed_to_write_is_no_repair() => Assert.All(
+        Of("consul-all-disks-are-full").Causes, cause => Assert.Equal(IncidentStatus.Ongoing, cause.Period.Status));
+
+    [Fact]
+    public void A_replication_that_has_timed_out_is_in_the_headline() =>
+        Assert.Contains("check whether clients reach that port", Of("redis-link-to-a-replica-is-cut").State?.Headline);
 }

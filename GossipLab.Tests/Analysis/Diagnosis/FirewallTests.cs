@@ -16,7 +16,7 @@ public sealed class FirewallTests
     {
         var diagnosis = Of("consul-server-behind-a-firewall-is-elected");
 
-        Assert.EndsWith("But an incident was still seen at 14:27:00.", diagnosis.State!.Headline);
+        Assert.EndsWith("But an incident was still seen at 14:27:00, involving s1 and s2.", diagnosis.State!.Headline);
         var effect = Assert.Single(diagnosis.Interruptions, one => one.IsOngoing);
         Assert.EndsWith("s1 is the leader, so writes through s2 and s3 fail.", effect.Text);
     }

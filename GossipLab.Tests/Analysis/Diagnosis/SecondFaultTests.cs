@@ -147,8 +147,8 @@ public sealed class SecondFaultTests
     }
 
     [Fact]
-    public void A_headline_that_names_nobody_does_not_hide_an_incident_that_lasts() =>
-        Assert.EndsWith("But an incident is still going on.", Of("consul-failed-only-in-wan").State!.Headline);
+    public void A_headline_that_names_nobody_does_not_hide_an_incident_that_lasts() => Assert.EndsWith(
+        "But an incident is still going on, involving server2.", Of("consul-failed-only-in-wan").State!.Headline);
 
     [Fact]
     public void Servers_with_loopback_addresses_of_their_own_are_known_at_each_of_their_ports()
