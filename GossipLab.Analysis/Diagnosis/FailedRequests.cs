@@ -1,7 +1,7 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>A time in which requests of agents got no connection to a server, but the gossip missed neither.</summary>
-/// <param name="Attempts">Two or more connections, all refused or all timed out, in the order of time.</param>
+/// <param name="Attempts">One or more connections, all refused or all timed out, in the order of time.</param>
 /// <param name="From">The first sign: a request on a connection that was already open can fail earlier.</param>
 internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 {
@@ -44,7 +44,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         // Without its later attempts, a time would seem to end while it lasts.
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
             .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)));
-        return [.. parts.Where(AreSeveral).Select(part => Of(facts, part))];
+        return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
     }
 
     /// <summary>Returns it as an incident without a cause.</summary>
@@ -115,8 +115,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return isShown ? last : null;
     }
 
-    private static bool AreSeveral(List<LogEvent> attempts) => attempts[^1].At - attempts[0].At >= MinSpan
-        || attempts.Exists(found => found.Subject != attempts[0].Subject);
+    // A client asks seldom, so a request that has stalled before counts too.
+    private bool AreSeveral(LogFacts facts) => Attempts[^1].At - Attempts[0].At >= MinSpan || Servers.Length > 1
+        || (Attempts[^1].At - From >= MinSpan && !Authors.Any(facts.Servers.Contains));
 
     private static FailedRequests Of(LogFacts facts, List<LogEvent> attempts)
     {

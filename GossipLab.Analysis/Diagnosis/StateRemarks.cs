@@ -179,8 +179,8 @@ internal static class StateRemarks
         return faults.Where(IsRecent).MaxBy(one => one.Period.LastSeen) is { Period.LastSeen: { } last } latest
             ? $"{which} incident was still seen at {facts.TimeOf(last)}{Whom(latest.Members)}." : null;
 
-        string Whom(IEnumerable<int> members) => members.Except(absent).Where(HasName).Order().ToList()
-            is [_, ..] named ? $", involving {facts.NamesOf(named)}" : "";
+        string Whom(IEnumerable<int> members) => members.Except(absent).Order().ToList() is [_, ..] named
+            && named.TrueForAll(HasName) ? $", involving {facts.NamesOf(named)}" : "";
 
         bool HasName(int member) => member != facts.OnlyAuthor || !facts.Log.Members[member].IsAnonymous;
 

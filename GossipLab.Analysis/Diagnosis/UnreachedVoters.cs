@@ -43,7 +43,12 @@ internal static class UnreachedVoters
         {
             var voter = MemberOf(facts, same.Last());
             var back = facts.About(voter).LastOf(found => found.Kind is LogEventKind.Joined or LogEventKind.Started);
-            var since = LogFacts.Split(same, ProblemPeriod.Pause)[^1].FindAll(found => !(found.At <= back?.At));
+
+            // A quick restart leaves no join in the logs of the others.
+            var reached = facts.Log.RaftConnections.LastOf(found => found.Subject == same.Key
+                && found.Author == same.Last().Author && same.Last().Kind == LogEventKind.RaftRefused);
+            var since = LogFacts.Split(same, ProblemPeriod.Pause)[^1]
+                .FindAll(found => !(found.At <= back?.At) && !(found.At <= reached?.At));
             if (since is [var first, .., var last] && last.At - first.At >= MinSpan && facts.End - last.At <= MaxPause
                 && !known.Contains(voter) && !IsMissedByGossip(facts, voter, first.At))
             {

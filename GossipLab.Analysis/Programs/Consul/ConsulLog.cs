@@ -70,6 +70,7 @@ internal static class ConsulLog
                 with { Read = ReadFormer },
             OfAuthor("agent: Endpoints down", LogEventKind.Exited),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
+            OfAuthor("Error creating agent", LogEventKind.StartFailed),
             OfAuthor("==> Error parsing ", LogEventKind.ConfigurationRejected),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),

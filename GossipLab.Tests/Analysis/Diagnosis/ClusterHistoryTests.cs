@@ -174,4 +174,14 @@ public sealed class ClusterHistoryTests
     [Fact]
     public void A_replication_that_has_timed_out_is_in_the_headline() =>
         Assert.Contains("check whether clients reach that port", Of("redis-link-to-a-replica-is-cut").State?.Headline);
+
+    [Fact]
+    public void An_earlier_quick_restart_does_not_hide_a_server_that_stays_down() =>
+        Assert.True(Of("consul-power-failure-after-a-rolling-restart").State?.HasLostQuorum);
+
+    [Theory]
+    [InlineData("n2 failed to start at 19:37:58")]
+    [InlineData("Requests of n4 failed")]
+    public void A_start_without_a_node_id_and_a_client_that_asks_seldom_are_told(string words) => Assert.Contains(
+        Of("consul-failed-start-and-a-blocked-client").Incidents, incident => incident.Title.Contains(words));
 }
