@@ -248,6 +248,7 @@ public sealed record ClusterDiagnosis
     {
         var amended = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         amended = amended.ConvertAll(PartitionEnds.WithBound);
+        amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         return Consistency.WithoutContradictions(amended);
     }

@@ -27,7 +27,7 @@ internal static class FailedStarts
 
             var cause = new LikelyCause(FaultKind.StoppedProcess, [member])
             {
-                Title = $"{facts.NameOf(member)} has stopped, and cannot start again.",
+                Title = TitleOf(facts, member),
                 Advice = StoppedProcesses.Advice,
                 IsStated = true,
                 Period = new IncidentPeriod(outage.From, Until: null),
@@ -38,6 +38,25 @@ internal static class FailedStarts
         }
 
         return stopped;
+    }
+
+    /// <summary>Rules out a hang if a new process has failed, and not for a port or a file that is in use.</summary>
+    public static LikelyCause RuleOutHang(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.StoppedOrHung, Members: [var member], Period.Until: null }
+            || FindError(facts, member) is null)
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Kind = FaultKind.StoppedProcess,
+            Title = TitleOf(facts, member),
+            Advice = StoppedProcesses.Advice,
+            Against = [],
+            IsStated = true,
+        };
     }
 
     /// <summary>Puts the error before the advice of an incident that lasts.</summary>
@@ -74,6 +93,9 @@ internal static class FailedStarts
     public static IEnumerable<LogEvent> FindRejected(ClusterLog log) => log.RejectedConfigurations
         .Where(found => found.Line >= 0 && log.Members[found.Author].Last <= found.At)
         .DistinctBy(found => found.Author);
+
+    private static string TitleOf(LogFacts facts, int member) =>
+        $"{facts.NameOf(member)} has stopped, and cannot start again.";
 
     private static string? Describe(LogFacts facts, int member) => FindError(facts, member) is { } error
         ? $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\"."

@@ -87,7 +87,8 @@ internal static class ReplicationPeers
     /// <summary>Returns the first of those for the headline if no missing member explains it; otherwise null.</summary>
     public static string? DescribeUnreachedPrimary(LogFacts facts, EndState state)
     {
-        if (state.Absent.Count > 0 || facts.Log.IsFiltered || FindTimeouts(facts, state).FirstOrNull() is not { } loss)
+        if (state.Absent.Any(one => one.Kind != Absence.Left) || facts.Log.IsFiltered
+            || FindTimeouts(facts, state).FirstOrNull() is not { } loss)
         {
             return null;
         }

@@ -182,6 +182,10 @@ public sealed class ClusterHistoryTests
     [Theory]
     [InlineData("n2 failed to start at 19:37:58")]
     [InlineData("Requests of n4 failed")]
-    public void A_start_without_a_node_id_and_a_client_that_asks_seldom_are_told(string words) => Assert.Contains(
+    public void A_failed_start_and_few_failed_requests_are_reported(string words) => Assert.Contains(
         Of("consul-failed-start-and-a-blocked-client").Incidents, incident => incident.Title.Contains(words));
+
+    [Fact]
+    public void A_node_whose_new_process_cannot_read_its_state_does_not_hang() => Assert.Equal(
+        "n3 has stopped, and cannot start again.", Assert.Single(Of("redis-failed-start-after-a-kill").Causes).Title);
 }
