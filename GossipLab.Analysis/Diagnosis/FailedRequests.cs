@@ -95,7 +95,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];
         int[] followers = [.. failing.Intersect(facts.Servers).Except(leader)];
         var writes = leader is [var only] && followers.Length > 0
-            ? $" If it is: {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
+            ? $" If so: {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
         return new Interruption(Authors, From, Until: null, isOngoing)
         {
             Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "

@@ -94,7 +94,7 @@ internal sealed partial class MemberLinks(
     {
         if (_foreign.Count > 0)
         {
-            yield return $"Not counted as a member, because no line is about a cluster: {LogFacts.List(_foreign)}.";
+            yield return $"Not counted as a member, as no known line is about a cluster: {LogFacts.List(_foreign)}.";
         }
 
         if (_guesses.Count > 0)

@@ -188,4 +188,13 @@ public sealed class ClusterHistoryTests
     [Fact]
     public void A_node_whose_new_process_cannot_read_its_state_does_not_hang() => Assert.Equal(
         "n3 has stopped, and cannot start again.", Assert.Single(Of("redis-failed-start-after-a-kill").Causes).Title);
+
+    [Fact]
+    public void A_reserved_name_is_no_longer_an_incident_after_its_member_has_left()
+    {
+        var causes = Of("consul-failed-requests-and-a-failing-service").Causes;
+
+        var rejection = Assert.Single(causes, cause => cause.Kind == FaultKind.Rejected);
+        Assert.Equal(IncidentStatus.Over, rejection.Period.Status);
+    }
 }

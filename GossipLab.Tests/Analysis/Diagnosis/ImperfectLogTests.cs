@@ -148,7 +148,7 @@ public sealed class ImperfectLogTests
         var diagnosis = Diagnose(Read("partition"), "==> cron.log <==\n2026/12/24 12:00:00 backup finished\n");
 
         Assert.Equal(Diagnose(Read("partition")).Summary, diagnosis.Summary);
-        Assert.Contains("Not counted as a member, because no line is about a cluster: cron.", diagnosis.Notes);
+        Assert.Contains("Not counted as a member, as no known line is about a cluster: cron.", diagnosis.Notes);
     }
 
     private static bool IsOf(string part, string member) =>
