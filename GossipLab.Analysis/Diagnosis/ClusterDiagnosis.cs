@@ -217,6 +217,7 @@ public sealed record ClusterDiagnosis
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)
     {
         var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
+        dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
@@ -260,8 +261,8 @@ public sealed record ClusterDiagnosis
         causes.AddRange(DemotedServers.Find(facts));
         causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
         causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
-        causes.AddRange(RaftPort.FindFailed(facts, causes));
         causes.AddRange(FailedStarts.Find(facts, causes));
+        causes.AddRange(RaftPort.FindFailed(facts, causes));
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(UnassignedSlots.Find(facts));

@@ -50,8 +50,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
         absent.AddRange(FindCutOff(facts, causes, absent));
         absent.AddRange(FindEarlier(facts, absent));
-        absent.AddRange(NewIdentities.FindOutside(facts).FindAll(one => absent.TrueForAll(
-            other => other.Member != one.Member)));
+
+        // The flag on an old id tells less than that its node runs outside the cluster.
+        var outside = NewIdentities.FindOutside(facts);
+        absent.RemoveAll(one => one.Kind == Absence.ListedAsFailed && outside.Exists(own => own.Member == one.Member));
+        absent = [.. absent.UnionBy(outside, one => one.Member)];
         absent.AddRange(UnjoinedMembers.Find(facts, absent));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         absent.AddRange(TotalOutages.FindUnstarted(facts, absent));
@@ -95,6 +98,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         string[] details =
         [
             .. DescribeSilence(facts, causes, absent),
+            .. NewIdentities.DescribeOldIds(facts, absent),
             .. Recoveries.DescribeQuiet(facts, absent),
             .. UnjoinedMembers.DescribeSilent(facts, absent),
             .. SilentMembers.DescribeEndedLogs(facts, causes, absent),
@@ -201,17 +205,17 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
             || HeldFlags.MayBeAwake(facts, cause, one.Member) || HeldFlags.MayNotHaveNoticed(facts, cause, one.Member));
 
-    private static AbsentMember? AbsenceOf(
-        LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)
+    private static Absence? KindOf(LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)
     {
         var member = facts.Log.Members[outage.Member];
         var isUnanswered = !outage.IsFailed && outage.ReturnedAt is null;
         var shutdown = OwnLines.FindFinalShutdown(facts, outage.Member);
-        var back = FindReturnUnderNewId(facts, outage);
-        Absence? kind = cause switch
+        return cause switch
         {
             _ when !outage.IsOpen && !isUnanswered => null,
+            _ when isUnanswered && shutdown is not null && cause is null => null,
             { Kind: FaultKind.SecondPool } => null,
+            { Kind: FaultKind.Partition } when PartitionEnds.IsKeptByIsolated(facts, cause, outage) => null,
             _ when outage.IsOpen && shutdown is { } stop && outage.From >= OwnLines.BeginOf(facts, stop).At
                 && StoppedProcesses.SawLeave(facts, outage, stop) => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
@@ -224,7 +228,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 && outage.Listers.Except(cause.Members).Any() => Absence.ListedAsFailed,
             not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) =>
                 IsFailedBeside(facts, outage, cause) ? Absence.ListedAsFailed : null,
-            _ when back is not null => Absence.Replaced,
+            _ when FindReturnUnderNewId(facts, outage) is not null => Absence.Replaced,
             { Period.Until: not null } when HasNewId(facts, outage) => Absence.ListedAsFailed,
             { Period.Until: { } until } when outage is { IsOpen: true, First.IsSecondPool: false }
                 && outage.From > until && !member.IsRenamed => Absence.ListedAsFailed,
@@ -247,7 +251,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 Removals.HasLeftItself(facts, outage.Member, facts.End) ? null : Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
-        if (kind == Absence.Down && shutdown is null
+    }
+
+    private static AbsentMember? AbsenceOf(
+        LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)
+    {
+        var member = facts.Log.Members[outage.Member];
+        var kind = KindOf(facts, outage, cause, doubted);
+        if (kind == Absence.Down && OwnLines.FindFinalShutdown(facts, outage.Member) is null
             && (LoneVerdicts.IsDoubtful(facts, outage) || MayHaveRestartedUnseen(facts, outage)))
         {
             kind = Absence.ListedAsFailed;
@@ -275,7 +286,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         var since = absence switch
         {
-            _ when back is { } start => new StatedTime(start.At, TimeBasis.Exact),
+            _ when FindReturnUnderNewId(facts, outage) is { } start => new StatedTime(start.At, TimeBasis.Exact),
             Absence.Down => Onsets.OfEnd(facts, outage, cause),
             _ => Onsets.OfAbsence(facts, outage),
         };

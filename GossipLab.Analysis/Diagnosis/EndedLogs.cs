@@ -33,7 +33,7 @@ internal static class EndedLogs
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
                 .Any(found => IsOfOwnFault(facts, found, outage.From))
             && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
-            && !IsUnmissedByOthers(facts, outage)
+            && !IsUnmissedByOthers(facts, outage) && !(isHearsay && IsListedByIsolated(facts, outage))
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
     }
@@ -43,7 +43,7 @@ internal static class EndedLogs
     private static bool SuspectsItsAccusers(LogFacts facts, LogOutage outage) =>
         facts.By(outage.Member, outage.From - Ending, TimeSpan.MaxValue)
             .Where(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject))
-            .Any(found => found.At >= outage.From
+            .Any(found => found.At >= outage.From - facts.ProbeInterval
                 || facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
 
     // A member that is cut off lists all others as failed, and these need not write anything.
@@ -58,6 +58,18 @@ internal static class EndedLogs
             .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxQuiet);
         return 2 * outage.Listers.Count > witnesses
             || (2 * outage.Listers.Count == witnesses && !ListRunningMember(facts, outage));
+    }
+
+    // If the logs begin after the suspicions, they also lack the verdict of the others on such a member.
+    private static bool IsListedByIsolated(LogFacts facts, LogOutage outage)
+    {
+        if (outage.Listers.Count != 1)
+        {
+            return false;
+        }
+
+        var listed = facts.AllOutages.Where(other => other.IsOpen && other.Listers.Overlaps(outage.Listers));
+        return 2 * listed.DistinctBy(other => other.Member).Count() > facts.MemberCount;
     }
 
     // Those who also list a member that writes on are on one side of a cut.

@@ -83,7 +83,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var failing = Array.FindAll(Authors, author => !facts.Log.Registrations
             .Any(found => found.Kind == LogEventKind.Registered && found.Author == author && found.At > last));
         var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered && failing.Length > 0
-            && RaftServers.FindSignOfRepair(facts, last) is null;
+            && RaftServers.FindSignOfRepair(facts, last) is null && RaftPort.FindRepair(facts, Attempts) is null;
         var end = isOngoing ? "A success leaves no line, so that may be still going on."
             : "No known line tells when that ended.";
         if (failing.Length < Authors.Length)

@@ -94,6 +94,14 @@ internal static class FailedStarts
         .Where(found => found.Line >= 0 && log.Members[found.Author].Last <= found.At)
         .DistinctBy(found => found.Author);
 
+    /// <summary>Names the members that a further start will not bring back; null if there are none.</summary>
+    public static string? DescribeLasting(LogFacts facts)
+    {
+        var failing = facts.Authors.Where(member => FindError(facts, member) is not null);
+        int[] members = [.. failing.Union(FindRejected(facts.Log).Select(found => found.Author)).Order()];
+        return members.Length == 0 ? null : $"The last start of {facts.NamesOf(members)} failed with an error.";
+    }
+
     private static string TitleOf(LogFacts facts, int member) =>
         $"{facts.NameOf(member)} has stopped, and cannot start again.";
 

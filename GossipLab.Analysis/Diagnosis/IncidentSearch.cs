@@ -287,6 +287,12 @@ internal sealed class IncidentSearch(LogFacts facts)
                 + "takes the verdict back.";
             period = period with { Until = null, LastSeen = outages[^1].To };
         }
+        else if (!isOpen && OwnSideReturns.FindUnconvinced(facts, outages[^1]) is [_, ..] holders)
+        {
+            title += $" Others saw it again at {facts.TimeOf(outages[^1].End)}, but no known line of "
+                + $"{facts.NamesOf(holders)} does, so a cut between them may last.";
+            period = period with { Until = null, LastSeen = outages[^1].To };
+        }
 
         return new LikelyCause(FaultKind.Unknown, [member])
         {

@@ -179,7 +179,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         var misses = facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
             .Where(found => facts.Servers.Contains(found.Author));
-        return misses.GroupBy(found => found.Author).Select(own => own.Last().At).DefaultIfEmpty(facts.End).Max();
+        var firsts = misses.GroupBy(found => found.Author).Select(own => own.Last().At).DefaultIfEmpty(facts.End);
+
+        // A server without a log can have led until the last of the others lost it.
+        var losses = facts.Servers.Where(server => !facts.Log.Members[server].HasLog).SelectMany(facts.OutagesOf)
+            .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false });
+        return firsts.Concat(losses.Select(outage => outage.From)).Max();
     }
 
     // Members without a leader say so every few seconds. So a long calm means that a server without a log has led.

@@ -112,7 +112,7 @@ public sealed class LogOutage
                         || current.TryEndByStart(freshStarts, found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
-                        current = new LogOutage(found) { _earlier = earlier };
+                        current = new LogOutage(found) { _earlier = earlier ?? current?._earlier };
                         current.IsWithinSide = earlier is { _hasRunOn: true };
                         earlier?.Next = current;
                         latest[place] = current;

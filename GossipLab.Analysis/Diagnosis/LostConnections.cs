@@ -23,7 +23,7 @@ internal sealed class LostConnections(LogFacts facts)
     /// <remarks>A node that refuses commands writes nothing more, whether it runs or not.</remarks>
     public bool ShowsEnd(LogOutage outage) => outage.IsOpen && (facts.Log.Members[outage.Member].HasFile
         ? MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue) && IsIdentified(outage)
-        : FindRefusalOfSuccessor(outage) is not null);
+        : FindCertainRefusal(outage) is not null);
 
     /// <summary>Returns whether the end of a process rests on its address or its role, not on times alone.</summary>
     public bool IsIdentified(LogOutage outage) => FindIdentified(outage) is not null;
@@ -89,10 +89,20 @@ internal sealed class LostConnections(LogFacts facts)
         select outage.From - (FindRefusalOfSuccessor(outage) ?? FindNamedLoss(outage))?.At).Max();
 
     // A log that begins with the loss can lack the reason, which is in the line before.
-    private LogEvent? FindIdentified(LogOutage outage) => FindRefusalOfSuccessor(outage) ?? Losses.LastOf(loss =>
+    private LogEvent? FindIdentified(LogOutage outage) => FindCertainRefusal(outage) ?? Losses.LastOf(loss =>
         IsBefore(loss, outage) && !(facts.Log.Members[outage.Member].Last > loss.At)
         && (loss.Kind == LogEventKind.PrimaryRefused || facts.Log.Members[loss.Author].First < loss.At)
         && ReplicationPeers.Names(facts, loss, outage.Member));
+
+    // Without a majority, the verdict on a node without a log comes only with the repair, however late that is.
+    private LogEvent? FindCertainRefusal(LogOutage outage) => FindRefusalOfSuccessor(outage) ?? Refusals.LastOf(first =>
+        !facts.Log.Members[outage.Member].HasFile && ReplicationPeers.Names(facts, first, outage.Member)
+        && outage.From - first.At > Moment && LastsUntilTakeover(first));
+
+    private bool LastsUntilTakeover(LogEvent refusal) =>
+        facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At) is { } won
+        && !facts.By(won.Author, refusal.At, won.At).Any(found => found.Kind == LogEventKind.Synchronized)
+        && facts.By(won.Author, won.At - Moment, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
     // As a lasting end has it, so that the start of an incident stays the same once its member is back.
     private LogEvent? FindNamedLoss(LogOutage? outage) => outage is null ? null : Losses.LastOf(loss =>

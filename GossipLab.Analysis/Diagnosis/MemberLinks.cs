@@ -14,7 +14,6 @@ internal sealed partial class MemberLinks(
     IReadOnlyList<LogSource> sources, IReadOnlyList<MemberListRow> listed)
 {
     private const int MaxSiblings = 16;
-    private static readonly TimeSpan MaxStart = TimeSpan.FromSeconds(5); // From the first line to the one with the id.
 
     private readonly HashSet<string> _known = [.. names];
     private readonly NameSearch _search = new(names);
@@ -22,6 +21,7 @@ internal sealed partial class MemberLinks(
     private readonly HashSet<string> _anonymous = [];
     private readonly HashSet<string> _inferred = [];
     private readonly List<string> _foreign = [];
+    private readonly List<string> _moves = [];
     private readonly List<(string Log, string Member)> _guesses = [];
     private readonly ILookup<string, string> _byStem =
         names.Where(name => LogName.WithoutSuffix(name) != name).ToLookup(LogName.WithoutSuffix);
@@ -39,9 +39,6 @@ internal sealed partial class MemberLinks(
 
     /// <summary>For a node id, the address or name that the lines give with it.</summary>
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
-
-    private List<LogEvent> OwnHosts =>
-        field ??= events.FindAll(found => found is { Kind: LogEventKind.OwnHost, Address: >= 0 });
 
     /// <summary>Returns the members, and the events with their indexes in the order of time.</summary>
     public ClusterLog Build()
@@ -97,6 +94,12 @@ internal sealed partial class MemberLinks(
             yield return $"Not counted as a member, as no known line is about a cluster: {LogFacts.List(_foreign)}.";
         }
 
+        if (_moves.Count > 0)
+        {
+            yield return $"Logs with the same id count for one node, named after the latest: {LogFacts.List(_moves)}. "
+                + "If a node has moved, do not start it from the files at its old place.";
+        }
+
         if (_guesses.Count > 0)
         {
             var guesses = LogFacts.List([.. _guesses.Select(guess => $"{guess.Member} for \"{guess.Log}\"")]);
@@ -148,15 +151,16 @@ internal sealed partial class MemberLinks(
         var labels = logs.DistinctBy(log => log.Path).GroupBy(log => log.Name, log => log.Path)
             .SelectMany(namesakes => LogPaths.Label([.. namesakes])).ToDictionary();
         string LabelOf(LogSource log) => labels[log.Path];
-        foreach (var log in logs.Where(log => log.OwnNames.Count > 0))
-        {
-            if (FindFormerId(log) is { } former)
-            {
-                log.AddFormerName(former);
-            }
+        var formerIds = new FormerIds(names, addresses, events, logs, Labels).Find();
+        formerIds.ForEach(former => former.Log.AddFormerName(former.Id));
 
+        // A node that has moved is named after its latest log, so that the answer does not point to its old files.
+        foreach (var log in logs.Where(log => log.OwnNames.Count > 0).OrderByDescending(log => log.Last))
+        {
             authors[log.Index] = FromOwnNames(log, parts[log.Path].Count() == 1 ? LabelOf(log) : null);
         }
+
+        _inferred.UnionWith(formerIds.Where(former => former.IsInferred).Select(former => MemberOf(former.Id)));
 
         var accused = events.Where(found => found.Subject >= 0
             && (found.Kind == LogEventKind.Suspicion || found.IsFailure))
@@ -215,36 +219,6 @@ internal sealed partial class MemberLinks(
         return authors;
     }
 
-    // A rotation drops the line with the first id of a node. The others have flagged that id at the same address.
-    private string? FindFormerId(LogSource log)
-    {
-        if (Labels.Count == 0 || OwnHosts.FirstOf(found => found.Author == log.Index) is not { } place
-            || OwnHosts.Exists(other => other.Author != log.Index && other.Address == place.Address))
-        {
-            return null;
-        }
-
-        var there = Labels.Where(label => LogAddress.Host(label.Value) == addresses[place.Address]).ToList();
-        if (there.DistinctBy(label => label.Value).Count() > 1 || LogAddress.IsLocal(addresses[place.Address])
-            || there.Select(label => label.Key).Except(log.OwnNames).ToList() is not [var id]
-            || sources.Any(other => other.OwnNames.Contains(id)))
-        {
-            return null;
-        }
-
-        var start = events.FirstOf(found => found.Author == log.Index
-            && found.Kind is LogEventKind.Identified or LogEventKind.Resumed);
-        if (start is not { Kind: LogEventKind.Identified, At: var at } || at - log.First <= MaxStart)
-        {
-            return null;
-        }
-
-        var earlier = events.FindAll(found => found.At < at - MaxStart && found.Subject >= 0
-            && names[found.Subject] == id);
-        return earlier.Exists(found => found.IsFailure) && earlier.TrueForAll(found => found.Author != log.Index)
-            ? id : null;
-    }
-
     // A random name tells nothing, so the member gets the name of its log.
     private string FromOwnNames(LogSource log, string? label)
     {
@@ -254,6 +228,11 @@ internal sealed partial class MemberLinks(
         var withoutSuffix = stem == log.Name || log.OwnNames.Count > 1 ? stem : null;
         var shortName = LogName.IsRandom(own) && isLabeled ? label : withoutSuffix;
         var member = _aliases.GetValueOrDefault(own) ?? shortName ?? MemberOf(own);
+        if (LogName.IsNodeId(own) && isLabeled && label?.Contains(member, StringComparison.Ordinal) == false)
+        {
+            _moves.Add($"\"{label}\" for {member}");
+        }
+
         foreach (var name in log.OwnNames)
         {
             _aliases.TryAdd(name, member);

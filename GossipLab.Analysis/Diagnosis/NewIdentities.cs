@@ -43,6 +43,13 @@ internal static class NewIdentities
         return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {facts.Log.Program.UnflaggedOldId}";
     }
 
+    /// <summary>Says which of the nodes outside the cluster have an old id that is flagged.</summary>
+    public static IEnumerable<string> DescribeOldIds(LogFacts facts, List<AbsentMember> absent) =>
+        from one in absent
+        where one.Kind == Absence.NotRejoined && facts.OutagesOf(one.Member)
+            .Any(outage => outage.First.Kind != LogEventKind.Unheard && EndState.HasNewId(facts, outage))
+        select $"The old id of {facts.NameOf(one.Member)} is {facts.Log.Program.FailedWord}.";
+
     /// <summary>Says how some members got their new ids.</summary>
     public static string DescribeOrigin(LogFacts facts, int[] members) =>
         FindStarts(facts).Any(start => members.Contains(start.Author) && Resets.FindAt(facts, start) is not null)
@@ -71,15 +78,7 @@ internal static class NewIdentities
     /// <summary>Says which new members can have replaced failed ones; null if none can.</summary>
     public static string? DescribeSuccessors(LogFacts facts, EndState state)
     {
-        var pairs = (
-            from start in FindStarts(facts)
-            where !WasMember(facts, start)
-            from failed in state.Absent
-            where failed.Kind <= Absence.ListedAsFailed && FindJoin(facts, start) > failed.Since.At
-                && !(facts.Log.Members[failed.Member].Last > start.At)
-                && facts.Log.ForgetRequests.All(request => request.Subject != failed.Member)
-                && facts.By(start.Author).All(found => found.Subject != failed.Member)
-            select (New: start.Author, Old: failed.Member)).ToList();
+        var pairs = FindSuccessors(facts, state);
         if (pairs.Count == 0)
         {
             return null;
@@ -90,6 +89,25 @@ internal static class NewIdentities
         int[] added = [.. pairs.Select(pair => pair.New).Distinct()];
         return $"{facts.NamesOf(added)} joined as {(added.Length == 1 ? "a new node" : "new nodes")} {since}. If that "
             + "was a replacement and the failed id was forgotten, no line shows it, and that failure is over.";
+    }
+
+    /// <summary>Leaves open whether an incident lasts if new nodes can have replaced all its members.</summary>
+    public static LikelyCause WithSuccessors(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        var pairs = FindSuccessors(facts, state).FindAll(pair => incident.Affected.Contains(pair.Old));
+        int[] added = [.. pairs.Select(pair => pair.New).Distinct()];
+        if (added.Length < incident.Affected.Count || pairs.Count == 0 || state.MayLackMembers
+            || incident.Affected.Except(pairs.Select(pair => pair.Old)).Any())
+        {
+            return incident;
+        }
+
+        return incident with
+        {
+            Title = $"{incident.Title} {facts.NamesOf(added)} joined later, perhaps as a replacement.",
+            Advice = $"If CLUSTER NODES lists no failed node, this is over. {incident.Advice}",
+            Period = incident.Period with { LastSeen = incident.To },
+        };
     }
 
     /// <summary>Returns the question about nodes that are outside without an incident; null if there is none.</summary>
@@ -136,6 +154,20 @@ internal static class NewIdentities
         };
     }
 
+    // A former member can take the place only of an id without a log, which can be its own old one.
+    private static List<(int New, int Old)> FindSuccessors(LogFacts facts, EndState state) =>
+    [
+        .. from start in FindStarts(facts)
+           from failed in state.Absent
+           let old = facts.Log.Members[failed.Member]
+           where !WasMember(facts, start) || !(old.HasFile || facts.Log.Members[start.Author].IsRenamed)
+           where failed.Kind <= Absence.ListedAsFailed && FindJoin(facts, start) > failed.Since.At
+               && !(old.Last > start.At)
+               && facts.Log.ForgetRequests.All(request => request.Subject != failed.Member)
+               && facts.By(start.Author).All(found => found.Subject != failed.Member)
+           select (start.Author, failed.Member),
+    ];
+
     // A failover can be that of another shard. But nodes serve again only when no flagged id has slots.
     private static bool MayOwnSlots(LogFacts facts, LogEvent start)
     {
@@ -155,8 +187,8 @@ internal static class NewIdentities
     private static TimeSpan? FindJoin(LogFacts facts, LogEvent start) => facts.By(start.Author, start.At, facts.End)
         .SkipWhile(found => found != start).FirstOf(IsOfMember)?.At;
 
-    private static bool WasMember(LogFacts facts, LogEvent start) =>
-        facts.By(start.Author).TakeWhile(found => found != start).Any(found =>
+    private static bool WasMember(LogFacts facts, LogEvent start) => facts.Starts.FollowsSnapshot(start)
+        || facts.By(start.Author).TakeWhile(found => found != start).Any(found =>
             found.Kind is not (LogEventKind.Started or LogEventKind.Identified or LogEventKind.Stopped));
 
     // A log without a first start is that of a node which had been set up before.

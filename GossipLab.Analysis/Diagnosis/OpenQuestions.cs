@@ -475,7 +475,7 @@ internal static class OpenQuestions
         {
             int[] unnamed =
             [
-                .. Enumerable.Range(0, facts.MemberCount).Except(accusers)
+                .. Enumerable.Range(0, facts.MemberCount).Except(facts.About(member).Select(found => found.Author))
                     .Where(other => facts.Log.Members[other] is { HasFile: true, IsAnonymous: true })
                     .Where(other => !IsElectedDuring(facts, other, member)),
             ];

@@ -121,7 +121,7 @@ public sealed record OutageBar(
             { Kind: FaultKind.Partition } => OutageBarKind.MissedByImpaired,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,
             { Kind: FaultKind.SendRefused } when outage.IsFailed => OutageBarKind.CutOff,
-            null when IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
+            null when !outage.IsListening && IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
             _ => outage.IsFailed ? OutageBarKind.Failed : OutageBarKind.Suspected,
         };
     }

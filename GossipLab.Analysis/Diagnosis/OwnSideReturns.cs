@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="log">The events.</param>
 internal sealed class OwnSideReturns(ClusterLog log)
 {
+    private const int MaxComplete = 12; // Of more members that report a join, not all are kept.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(2);
 
@@ -20,6 +21,20 @@ internal sealed class OwnSideReturns(ClusterLog log)
     public static bool IsBack(LogFacts facts, int member, TimeSpan at) => !facts.OutagesOf(member).Any(outage =>
         outage.OwnSideReturn <= at + Spreading && (outage.IsOpen || outage.End > at + Spreading)
         && 2 * outage.Listers.Count >= facts.Authors.Count - 1);
+
+    /// <summary>Returns those that removed a member in an outage, and write on without reporting its return.</summary>
+    /// <remarks>The last lines of their logs can have that removal, and lack the verdict before it.</remarks>
+    public static int[] FindUnconvinced(LogFacts facts, LogOutage outage) =>
+    [
+        .. from last in facts.About(outage.Member).LatestFirst()
+               .Where(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
+               .DistinctBy(found => found.Author)
+           where last.Kind == LogEventKind.Left && last.At < outage.End && last.Author != outage.Member
+           where facts.Log.Members[last.Author].Last > outage.End + Probing && facts.Authors.Count <= MaxComplete
+           where facts.Next(last.Author, LogEventKind.Started, last.At) is null && !facts.Log.IsFiltered
+           orderby last.Author
+           select last.Author,
+    ];
 
     /// <summary>
     /// Returns the members across a cut that keep their verdict, if only the own side reports the end of an outage.

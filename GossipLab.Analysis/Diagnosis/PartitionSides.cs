@@ -19,6 +19,24 @@ internal static class PartitionSides
             ? PartitionSide.Other : PartitionSide.Neither;
     }
 
+    /// <summary>Returns whether a side has lost one of its members without a log before the others miss it.</summary>
+    public static bool IsMissedFirstWithin(LogFacts facts, HashSet<int> side, List<LogEvent> events) => events
+        .Where(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion))
+        .DistinctBy(found => found.Subject).Where(first => first.IsFailure && side.Contains(first.Author))
+        .Any(first => side.Contains(first.Subject) && !facts.Log.Members[first.Subject].HasLog);
+
+    /// <summary>Returns the reservation for members of the smaller side that no log shows running; or "".</summary>
+    public static string DescribeUnseen(LogFacts facts, IEnumerable<int> side)
+    {
+        int[] unseen =
+        [
+            .. side.Where(member => !facts.Log.Members[member].HasLog)
+                .Where(member => facts.OutagesOf(member).Any(outage => outage.IsOpen)),
+        ];
+        return unseen.Length == 0 ? "" : " A member without a log can also have ended at about that time, on either "
+            + $"side: {facts.NamesOf(unseen)}.";
+    }
+
     /// <summary>Returns the smaller side. Members that no accusation concerns belong to the other.</summary>
     public static HashSet<int> Find(int memberCount, List<LogEvent> suspicions, List<LogEvent> failures)
     {

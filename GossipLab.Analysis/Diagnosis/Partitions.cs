@@ -112,7 +112,7 @@ internal static class Partitions
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
             || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
             || AreOfOneProbe(facts, suspicions) || HasLostOwnMember(facts, side, suspicions, lasting)
-            || HaveMetMeanwhile(facts, side, suspicions))
+            || HaveMetMeanwhile(facts, side, suspicions) || PartitionSides.IsMissedFirstWithin(facts, side, events))
         {
             return null;
         }
@@ -241,12 +241,16 @@ internal static class Partitions
         return !suspicions.Select(found => found.Author).Except(missing).Any(other => other != member);
     }
 
-    // One that the others miss, and this member never does, is on its side.
+    // One that the others miss, and this member never does, is on its side, unless it misses this member.
     private static bool MissesAll(LogFacts facts, int member, List<LogEvent> suspicions)
     {
         var missed = facts.By(member, TimeSpan.MinValue, suspicions[^1].At + Detection)
             .Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion).Select(found => found.Subject);
-        return suspicions.Select(found => found.Subject).Except(missed).All(other => other == member);
+        var listed = facts.Within(suspicions[0].At, suspicions[^1].At).Where(found => found.IsFailure)
+            .IntersectBy(suspicions.Select(found => found.Author), found => found.Subject);
+        var accusers = suspicions.Where(found => found.Subject == member).Select(found => found.Author);
+        return suspicions.Concat(listed).Select(found => found.Subject).Except(missed).Except(accusers)
+            .All(other => other == member);
     }
 
     // Two members that miss each other until one declares the other failed are not on one side.
@@ -408,7 +412,8 @@ internal static class Partitions
         var other = NamesOf([.. larger.Except(unknown).Except(companions)]);
         var rest = unknown.Length == 0 ? "" : $" No known line tells the side of {facts.NamesOf(unknown)}.";
         var joined = companions.Length == 0 ? "" : $" {facts.NamesOf(companions)} joined the side of {one} meanwhile.";
-        return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}";
+        return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}"
+            + PartitionSides.DescribeUnseen(facts, smaller.Except(unknown).Except(companions));
 
         string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
     }

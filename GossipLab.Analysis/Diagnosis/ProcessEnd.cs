@@ -33,6 +33,8 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
     // No line names it: it was silent when the others lost the majority.
     public bool IsUnheard => Outage?.First.Kind == LogEventKind.Unheard;
 
+    public bool IsListedAsFailed => Outage is { IsFailed: true };
+
     public TimeSpan Start => Shutdown?.At ?? EndedAt ?? From;
 
     public TimeSpan? Until => Restart?.At ?? (Outage is { IsOpen: false, ReturnedAt: { } back } ? back : null);

@@ -33,7 +33,8 @@ internal sealed class ProcessStarts
             if (found.Kind == LogEventKind.Started && !isRepetition)
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
-                    || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found);
+                    || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found)
+                    || FollowsSnapshot(found);
                 if (isKnown && IsOfNewProcess(found, started[found.Author]))
                 {
                     Add(found, stops[found.Author]);
@@ -103,6 +104,10 @@ internal sealed class ProcessStarts
         return BeginsLog(found) || (lastLine - member.First <= ShutdownDuration
             && !_facts.By(found.Author, TimeSpan.MinValue, found.At - StartDuration).Any(OwnLines.IsStartOrStop));
     }
+
+    /// <summary>Returns whether an earlier process has saved its data, which can be all that its log has.</summary>
+    public bool FollowsSnapshot(LogEvent start) =>
+        _facts.Log.Saves.Any(save => save.Author == start.Author && save.At < start.At - StartDuration);
 
     private void Add(LogEvent restart, LogEvent? stop)
     {

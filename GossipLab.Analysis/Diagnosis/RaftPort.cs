@@ -337,8 +337,9 @@ internal static class RaftPort
         return 2 * unreached >= facts.Servers.Count ? won : null;
     }
 
-    // Only a leader reports a connection. An attempt that began before the repair can still time out after it.
-    private static TimeSpan? FindRepair(LogFacts facts, List<LogEvent> timeouts)
+    /// <summary>Returns when each port of some failed connections was reached again; null if one was not.</summary>
+    /// <remarks>Only a leader reports that. An attempt from before the repair can still time out after it.</remarks>
+    public static TimeSpan? FindRepair(LogFacts facts, List<LogEvent> timeouts)
     {
         var repairs = timeouts.GroupBy(one => one.Subject)
             .Select(port => facts.Log.RaftConnections.FirstOf(found => found.Subject == port.Key

@@ -105,6 +105,24 @@ internal static class Removals
         return cause with { For = [.. cause.For, told] };
     }
 
+    /// <summary>Ends the incident of an id without a log when it was forgotten, unless nodes refuse commands.</summary>
+    public static LikelyCause EndWithForget(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        if (incident is not { Members: [var member], Period.Until: null } || state.MayLackMembers
+            || facts.OutagesOf(member).LastOrDefault() is not { } outage
+            || FindAny(facts, outage) is not { Kind: LogEventKind.Forgotten } request)
+        {
+            return incident;
+        }
+
+        return incident with
+        {
+            Title = $"{incident.Title} Its id was removed with CLUSTER FORGET at {facts.TimeOf(request.At)}.",
+            Advice = "Check with CLUSTER NODES that no node lists this id, and that each primary has a replica.",
+            Period = incident.Period with { Until = request.At },
+        };
+    }
+
     /// <summary>Returns a forced leave as a sentence.</summary>
     public static string Describe(LogFacts facts, LogEvent removal) =>
         $"It was removed at {facts.TimeOf(removal.At)}, by force-leave or automatically.";

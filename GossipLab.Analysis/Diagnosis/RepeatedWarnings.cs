@@ -37,6 +37,7 @@ internal sealed class RepeatedWarnings
     private const int Frequent = 10;
     private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Voting = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(15);
     private static readonly PhraseSearch Search = new(Marks);
@@ -178,10 +179,11 @@ internal sealed class RepeatedWarnings
     // Each election can have such a line just before its result, as in a rolling restart.
     private static bool IsOfElections(LogFacts facts, int author, RepeatedWarning warning)
     {
+        var lead = warning.IsOwnFault ? Voting : MaxElection;
         var results = facts.Log.Elections
             .Where(found => found.Kind == LogEventKind.LeaderElected && found.Author == author)
-            .Where(found => found.At >= warning.First && found.At <= warning.Last + Voting).ToList();
-        return results.Count >= warning.Count && results[0].At - warning.First <= Voting
+            .Where(found => found.At >= warning.First && found.At <= warning.Last + lead).ToList();
+        return results.Count >= warning.Count && results[0].At - warning.First <= lead
             && results[^1].At >= warning.Last;
     }
 

@@ -71,6 +71,14 @@ internal static class ReplicationPeers
             return null;
         }
 
+        // Others report the new address of a node that has moved.
+        var move = facts.About(member).LastOf(one => one.Kind is LogEventKind.AddressChanged or LogEventKind.Started);
+        if (move is { Kind: LogEventKind.AddressChanged, Address: >= 0 } change
+            && facts.By(member, change.At, facts.End).Any(found => found.Kind == LogEventKind.Promoted))
+        {
+            return facts.AddressOf(change);
+        }
+
         // After a restart, the address can be another.
         var last = facts.About(member)
             .LastOf(found => found.Kind == LogEventKind.Started || facts.Log.Labels.ContainsKey(found.Line));

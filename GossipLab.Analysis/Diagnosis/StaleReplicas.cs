@@ -46,7 +46,8 @@ internal static class StaleReplicas
         where !HasEnded(causes, replica.Member)
         let followed = FindPrimary(facts, replica.Member)
         from primary in state.Absent
-        where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member))
+        where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member)
+            || (primary.Kind == Absence.Down && primary.Since.At - replica.Since.At > MaxSpread))
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
         select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member))).Take(MaxTold);
 

@@ -40,6 +40,11 @@ internal static class StateRemarks
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
         amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
             : FindUrgent(facts, causes, others, state).Aggregate(amended, (told, next) => told.WithHeadline(next));
+        if (FailedStarts.DescribeLasting(facts) is { } failedStarts)
+        {
+            amended = amended.WithHeadline(failedStarts);
+        }
+
         return HasFault(causes, state) && OwnFaults.DescribeAuthors(facts, state) is { } further
             ? amended.WithHeadline(further) : amended;
     }

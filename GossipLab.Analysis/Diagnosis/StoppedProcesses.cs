@@ -79,7 +79,7 @@ internal static class StoppedProcesses
 
     /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
     public static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
-        facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any();
+        facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any(found => !found.IsLoadFailure);
 
     /// <summary>Returns whether a member was missed long before its start, and only by failed members.</summary>
     public static bool IsUnrelated(LogFacts facts, LogOutage outage, LogEvent start) => !outage.IsWithinSide
@@ -189,6 +189,7 @@ internal static class StoppedProcesses
         }
 
         var order = members.Length > 1 && together.Length == 1 && !WereDownAtOnce(ends) ? " one after the other" : "";
+        var failed = Array.FindAll(members, one => ends.Exists(end => end.Member == one && end.IsListedAsFailed));
         var rest = ends[0].Kind switch
         {
             EndKind.StoppedOrHung => "; these logs cannot tell which.",
@@ -204,7 +205,8 @@ internal static class StoppedProcesses
             _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
                 && SawLeave(facts, outage, stop) =>
                 $". Others saw it leave; {facts.NamesOf([.. outage.Listers.Order()])} took that for a failure.",
-            _ when !ends.Exists(end => end.Outage is { IsFailed: true }) => ", and missed some pings.",
+            _ when failed.Length == 0 => ", and missed some pings.",
+            _ when failed.Length < members.Length => $", and others took {facts.NamesOf(failed)} for failed.",
             _ => ", and others took that for a failure.",
         };
         return new LikelyCause(kind, members)
@@ -406,11 +408,12 @@ internal static class StoppedProcesses
     }
 
     // A member whose log goes on has not stopped, and one that returns again and again may refuse at a wrong port. A
-    // process that hangs accepts connections.
+    // process that hangs accepts connections. One that cannot load its data has that as its cause.
     private static bool HasEnded(LogFacts facts, LogOutage outage, int outageCount)
     {
         var member = facts.Log.Members[outage.Member];
-        if (member.Last > outage.From + Ending && (member.First < outage.End || outage.IsOpen))
+        if ((member.Last > outage.From + Ending && (member.First < outage.End || outage.IsOpen))
+            || facts.By(outage.Member).LastOrDefault().IsLoadFailure)
         {
             return false;
         }

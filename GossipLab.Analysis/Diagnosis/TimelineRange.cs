@@ -10,8 +10,8 @@ public readonly record struct TimelineRange(TimeSpan From, TimeSpan To)
     private static readonly TimeSpan MaxAtOnce = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// Returns the whole time of some logs. If that is more than 30 minutes, up to 50 times in which members failed or
-    /// returned come before it, the latest first.
+    /// Returns the whole time of some logs. If that is more than 30 minutes, up to 50 times with failures, returns or
+    /// the last incident come before it, the latest first.
     /// </summary>
     /// <param name="diagnosis">A diagnosis of logs with at least one event.</param>
     public static IReadOnlyList<TimelineRange> Of(ClusterDiagnosis diagnosis)
@@ -26,6 +26,13 @@ public readonly record struct TimelineRange(TimeSpan From, TimeSpan To)
 
         var changes = diagnosis.Outages.SelectMany(FindChanges).Concat(diagnosis.Restarts)
             .Concat(events.Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left));
+
+        // Nobody need be missed in the latest incident. An earlier day must not pass for its picture.
+        if (diagnosis.Incidents.LastOrDefault(one => !one.IsHarmless) is { Outages: [] } latest)
+        {
+            changes = changes.Append(events[0] with { At = latest.Period.From });
+        }
+
         var parts = LogFacts.Split(changes.OrderBy(found => found.At), ProblemPeriod.Pause).TakeLast(MaxRanges)
             .Select(run => whole.Around(run[0].At, run[^1].At));
         return [.. parts.Reverse().Where(part => part != whole), whole];

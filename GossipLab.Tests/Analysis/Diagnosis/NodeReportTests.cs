@@ -63,8 +63,8 @@ public sealed class NodeReportTests
         var state = Diagnose(Read("sequences/valkey-wiped-at-once")).State;
 
         Assert.Equal(
-            "At the end of the logs, 17:15:56, 7f4a4ee8 (10.71.0.1:6379) is flagged as failed (noticed at 17:15:54); "
-                + "n1 was started again, but has not rejoined (since 17:15:54) (perhaps the same as 7f4a4ee8).",
+            "At the end of the logs, 17:15:56, n1 was started again, but has not rejoined (since 17:15:54). "
+                + "The old id of n1 is flagged as failed.",
             state?.Text);
     }
 

@@ -136,6 +136,15 @@ public sealed class ProblemPeriodTests
     public void A_shutdown_explains_a_verdict_that_waits_for_a_majority_for_long() => Assert.Contains(
         Of("redis-verdict-long-after-a-shutdown").Causes, cause => cause.Title.StartsWith("n1 was shut down"));
 
+    [Fact]
+    public void The_timeline_opens_at_the_latest_incident_also_if_nobody_was_missed()
+    {
+        var diagnosis = Of("redis-retired-nodes-and-a-wrong-password");
+        var start = diagnosis.OngoingFirst[0].Period.From;
+
+        Assert.True(TimelineRange.Of(diagnosis)[0].Overlaps(start, start));
+    }
+
     private static string[] CausesOf(string text)
     {
         var diagnosis = Diagnose(text);
