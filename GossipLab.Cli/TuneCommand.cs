@@ -47,7 +47,8 @@ internal static class TuneCommand
         "Limit for false deaths of overloaded members per day. Default: none", 0.01, 1e6);
 
     private static readonly Option<double?> DetectWithin = CommandOptions.Number("--detect-within", "SECONDS",
-        "Limit for the time until all members detect a crash. Default: by size and settings", 0.1, 600);
+        "Limit for the time until all members detect a crash; not with --pause. Default: by size and settings",
+        0.1, 600);
 
     private static readonly Option<double?> Bandwidth = CommandOptions.Number("--max-bandwidth", "KB",
         "Limit for the kilobytes that a member sends per second. Default: by size and settings", 0.001, 1e6);

@@ -53,8 +53,8 @@ public sealed partial class DetectorConfiguration
     /// <summary>What can make the real cluster differ from a simulation with <see cref="Node"/>.</summary>
     public IReadOnlyList<string> Notes => field ??= [.. FindNotes()];
 
-    /// <summary>Whether all lines that name the timeout were read. Otherwise another value can be in effect.</summary>
-    public bool IsComplete => _unreadLine is null;
+    /// <summary>Whether all that can set the timeout was read. Otherwise another value can be in effect.</summary>
+    public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude);
 
     /// <summary>Sentences that belong to every answer, because the text can make it false; often none.</summary>
     public IEnumerable<string> Caveats
@@ -64,6 +64,12 @@ public sealed partial class DetectorConfiguration
             if (_unreadLine is { } line)
             {
                 yield return $"Line {line} may set another value, for which this does not hold.";
+            }
+
+            if (_own.Exists(HasLaterInclude))
+            {
+                yield return "An included file may set another value, for which this does not hold: check it too, or "
+                    + $"set {Key} after the last include.";
             }
 
             foreach (var name in _own.Select(member => VariableOf(member.Timeout)?.Groups["name"].Value)
@@ -168,6 +174,10 @@ public sealed partial class DetectorConfiguration
                 .OrderBy(group => group.NumberOf(group.Node)),
         ];
     }
+
+    // The last line that sets a value wins.
+    private static bool HasLaterInclude(Member member) => member.Found.Syntax != ConfigurationSyntax.Flags
+        && Include().IsMatch(member.Found.Text.Text, member.Timeout?.End ?? 0);
 
     private decimal NumberOf(GossipNodeOptions node) => Timeout.GetNumber!(node); // A timeout is a number.
 

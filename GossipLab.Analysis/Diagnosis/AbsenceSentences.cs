@@ -17,9 +17,12 @@ internal static class AbsenceSentences
             .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
             .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
             .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + IdsOf(same));
-        var earlier = some.Where(one => one.AsOf is not null).GroupBy(one => (one.AsOf, one.RanUntil))
+        var earlier = some.Where(one => one.AsOf is not null)
+            .GroupBy(one => (SecondOf(one.AsOf), SecondOf(one.RanUntil)))
             .Select(same => DescribeEarlier(facts, [.. same]) + IdsOf(same));
         return present.Concat(earlier);
+
+        static long? SecondOf(TimeSpan? time) => time?.Ticks / TimeSpan.TicksPerSecond;
 
         string IdsOf(IEnumerable<AbsentMember> same) => DescribeSame(facts, absent
             .Where(id => id.Kind <= Absence.ListedAsFailed && same.Any(log => CanBeSame(facts, log, id.Member))));

@@ -278,7 +278,7 @@ public sealed record ClusterDiagnosis
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var amended = causes.ConvertAll(cause => FailedStarts.Amend(facts, NewIdentities.Amend(facts, cause)));
-        amended = LostService.Amend(facts, amended, state);
+        amended = LostService.Amend(facts, amended, state).ConvertAll(one => LeaderVacancy.WithSuccessor(facts, one));
         amended = amended.ConvertAll(cause => OwnReports.WithPanics(facts, StoppedProcesses.WithFirewall(cause)));
         return amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
     }
@@ -307,6 +307,8 @@ public sealed record ClusterDiagnosis
     [
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
+        .. RestartedPrimaries.DescribeUnsure(facts),
+        .. LoneLeaders.DescribeRecovery(facts),
         .. OwnLines.DescribeRestarts(facts, faults),
         .. OwnLines.DescribeAbortedShutdowns(facts),
     ];

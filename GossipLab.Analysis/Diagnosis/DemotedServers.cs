@@ -47,7 +47,7 @@ internal static class DemotedServers
         {
             Title = $"{name} had been a server, and was started as a client, which has no vote.",
             Advice = back is not null ? "It was started as a server again. Check that it is among the peers of Raft."
-                : $"If you did not intend that, set \"server\" in the configuration of {name}, and restart it. Restart "
+                : $"If you did not intend that, set \"server\" in the configuration of {name}, and restart it. Stop "
                     + "no other server before it votes again: writes need a majority of the servers.",
             IsStated = true,
             From = start.At,

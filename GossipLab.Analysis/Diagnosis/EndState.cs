@@ -240,6 +240,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 Absence.ListedAsFailed,
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
                 or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
+            _ when outage is { First.IsSecondPool: true, IsListed: false }
+                && FindLeave(facts, outage.Member) is not null => null,
             _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
             _ when isUnanswered => SilentMembers.MayBeSuspected(facts, outage) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>

@@ -60,7 +60,7 @@ internal static class GossipTrouble
         var who = facts.OnlyAuthor >= 0 ? "its author may itself be the one that was"
             : "their authors may themselves be the ones that were";
         var logs = facts.OnlyAuthor >= 0 ? "This log accuses" : "These logs accuse";
-        return $"{logs} several members within a minute, so {who} cut off or slow.";
+        return $"{logs} several members within a minute, so these may have failed together, or {who} cut off or slow.";
     }
 
     private static IEnumerable<LogEvent> FindNear(LogFacts facts, LogEvent center, TimeSpan margin)

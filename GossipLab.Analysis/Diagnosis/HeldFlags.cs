@@ -29,7 +29,7 @@ internal static class HeldFlags
     /// <summary>Returns the reservation for members that may have woken up.</summary>
     public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members)
     {
-        var role = members.All(member => WasPromoted(facts, member)) ? ": a primary" : ", if it is a primary: one";
+        var role = members.All(member => WasPrimary(facts, member)) ? ": a primary" : ", if it is a primary: one";
         var names = facts.NamesOf(members);
         var who = members.Count == 1 ? names : $"Each of {names}";
         return $"{who} may be back already{role} that wakes up and was not replaced writes no line, and keeps its "
@@ -71,7 +71,7 @@ internal static class HeldFlags
         if (cause.Members.Any(member => MayBeAwake(facts, cause, member)))
         {
             const string Doubt = "a hang may be over already: it can keep its flag after that.";
-            var word = cause.Members.All(member => WasPromoted(facts, member)) ? "As" : "If";
+            var word = cause.Members.All(member => WasPrimary(facts, member)) ? "As" : "If";
             var role = cause.Members.Count == 1 ? "it is a primary" : "they are primaries";
             return amended with { Title = $"{amended.Title} {word} {role}, {Doubt}" };
         }
@@ -123,8 +123,9 @@ internal static class HeldFlags
             && !(next is { Kind: LogEventKind.Started } start && start.At > outage.End + Moment);
     }
 
-    private static bool WasPromoted(LogFacts facts, int member) => facts.By(member)
-        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.Kind == LogEventKind.Promoted;
+    private static bool WasPrimary(LogFacts facts, int member) => facts.By(member)
+        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.ReplicaConnected)
+        is { Kind: not LogEventKind.Following };
 
     // The lines do not name the shard. After a failover of another one, the holders of the flag still refuse commands.
     private static bool MayKeepSlots(LogFacts facts, LogOutage outage)

@@ -19,13 +19,14 @@ internal static class LastCopies
     // A process opens its port a moment after its first line.
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(1);
 
-    /// <summary>Returns the warnings for replicas whose primary has ended, and that have not taken over.</summary>
+    /// <summary>Returns the warnings for replicas whose primary is down, and that have not taken over.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
         var running = facts.Authors.Except(gone).ToList();
+        var waiting = running.FindAll(member => StaleReplicas.HasUnreplacedPrimary(facts, state, member));
         var refused = running.Where(member => IsStillRefused(facts, member))
-            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member))
+            .Where(member => !LastEvidence.IsRefusedByRunning(facts, member)).Union(waiting).Order()
             .ToLookup(member => HasStartedEmpty(facts, member));
         if (refused.Contains(false))
         {
@@ -38,6 +39,13 @@ internal static class LastCopies
                 + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
                 + "be replaced when that one returns. Copy them, and start the primary. Force a failover only if they "
                 + "are lost.";
+        }
+
+        // Without the logs of the primaries, no incident has this advice.
+        if (refused.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null) && state.MayLackMembers
+            && !facts.AllOutages.Any(outage => outage.IsOpen))
+        {
+            yield return LostService.Repair;
         }
 
         foreach (var warning in StaleReplicas.DescribeAway(facts, causes, state))
@@ -66,7 +74,8 @@ internal static class LastCopies
         }
     }
 
-    private static bool HasStartedEmpty(LogFacts facts, int member)
+    /// <summary>Returns whether no line shows that a node has got keys since its start.</summary>
+    public static bool HasStartedEmpty(LogFacts facts, int member)
     {
         var last = facts.By(member).LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys
             or LogEventKind.Synchronized or LogEventKind.ReplicaConnected);

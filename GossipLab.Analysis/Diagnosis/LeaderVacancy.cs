@@ -122,6 +122,30 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                 + "election since, so writes may fail." : null;
     }
 
+    /// <summary>Adds to a freeze that its member was the leader, if another server was elected meanwhile.</summary>
+    public static LikelyCause WithSuccessor(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.FrozenProcess, Members: [var member] })
+        {
+            return cause;
+        }
+
+        var term = facts.Log.Elections.LastOf(found => found.At < cause.From
+            && found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost);
+        var next = facts.Log.Elections.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired
+            && found.At >= cause.From && found.At - cause.From <= 3 * UsualElection);
+        if (term is not { Kind: LogEventKind.LeadershipAcquired } own || own.Author != member
+            || next is not { } won || won.Author == member || won.At > cause.Period.Until
+            || facts.Restarts.Any(start => start.Author == member && start.At > own.At && start.At < won.At))
+        {
+            return cause;
+        }
+
+        var text = $"It was the leader, so writes failed or waited. {facts.NameOf(won.Author)} was elected at "
+            + $"{facts.TimeOf(won.At)}.";
+        return cause with { For = [.. cause.For, new LogEvidence(text, RaftPort.LinesOf(facts, [won]))] };
+    }
+
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>
     public static LogEvent? FindKnown(LogFacts facts, int server, TimeSpan after) =>
         facts.Log.KnownLeaders.FirstOf(found => found.Author == server && found.At > after);

@@ -36,6 +36,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of the errors that pass on the failure of a server to write the log of Raft.</summary>
     public IReadOnlyList<string> StoreErrorMarks { get; init; } = [];
 
+    /// <summary>Parts of a leader's warning that a follower takes no entries. A few of these are routine.</summary>
+    public IReadOnlyList<string> RejectedEntryMarks { get; init; } = [];
+
     /// <summary>Parts of the errors that follow from a connection which has failed because of TLS.</summary>
     public IReadOnlyList<string> TlsErrorMarks { get; init; } = [];
 

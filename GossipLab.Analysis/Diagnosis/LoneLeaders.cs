@@ -55,7 +55,15 @@ internal static class LoneLeaders
         from alone in FindLasting(facts)
         where !IsSplit(causes, alone.Author)
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
-            + $"their old data, they may elect a second leader. {Check}";
+            + $"their old data, they may elect a second leader. {Check} To keep the data of "
+            + $"{facts.NameOf(alone.Author)}, set their data folders aside before you start them.";
+
+    /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
+    public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>
+        from line in facts.Log.Side.Of(LogEventKind.PeersRecovered).TakeLast(1)
+        where FindLasting(facts).All(alone => alone.Author != line.Author)
+        select $"{facts.NameOf(line.Author)} took the peers of Raft from peers.json at {facts.TimeOf(line.At)}. Such a "
+            + "recovery loses writes that only the servers outside that file had.";
 
     private static bool IsSplit(List<LikelyCause> causes, int server) =>
         causes.Exists(cause => cause.Kind == FaultKind.SplitBrain && cause.Members.Contains(server));

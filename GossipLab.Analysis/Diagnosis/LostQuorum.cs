@@ -110,7 +110,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return null;
         }
 
-        var since = facts.TimeOf(running.Max(server => misses[server].First()));
+        var since = facts.TimeOf(running.Max(FindFirstMissOfProcess));
         var mayLackVote = running.Length < facts.Servers.Count
             && (!facts.AreAllServersKnown || Array.Exists(running, server => WasEverRemoved(facts, server)));
         var removals = !mayLackVote ? "" : " A server that was removed is no voter, so they need not be a majority of "
@@ -126,6 +126,12 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             $"The servers elect no leader{ConditionOf(facts)}: writes fail.",
             $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.{reason}",
             IsCertain: true);
+
+        TimeSpan FindFirstMissOfProcess(int server)
+        {
+            var start = facts.Restarts.LastOf(one => one.Author == server)?.At ?? TimeSpan.MinValue;
+            return misses[server].FirstOrDefault(at => at >= start, start);
+        }
 
         bool HasFailedRepeatedly(int server) => misses.Contains(server)
             && misses[server].Last() - misses[server].First() > MaxElection

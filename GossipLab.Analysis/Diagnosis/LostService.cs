@@ -3,7 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what the members that are missing at the end mean for the clients of the cluster.</summary>
 internal static class LostService
 {
-    private const string Repair = "Without a majority of the primaries, no replica takes over. Copy the data files, "
+    public const string Repair = "Without a majority of the primaries, no replica takes over. Copy the data files, "
         + "then start the primaries that have their data. For one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
         + "on a replica whose DBSIZE shows the keys.";
 

@@ -26,6 +26,9 @@ internal static class OwnFaults
     private static readonly PhraseSearch StoreErrors = new(ProgramCatalog.Logs.SelectMany(log => log.StoreErrorMarks));
     private static readonly PhraseSearch TlsErrors = new(ProgramCatalog.Logs.SelectMany(log => log.TlsErrorMarks));
 
+    private static readonly PhraseSearch Rejections =
+        new(ProgramCatalog.Logs.SelectMany(log => log.RejectedEntryMarks));
+
     /// <summary>Returns whether a warning follows from a fault that other lines state, and an incident tells.</summary>
     public static bool IsTold(LogFacts facts, RepeatedWarning warning) =>
         (NameRefusals.IsIn(warning.Text) && facts.Log.Registrations.Any(found => found.Kind == LogEventKind.NameTaken))
@@ -51,6 +54,10 @@ internal static class OwnFaults
         let doubt = isLasting ? "" : ", which may show a further fault"
         select $"{facts.NameOf(one.Author)} wrote {lines} like this {when}{doubt}: \"{one.Warning.Text}\".";
 
+    // Without the log of a follower whose disk is full, only its leader shows that.
+    private static bool IsOfFollower(LogFacts facts, RepeatedWarning warning) =>
+        warning.Count >= 2 * MinLines && Rejections.IsIn(warning.Text) && facts.Log.StoreErrors.Count == 0;
+
     // The most frequent warning of each member.
     private static IEnumerable<(int Author, RepeatedWarning Warning)> Find(
         LogFacts facts, EndState state, bool isLasting)
@@ -60,7 +67,8 @@ internal static class OwnFaults
         var all =
             from author in facts.Authors
             from warning in facts.Log.Members[author].Warnings
-            where warning is { IsOwnFault: true, Count: >= MinLines } && !IsTold(facts, warning)
+            where warning is { IsOwnFault: true, Count: >= MinLines } || (isLasting && IsOfFollower(facts, warning))
+            where !IsTold(facts, warning)
             where (running.Contains(author) && RepeatedWarnings.IsLasting(facts, author, warning)) == isLasting
             orderby warning.Count descending, author, warning.First
             select (author, warning);

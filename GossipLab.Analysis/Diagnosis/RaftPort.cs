@@ -178,11 +178,30 @@ internal static class RaftPort
             after = $" Each of these ports was reached again by {facts.TimeOf(at)}.";
         }
 
+        // A block at several servers can be repaired at some of them.
+        var latest = timeouts.FindAll(one => timeouts[^1].At - one.At <= MaxDelay);
+        int[] freed = [];
+        if (until is null && members.Length > 1 && FindEnds(latest) is [var only])
+        {
+            freed = [.. members.Except([only])];
+            after = $" From {facts.TimeOf(latest[0].At)} on, only those with {facts.NameOf(only)} did.";
+        }
+
+        // No line shows a connection to the leader, so a block in both directions has no certain end.
+        if (until is null && facts.Log.RaftConnections.FirstOf(found => found.At > last.At
+            && latest.Exists(one => one.Author == found.Author && one.Subject == found.Subject)) is { } success)
+        {
+            after += $" {facts.NameOf(success.Author)} reached {facts.NameOf(success.Subject)} again at "
+                + $"{facts.TimeOf(success.At)}, so this may be repaired.";
+        }
+
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
+            Returned = freed,
             Title = $"Connections to the port of Raft timed out between {between}.{before}{after}",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
-                + "network policies. A server that is cut off there cannot vote, and requests to it fail.",
+                + "network policies. A server that is cut off there cannot vote, and requests to it fail, so stop no "
+                + "other server meanwhile.",
             IsStated = true,
             From = from,
             To = last.At,
@@ -243,7 +262,8 @@ internal static class RaftPort
         from cause in causes
         let last = cause.Period.LastSeen.GetValueOrDefault()
         where cause is { Kind: FaultKind.BlockedRaft, Period.Until: null } && facts.End - last <= MaxPause
-        select $"Connections of Raft with {facts.NamesOf(cause.Members)} still timed out at {facts.TimeOf(last)}.";
+        let names = facts.NamesOf([.. cause.Members.Except(cause.Returned)])
+        select $"Connections of Raft with {names} still timed out at {facts.TimeOf(last)}.";
 
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
@@ -266,7 +286,7 @@ internal static class RaftPort
                let before = facts.About(server, TimeSpan.MinValue, vacancy.From).LastOrDefault(IsChange)
                let last = facts.About(server).LastOrDefault(IsChange)
                where before is { Kind: LogEventKind.Left, IsForced: true } && last.Kind == LogEventKind.Joined
-               select before;
+               select Removals.FindFirstReport(facts, before);
 
         static bool IsChange(LogEvent found) => found is { IsAnnouncement: true, IsSecondPool: false }
             && !found.IsReconnect && found.Author != found.Subject;

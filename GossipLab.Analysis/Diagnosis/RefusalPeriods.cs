@@ -24,6 +24,12 @@ internal static class RefusalPeriods
                 + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since {end}";
         }
 
+        if (verdict is { } flag && RefusingPrimaries.FindFirstBefore(facts, flag) is { } first)
+        {
+            return $"; {facts.NameOf(flag.Subject)} had refused the connections of its replica for at least "
+                + $"{LogFacts.Duration(refusal.At - first.At)}, so requests to it may have failed before that";
+        }
+
         return "; requests to the failed primary may have failed before that";
     }
 

@@ -51,6 +51,15 @@ internal static class RefusingPrimaries
             ? run[0].At : null;
     }
 
+    /// <summary>Returns the first of the refusals of a primary that lead up to a verdict; null if none do.</summary>
+    public static LogEvent? FindFirstBefore(LogFacts facts, LogEvent verdict)
+    {
+        var refusals = facts.Within(verdict.At - 2 * MaxUntilFlag, verdict.At).Where(found =>
+            found.Kind == LogEventKind.PrimaryRefused && ReplicationPeers.NamedThen(facts, found, verdict.Subject));
+        return LogFacts.Split(refusals, MaxPause) is [.., [var first, .., var last]] && verdict.At - last.At <= MaxPause
+            && verdict.At - first.At <= MaxUntilFlag ? first : null;
+    }
+
     /// <summary>
     /// Returns the first refusal of a member that was missed well before it; otherwise null. The end of a process
     /// closes its connections at once, so it had hung or was cut off first. A replica that was away tells nothing.

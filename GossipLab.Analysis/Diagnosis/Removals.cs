@@ -68,8 +68,14 @@ internal static class Removals
 
         // Members that were cut off can list it as failed long after its removal, and then remove it too.
         var isRemoved = latestFirst.TakeWhile(found => found.Kind != LogEventKind.Failed).Any(IsForcedLeave);
-        return isRemoved ? latestFirst.LastOf(IsForcedLeave) : null;
+        return isRemoved ? FindFirstReport(facts, latestFirst.Last(IsForcedLeave)) : null;
     }
+
+    /// <summary>Returns the first line about the removal that a forced leave reports. Some hear of it late.</summary>
+    public static LogEvent FindFirstReport(LogFacts facts, LogEvent leave) => facts
+        .About(leave.Subject, TimeSpan.MinValue, leave.At).LatestFirst()
+        .Where(found => !found.IsSecondPool && found.Author != found.Subject)
+        .TakeWhile(found => found.Kind != LogEventKind.Joined).LastOf(IsForcedLeave) ?? leave;
 
     /// <summary>Returns a forced leave, or the first of several requests to forget a node whose log is gone.</summary>
     public static LogEvent? FindAny(LogFacts facts, LogOutage outage)

@@ -163,8 +163,12 @@ internal static class ReplicaCauses
             var reason = HasNeverReplicated(facts, member)
                 ? "It has not replicated since its start, and such a replica by default does not take over by itself."
                 : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
+            var advice = LastCopies.HasStartedEmpty(facts, member)
+                ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
+                    + "replica, which may be empty."
+                : facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked);
             yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
-                + $"over. {reason} {facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked)}";
+                + $"over. {reason} {advice}";
         }
     }
 

@@ -130,13 +130,14 @@ internal static class ReplicationPeers
     /// <summary>Tells of the last replications that timed out beside the incidents, and were repaired.</summary>
     public static IEnumerable<string> DescribeRepairedTimeouts(LogFacts facts, List<LikelyCause> incidents) => (
         from loss in facts.Log.Events
-        where incidents.Count > 0 && loss.Kind == LogEventKind.PrimaryLost && IsDropped(facts.Log, loss)
+        where loss.Kind == LogEventKind.PrimaryLost && IsDropped(facts.Log, loss)
         where !incidents.Exists(one => !one.IsHarmless && one.Period.From <= loss.At
             && !(one.Period.Until < loss.At - StaleReplicas.ReplicationTimeout))
         let next = facts.By(loss.Author, loss.At, facts.End)
             .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started)
         where next?.Kind == LogEventKind.Synchronized
-        select $"Beside the incidents, {facts.NameOf(loss.Author)} got nothing from its primary until a timeout at "
+        let beside = incidents.Count > 0 ? "Beside the incidents, " : ""
+        select $"{beside}{facts.NameOf(loss.Author)} got nothing from its primary until a timeout at "
             + $"{facts.TimeOf(loss.At)}, and replicated again at {facts.TimeOf(next.GetValueOrDefault().At)}. Clients "
             + "may not have reached that primary either: check the way to its port.").TakeLast(MaxTold);
 

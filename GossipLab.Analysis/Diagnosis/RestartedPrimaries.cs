@@ -58,6 +58,17 @@ internal static class RestartedPrimaries
         }
     }
 
+    /// <summary>Returns notes on logs that begin with such a restart, if no replica shows what was kept.</summary>
+    public static IEnumerable<string> DescribeUnsure(LogFacts facts) => (
+        from start in facts.Restarts.TakeLast(MaxStarts)
+        where !facts.Log.Program.ReportsProbes && BeginsLog(facts, start)
+        let run = RunOf(facts, start)
+        where StaysPrimary(facts, run) && LoadOf(facts, run) is not (null or LogEventKind.AppendFileLoaded)
+        where !run.Exists(found => found.Kind == LogEventKind.ReplicaConnected)
+        let keys = LoadOf(facts, run) == LogEventKind.LoadedNothing ? " without keys" : ""
+        select $"{facts.NameOf(start.Author)} restarted from a snapshot{keys} at {facts.TimeOf(start.At)}, and went on "
+            + "as primary. If it had crashed, the writes since that snapshot are lost: check DBSIZE.").Take(MaxTold);
+
     /// <summary>Returns whether no line shows that a process has found keys on its disk.</summary>
     public static bool HasLoadedNoKeys(LogFacts facts, LogEvent start) =>
         LoadOf(facts, RunOf(facts, start)) is null or LogEventKind.LoadedNothing;

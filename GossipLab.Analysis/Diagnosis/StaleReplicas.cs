@@ -44,12 +44,28 @@ internal static class StaleReplicas
         from replica in state.Absent
         where replica.Kind is Absence.Down or Absence.Unreached or Absence.ListedAsFailed
         where !HasEnded(causes, replica.Member)
-        let followed = FindPrimary(facts, replica.Member)
+        let followed = FindPrimary(facts, replica.Member, facts.End)
         from primary in state.Absent
         where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member)
             || (primary.Kind == Absence.Down && primary.Since.At - replica.Since.At > MaxSpread))
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
         select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member))).Take(MaxTold);
+
+    /// <summary>Returns whether commands are refused while the primary of a replica is down and not replaced.</summary>
+    public static bool HasUnreplacedPrimary(LogFacts facts, EndState state, int replica) => state.MayLackMembers
+        && FindPrimary(facts, replica, facts.End) is { } primary && state.Absent.All(one => one.Member != replica)
+        && state.Absent.Any(one => one.Member == primary && one.Kind == Absence.Down && !HasSuccessor(facts, one));
+
+    /// <summary>Says which missing nodes are a primary and its replica, while commands are refused.</summary>
+    public static IEnumerable<string> DescribeLostShards(LogFacts facts, EndState state) => (
+        from replica in state.Absent
+        where state.MayLackMembers && replica.Kind is Absence.Down or Absence.Left
+        let followed = FindPrimary(facts, replica.Member, facts.End)
+        from primary in state.Absent
+        where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left
+        where !HasSuccessor(facts, primary) && ReplicaCauses.IsPrimary(facts, primary.Member)
+        select $"{facts.NameOf(replica.Member)} was a replica of {facts.NameOf(primary.Member)}, so the two have the "
+            + "same shard.").Take(MaxTold);
 
     private static string DescribeAway(string replica, string primary) =>
         $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
@@ -60,7 +76,8 @@ internal static class StaleReplicas
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart
         && cause.IsStated && cause.Affected.Contains(member));
 
-    private static int? FindPrimary(LogFacts facts, int replica) => facts.By(replica)
+    private static int? FindPrimary(LogFacts facts, int replica, TimeSpan at) => facts
+        .By(replica, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified)
         is { Kind: LogEventKind.Following, Address: >= 0 } request ? facts.NodeAt(facts.AddressOf(request)) : null;
 
@@ -109,6 +126,11 @@ internal static class StaleReplicas
             return Warn(facts, won, $"was behind {primary} when that one shut down at {facts.TimeOf(lag.At)}");
         }
 
+        if (DescribeSecondPrimary(facts, won) is { } split)
+        {
+            return split;
+        }
+
         if (FindOwnAbsence(facts, won) is { } away)
         {
             return Warn(facts, won, $"had itself been missed from {facts.TimeOf(away.From)} until its primary failed");
@@ -133,6 +155,25 @@ internal static class StaleReplicas
 
         var when = isDropped ? $"long before its timeout at {facts.TimeOf(loss.At)}" : facts.TimeOf(loss.At);
         return Warn(facts, won, $"had got nothing from its primary since {when}");
+    }
+
+    // A takeover needs no votes, so it also works behind a cut, while the primary serves on with the majority.
+    private static DataWarning? DescribeSecondPrimary(LogFacts facts, LogEvent won)
+    {
+        if (!won.IsForced || FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
+            || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At))
+            || !facts.OutagesOf(won.Author).Any(own => own.Contains(won.At) && own.Listers.Contains(primary)))
+        {
+            return null;
+        }
+
+        var next = facts.By(primary, won.At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+        var name = facts.NameOf(primary);
+        return HasKeptAll(facts, next) ? null : new DataWarning(won.At,
+            $"Data may be lost: {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)} while it was cut off "
+            + $"from {name}, so the shard had two primaries. If {name} took writes during the cut, "
+            + DescribeWrites(facts, next));
     }
 
     // The replica was away before its primary, and got no chance to catch up.

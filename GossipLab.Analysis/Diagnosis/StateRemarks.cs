@@ -13,7 +13,7 @@ internal static class StateRemarks
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
         var remarks = DescribeEmptyLogs(facts, state).Concat(StaleVerdicts.Describe(facts, state.Absent))
-            .Concat(RaftPort.DescribeLasting(facts, causes))
+            .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
             .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
@@ -163,26 +163,24 @@ internal static class StateRemarks
         }
     }
 
-    // A headline that names only members which have left, or went days ago, reads as an all-clear.
+    // A headline that names only the missing members reads as if nothing else were wrong.
     private static string? DescribeUnnamedIncident(
         LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
-        if (state.Absent.Any(one => one.Kind is not (Absence.Left or Absence.FailedEarlier) && !one.IsOld(facts.End)))
-        {
-            return null;
-        }
-
-        var faults = causes.FindAll(one => !one.IsHarmless);
-        var which = state.Absent.All(one => one.Kind is Absence.Left or Absence.Retired) ? "But an" : "Another";
+        var hasFailure = state.Absent
+            .Any(one => one.Kind is not (Absence.Left or Absence.FailedEarlier) && !one.IsOld(facts.End));
         var absent = state.Absent.Select(one => one.Member).ToList();
+        var faults = causes.FindAll(one => !one.IsHarmless && !(hasFailure && one.Members.Any(absent.Contains)));
+        var which = state.Absent.All(one => one.Kind is Absence.Left or Absence.Retired) ? "But an" : "Another";
         if (faults.FindAll(one => one.Affected.Except(absent).Any()) is [_, ..] ongoing)
         {
             return $"{which} incident is still going on{Whom(ongoing.SelectMany(one => one.Affected))}.";
         }
 
-        faults.AddRange(others.Where(one => one.Members.Except(absent).Any()));
+        faults.AddRange(others.Where(one => !hasFailure && one.Members.Except(absent).Any()));
         return faults.Where(IsRecent).MaxBy(one => one.Period.LastSeen) is { Period.LastSeen: { } last } latest
-            ? $"{which} incident was still seen at {facts.TimeOf(last)}{Whom(latest.Members)}." : null;
+            ? $"{which} incident was still seen at {facts.TimeOf(last)}{Whom(latest.Members.Except(latest.Returned))}."
+            : null;
 
         string Whom(IEnumerable<int> members) => members.Except(absent).Order().ToList() is [_, ..] named
             && named.TrueForAll(HasName) ? $", involving {facts.NamesOf(named)}" : "";

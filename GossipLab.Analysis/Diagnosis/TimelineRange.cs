@@ -11,7 +11,7 @@ public readonly record struct TimelineRange(TimeSpan From, TimeSpan To)
 
     /// <summary>
     /// Returns the whole time of some logs. If that is more than 30 minutes, up to 50 times with failures, returns or
-    /// the last incident come before it, the latest first.
+    /// a lasting incident come before it, the latest first.
     /// </summary>
     /// <param name="diagnosis">A diagnosis of logs with at least one event.</param>
     public static IReadOnlyList<TimelineRange> Of(ClusterDiagnosis diagnosis)
@@ -27,8 +27,8 @@ public readonly record struct TimelineRange(TimeSpan From, TimeSpan To)
         var changes = diagnosis.Outages.SelectMany(FindChanges).Concat(diagnosis.Restarts)
             .Concat(events.Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.Left));
 
-        // Nobody need be missed in the latest incident. An earlier day must not pass for its picture.
-        if (diagnosis.Incidents.LastOrDefault(one => !one.IsHarmless) is { Outages: [] } latest)
+        // Nobody need be missed in an incident that lasts. An earlier day must not pass for its picture.
+        if (diagnosis.Incidents.LastOrDefault(one => !one.IsHarmless) is { Outages: [], Period.Until: null } latest)
         {
             changes = changes.Append(events[0] with { At = latest.Period.From });
         }

@@ -70,6 +70,19 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Contains("The value can be shorter than the pause", $"{_out}", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("cluster-node-timeout 20000\ninclude local.conf\n", ExitCode.InvalidInput)]
+    [InlineData("include local.conf\ncluster-enabled yes\n", ExitCode.InvalidInput)]
+    [InlineData("include local.conf\ncluster-node-timeout 20000\n", ExitCode.Done)]
+    [InlineData("cluster-node-timeout 20000\n# include local.conf\n", ExitCode.Done)]
+    public async Task A_check_passes_only_if_no_included_file_can_replace_the_timeout(string text, int code)
+    {
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+
+        Assert.Equal(code, await RunAsync("--pause", "6", "--check"));
+        Assert.Equal(code != ExitCode.Done, $"{_out}".Contains("An included file", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_check_does_not_pass_while_a_line_that_is_not_read_can_set_another_timeout()
     {

@@ -41,6 +41,7 @@ internal static class ConsulLog
             "join failed",
         ],
         NameRefusals = ["Error while renaming Node ID"],
+        RejectedEntryMarks = ["rejected, sending older logs"],
         StoreErrorMarks = ["/raft.db: "],
         TlsErrorMarks = ["remote error: tls: ", "x509: "],
         ClosedConnections = ["stream closed"],

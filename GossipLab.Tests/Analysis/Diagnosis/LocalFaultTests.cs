@@ -26,7 +26,9 @@ public sealed class LocalFaultTests
 
     [Fact]
     public void A_refutation_that_cannot_be_sent_is_no_return() => Assert.EndsWith(
-        "c5 is listed as failed (since 12:55:08 or earlier).", Of("consul-refutation-is-not-sent").State!.Headline);
+        "c5 is listed as failed (since 12:55:08 or earlier). "
+            + "Another incident was still seen at 12:55:40, involving c4.",
+        Of("consul-refutation-is-not-sent").State!.Headline);
 
     [Fact]
     public void A_panic_at_the_end_of_a_log_is_quoted_with_the_end_of_its_process()

@@ -16,8 +16,9 @@ public sealed class LoneVerdictTests
     [InlineData("client4 client5 server1 server2")]
     [InlineData("client4 client5")]
     [InlineData("client5")]
-    public void A_verdict_after_an_answer_is_told_as_the_view_of_its_author(string authors) =>
-        Assert.EndsWith(Disputed, Of(Lines.Where(line => authors.Split(' ').Contains(line.Author))).State?.Text);
+    public void A_verdict_after_an_answer_is_told_as_the_view_of_its_author(string authors) => Assert.EndsWith(
+        $"{Disputed} Another incident was still seen at 17:15:57, involving client5.",
+        Of(Lines.Where(line => authors.Split(' ').Contains(line.Author))).State?.Text);
 
     [Fact]
     public void A_freeze_is_over_although_one_member_misses_its_end() => Assert.NotNull(

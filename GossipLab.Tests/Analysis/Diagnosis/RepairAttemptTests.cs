@@ -47,4 +47,68 @@ public sealed class RepairAttemptTests
     public void The_answer_warns_of_waking_a_replica_that_froze_before_its_primary_failed() => Assert.StartsWith(
         "n5, a replica of n1, may lack its last writes",
         Assert.Single(Of("redis-replica-freezes-before-its-primary-ends").Cautions));
+
+    [Fact]
+    public void The_answer_warns_of_restarting_a_frozen_primary_whose_replica_has_not_taken_over() => Assert.StartsWith(
+        "n5 may have the only copy", Assert.Single(Of("redis-frozen-primary-is-not-replaced").Cautions));
+
+    [Fact]
+    public void A_takeover_behind_a_cut_gives_two_primaries() => Assert.Matches(
+        "two primaries.*before you repair the network", Assert.Single(Of("valkey-takeover-behind-a-cut").DataWarnings));
+
+    [Fact]
+    public void A_log_that_begins_with_an_empty_primary_gets_a_note_on_its_data() => Assert.Contains(
+        Of("redis-log-begins-with-an-empty-primary").Notes, note => note.Contains("from a snapshot without keys"));
+
+    [Fact]
+    public void The_logs_of_survivors_get_the_advice_for_a_lost_majority() =>
+        Assert.Contains(Of("redis-two-primaries-without-logs-refuse").Cautions, note => note.Contains("TAKEOVER"));
+
+    [Fact]
+    public void A_short_refusal_of_commands_tells_how_long_the_primary_had_been_away() => Assert.Matches(
+        @"n1 had refused the connections of its replica for at least \d\d",
+        Assert.Single(Of("redis-unreadable-snapshot-is-removed").Interruptions).Text);
+
+    [Fact]
+    public void A_block_of_Raft_that_is_repaired_in_turn_names_the_last_server()
+    {
+        var diagnosis = Of("consul-raft-is-unblocked-in-turn");
+
+        Assert.EndsWith("involving n2.", diagnosis.State?.Headline);
+        Assert.Contains("only those with n2 did. n1 reached n2 again", Assert.Single(diagnosis.Causes).Title);
+    }
+
+    [Fact]
+    public void A_server_misses_no_leader_before_its_restart() =>
+        Assert.Contains("no leader from 23:03:19 on", Of("consul-three-starts-behind-a-cut").State?.Text);
+
+    [Fact]
+    public void A_server_that_is_removed_with_its_verdict_is_not_listed_as_failed() =>
+        Assert.Contains("n1 is no longer in the WAN pool", Of("consul-logs-begin-with-a-removal").State?.Headline);
+
+    [Fact]
+    public void The_headline_names_a_fault_that_the_restart_of_the_missing_member_would_leave() =>
+        Assert.EndsWith("involving lime.", Diagnose(Read("incidents/udp-and-crash")).State?.Headline);
+
+    [Fact]
+    public void The_freeze_of_a_leader_names_its_successor() => Assert.Contains(
+        Of("consul-frozen-leader-is-replaced-beside-a-kill").Causes.SelectMany(cause => cause.For),
+        evidence => evidence.Text.StartsWith("It was the leader"));
+
+    [Fact]
+    public void The_state_names_a_shard_that_lacks_its_primary_and_its_replica() => Assert.Contains(
+        "n5 was a replica of n1, so the two have the same shard.",
+        Of("redis-replica-freezes-before-its-primary-ends").State?.Text);
+
+    [Fact]
+    public void A_removal_is_dated_by_its_first_report() => Assert.Contains(
+        Of("consul-client-hears-late-of-a-removal").Notes, note => note.StartsWith("n2 was removed at 22:07:58"));
+
+    [Fact]
+    public void A_dead_server_does_not_hide_a_follower_that_rejects_all_entries() =>
+        Assert.Contains("10.61.0.12:8300", Assert.Single(Of("consul-only-the-leader-beside-a-full-disk").Cautions));
+
+    [Fact]
+    public void A_recovery_of_Raft_is_told_also_after_the_other_servers_are_back() =>
+        Assert.Contains(Of("consul-servers-return-after-a-recovery").Notes, note => note.Contains("peers.json"));
 }

@@ -89,10 +89,13 @@ internal sealed class RedisNodeList(string address)
     private string? DescribeRefusedWrites(NodeLine self)
     {
         var name = self.Id[..NameLetters];
+        var cannotSave = Fact("rdb_last_bgsave_status") == "err" || Fact("aof_last_write_status") == "err";
         return self.Slots switch
         {
+            0 when cannotSave && !self.IsPrimary => $"The replica {name} could not save its data. With the default "
+                + "settings, it would refuse all writes after a failover (MISCONF).",
             0 => null,
-            _ when Fact("rdb_last_bgsave_status") == "err" || Fact("aof_last_write_status") == "err" =>
+            _ when cannotSave =>
                 $"{name} could not save its data. With the default settings, it then refuses all writes (MISCONF).",
             _ when Fact("min_slaves_good_slaves") == "0" =>
                 $"{name} has no replica that counts for min-replicas-to-write, so it refuses all writes (NOREPLICAS).",

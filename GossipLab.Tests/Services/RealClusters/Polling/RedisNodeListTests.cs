@@ -164,6 +164,15 @@ public sealed class RedisNodeListTests
         Assert.Contains(
             text, RedisQuery.Read(RedisReply.ReadAll(reply), "127.0.0.1:6379", [], new RedisAccess()).Problem?.Text);
 
+    [Fact]
+    public void A_replica_that_could_not_save_would_refuse_writes_after_a_failover()
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = "rdb_last_bgsave_status:err\r\n" }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,slave {new string('2', 40)} 0 0 1 connected");
+
+        Assert.EndsWith("after a failover (MISCONF).", answer.Doubt, StringComparison.Ordinal);
+    }
+
     private static PollAnswer ReadTwo(string second, string facts) =>
         new RedisNodeList("10.0.0.1:6379") { Facts = facts, Now = 1_700_000_001_000 }.Read(
             $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99\n"
