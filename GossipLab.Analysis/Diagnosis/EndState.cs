@@ -414,7 +414,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var from = at - MaxJoin / 2;
         var hasCompany = facts.By(member, from, facts.End).Concat(facts.About(member, from, facts.End))
             .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
-        return hasCompany ? null : new AbsentMember(member, Absence.NotRejoined, new(at, TimeBasis.Exact));
+
+        // Members that have left together can find only each other.
+        var isApart = 2 * OwnSideReturns.FindUnconvinced(facts, member, at).Length >= facts.MemberCount;
+        return hasCompany && !isApart ? null : new AbsentMember(member, Absence.NotRejoined, new(at, TimeBasis.Exact));
     }
 
     // The larger side reaches no verdict on a member that it has never met, or has yet to probe.

@@ -20,7 +20,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     private static readonly Func<LogFacts, Explanation?>[] Specific =
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
-        MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find,
+        MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find, TakeoverSplits.Find,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
@@ -287,7 +287,7 @@ internal sealed class IncidentSearch(LogFacts facts)
                 + "takes the verdict back.";
             period = period with { Until = null, LastSeen = outages[^1].To };
         }
-        else if (!isOpen && OwnSideReturns.FindUnconvinced(facts, outages[^1]) is [_, ..] holders)
+        else if (!isOpen && OwnSideReturns.FindUnconvinced(facts, member, outages[^1].End) is [_, ..] holders)
         {
             title += $" Others saw it again at {facts.TimeOf(outages[^1].End)}, but no known line of "
                 + $"{facts.NamesOf(holders)} does, so a cut between them may last.";

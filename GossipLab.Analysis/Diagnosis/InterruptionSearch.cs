@@ -460,7 +460,7 @@ internal static class InterruptionSearch
     private static string DescribeServerless(LogFacts facts, List<Report> same)
     {
         var all = Summarize(same);
-        var first = same[^1].First.At - all.From > SameStart ? ", the first" : "";
+        var first = facts.TimeOf(same[^1].First.At) != facts.TimeOf(all.From) ? ", the first" : "";
         var start = $"{facts.NamesOf(all.Members)} knew no server{first} at {facts.TimeOf(all.From)}";
         return all switch
         {

@@ -202,6 +202,9 @@ internal enum PartitionSide
 
     /// <summary>Neither side has a majority.</summary>
     Neither,
+
+    /// <summary>Each side has a majority of the primaries that it knows.</summary>
+    Both,
 }
 
 /// <summary>What the logs tell about an incident at their end.</summary>

@@ -181,6 +181,14 @@ internal static class MajorityLosses
                 continue;
             }
 
+            // After a forced takeover, its own side can have a majority too.
+            var own = written.Of(outage.Member, outage.From, back.At);
+            if (outage.Listers.All(lister => ListsAsFailed(own, lister)) && log.Events.Any(found =>
+                found is { Kind: LogEventKind.Promoted, IsForced: true } && found.At > loss.At && found.At <= back.At))
+            {
+                continue;
+            }
+
             // The others keep the flag of a primary for a while, also if they reach it.
             var last = outage.Listers.Max(lister => log.Members[lister].Last);
             var hasRestarted = written.Of(outage.Member, loss.At, back.At).Any(one => one.Kind == LogEventKind.Started);

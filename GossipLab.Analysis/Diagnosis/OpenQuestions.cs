@@ -346,10 +346,10 @@ internal static class OpenQuestions
             return $"At times {name} answers over TCP only: UDP is lost, or a pause or a cut ended during a probe. ";
         }
 
+        var sign = Count(about, LogEventKind.FailedPing) > 0 ? $"Pings to {name} are lost" : $"{name} was not reached";
         return facts.OnlyAuthor >= 0
-            ? $"Pings to {name} are lost. One log cannot tell whether {name}, "
-                + $"{facts.NameOf(facts.OnlyAuthor)} or the way between them is at fault. "
-            : "";
+            ? $"{sign}. One log cannot tell whether {name}, "
+                + $"{facts.NameOf(facts.OnlyAuthor)} or the way between them is at fault. " : "";
     }
 
     // A log can lack the verdict itself, and still show what follows from it.

@@ -22,15 +22,15 @@ internal sealed class OwnSideReturns(ClusterLog log)
         outage.OwnSideReturn <= at + Spreading && (outage.IsOpen || outage.End > at + Spreading)
         && 2 * outage.Listers.Count >= facts.Authors.Count - 1);
 
-    /// <summary>Returns those that removed a member in an outage, and write on without reporting its return.</summary>
+    /// <summary>Returns those that saw a member leave before its return, and write on without seeing that.</summary>
     /// <remarks>The last lines of their logs can have that removal, and lack the verdict before it.</remarks>
-    public static int[] FindUnconvinced(LogFacts facts, LogOutage outage) =>
+    public static int[] FindUnconvinced(LogFacts facts, int member, TimeSpan back) =>
     [
-        .. from last in facts.About(outage.Member).LatestFirst()
+        .. from last in facts.About(member).LatestFirst()
                .Where(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
                .DistinctBy(found => found.Author)
-           where last.Kind == LogEventKind.Left && last.At < outage.End && last.Author != outage.Member
-           where facts.Log.Members[last.Author].Last > outage.End + Probing && facts.Authors.Count <= MaxComplete
+           where last.Kind == LogEventKind.Left && last.At < back && last.Author != member
+           where facts.Log.Members[last.Author].Last > back + Probing && facts.Authors.Count <= MaxComplete
            where facts.Next(last.Author, LogEventKind.Started, last.At) is null && !facts.Log.IsFiltered
            orderby last.Author
            select last.Author,

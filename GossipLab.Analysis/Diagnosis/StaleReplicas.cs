@@ -158,11 +158,15 @@ internal static class StaleReplicas
     }
 
     // A takeover needs no votes, so it also works behind a cut, while the primary serves on with the majority.
+    // The new primary can then vote for further replicas of its side.
     private static DataWarning? DescribeSecondPrimary(LogFacts facts, LogEvent won)
     {
-        if (!won.IsForced || FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
-            || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At))
-            || !facts.OutagesOf(won.Author).Any(own => own.Contains(won.At) && own.Listers.Contains(primary)))
+        var isForced = facts.Within(won.At - MaxDetection, won.At)
+            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true });
+        if (!isForced || FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
+            || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At) && !outage.Listers.Contains(won.Author))
+            || !facts.OutagesOf(won.Author).Any(own => own.Contains(won.At) && own.Listers.Contains(primary))
+            || facts.By(won.Author, won.At - MinLead, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused))
         {
             return null;
         }
@@ -172,7 +176,7 @@ internal static class StaleReplicas
         var name = facts.NameOf(primary);
         return HasKeptAll(facts, next) ? null : new DataWarning(won.At,
             $"Data may be lost: {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)} while it was cut off "
-            + $"from {name}, so the shard had two primaries. If {name} took writes during the cut, "
+            + $"from {name}, so the shard may have had two primaries. If {name} took writes during the cut, "
             + DescribeWrites(facts, next));
     }
 

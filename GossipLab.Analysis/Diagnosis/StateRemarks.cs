@@ -21,6 +21,11 @@ internal static class StateRemarks
             remarks = remarks.Prepend(suspected);
         }
 
+        if (causes.Count == 0 && DescribeLeftServers(facts, state) is { } servers)
+        {
+            remarks = remarks.Append(servers);
+        }
+
         if (facts.Log.IsFiltered)
         {
             remarks = remarks.Append(FilteredLogs.Reservation);
@@ -62,6 +67,17 @@ internal static class StateRemarks
     ];
 
     private static bool HasFault(List<LikelyCause> causes, EndState state) => state.Absent.Count + causes.Count > 0;
+
+    // An orderly leave is no incident, but it uses up the margin of the quorum.
+    private static string? DescribeLeftServers(LogFacts facts, EndState state)
+    {
+        var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
+        int[] rest = [.. facts.Servers.Except(left)];
+        return facts.AreAllServersKnown && rest.Length is > 0 and < RaftServers.UsualMinimum
+            && rest.Length < facts.Servers.Count
+            ? $"Of {facts.Servers.Count} servers, that leaves {facts.NamesOf(rest)}. Writes need a majority of the "
+                + "voters, so bring the others back before you stop a further one." : null;
+    }
 
     private static IEnumerable<string> DescribeEmptyLogs(LogFacts facts, EndState state)
     {
@@ -106,6 +122,7 @@ internal static class StateRemarks
             LoneLeaders.DescribeLasting(facts, causes, state), DemotedServers.DescribeLasting(facts, causes),
             FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
             DividedViews.DescribeSoleAccuser(facts, state), LeaderVacancy.DescribeStepDown(facts),
+            TakeoverSplits.DescribeLasting(causes),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>())
@@ -178,9 +195,10 @@ internal static class StateRemarks
         }
 
         faults.AddRange(others.Where(one => !hasFailure && one.Members.Except(absent).Any()));
-        return faults.Where(IsRecent).MaxBy(one => one.Period.LastSeen) is { Period.LastSeen: { } last } latest
-            ? $"{which} incident was still seen at {facts.TimeOf(last)}{Whom(latest.Members.Except(latest.Returned))}."
-            : null;
+        var recent = faults.FindAll(IsRecent);
+        var whom = Whom(recent.SelectMany(one => one.Members.Except(one.Returned)));
+        return recent.Max(one => one.Period.LastSeen) is { } last
+            ? $"{which} incident was still seen at {facts.TimeOf(last)}{whom}." : null;
 
         string Whom(IEnumerable<int> members) => members.Except(absent).Order().ToList() is [_, ..] named
             && named.TrueForAll(HasName) ? $", involving {facts.NamesOf(named)}" : "";

@@ -79,7 +79,8 @@ internal static class StoppedProcesses
 
     /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
     public static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
-        facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any(found => !found.IsLoadFailure);
+        facts.By(outage.Member, outage.From + Ending, start.At - Ending)
+            .Any(found => !found.IsLoadFailure && found.Kind != LogEventKind.StartFailed);
 
     /// <summary>Returns whether a member was missed long before its start, and only by failed members.</summary>
     public static bool IsUnrelated(LogFacts facts, LogOutage outage, LogEvent start) => !outage.IsWithinSide

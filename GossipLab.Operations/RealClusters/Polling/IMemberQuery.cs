@@ -66,6 +66,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>The sentence in which this member says that the cluster does not work; null if it works.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>Share of all slots that this member claims as a primary; 0 to 1, and 0 without slots.</summary>
+    public double OwnShare { get; init; }
+
     /// <summary>A sentence that says why this member may not work; null if nothing suggests that.</summary>
     public string? Doubt { get; init; }
 

@@ -45,6 +45,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
+            HasRivalPrimaries = answers.Where(answer => answer.Outage is null).Sum(answer => answer.OwnShare) > 1,
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
             Doubt = FindDoubt(answers, tallies),
             Outsider = IsContactForgotten(observers) ? Contact : null,
@@ -167,9 +168,13 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             // Old versions of memberlist list a member that left as they list one that failed and was removed.
             { Removed: > 0 } => memory.Fate == Fate.Present ? Fate.Left : Fate.Unseen,
 
+            _ when answers.Exists(answer => answer.LeftNames.Contains(memory.Name)) => Fate.Left,
+
+            // The first answers can come from members that have never known it.
+            _ when memory.Fate is Fate.Unseen or Fate.Unlisted => Fate.Unlisted,
+
             // Redis removes a node only by command, memberlist also after a failure.
-            _ => memory.Fate == Fate.Unseen || answers[0].RemovesOnlyByCommand
-                || answers.Exists(answer => answer.LeftNames.Contains(memory.Name)) ? Fate.Left : Fate.Failed,
+            _ => answers[0].RemovesOnlyByCommand ? Fate.Left : Fate.Failed,
         };
         if (fate == Fate.Failed && memory.Fate != Fate.Failed)
         {
@@ -245,7 +250,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         return fate switch
         {
             Fate.Failed => MemberCondition.Down,
-            Fate.Left or Fate.Replaced => MemberCondition.Gone,
+            Fate.Left or Fate.Replaced or Fate.Unlisted => MemberCondition.Gone,
             Fate.Unseen when tally.Removed > 0 => MemberCondition.Gone,
             _ => MemberCondition.Silent,
         };
@@ -284,6 +289,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     private enum Fate
     {
         Unseen,
+        Unlisted,
         Present,
         Suspected,
         Failed,

@@ -82,6 +82,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             [
                 .. new[]
                 {
+                    RivalNote(members, facts),
                     facts.Doubt, CutOffNote(members), MissingNote(facts, missing), OutageNote(members, facts),
                     facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
                     Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
@@ -142,6 +143,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string Share(int count, int all, string singular, string plural) =>
         $"{count:N0} of {all:N0} members {(count == 1 ? singular : plural)}";
+
+    // Answers are of different moments, so a slot that moves in a healthy cluster can count twice.
+    private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
+        facts.HasRivalPrimaries && members.Any(member => member is { Answers: true, HasFailed: true })
+            ? "Some slots have two primaries that both take writes (split brain). One of each pair drops its keys when "
+                + "they meet: save and copy the data of both before you repair the network." : null;
 
     // A member that is cut off doubts all others, so they are all disputed.
     private static string? CutOffNote(IReadOnlyList<MemberReading> members)

@@ -73,6 +73,9 @@ public sealed record ClusterFacts
     /// <summary>Whether several members answer, and none of them can serve all requests.</summary>
     public bool IsOutageUnanimous { get; init; }
 
+    /// <summary>Whether the primaries that serve requests claim more slots together than there are.</summary>
+    public bool HasRivalPrimaries { get; init; }
+
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 

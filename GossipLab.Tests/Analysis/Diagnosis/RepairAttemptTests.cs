@@ -111,4 +111,34 @@ public sealed class RepairAttemptTests
     [Fact]
     public void A_recovery_of_Raft_is_told_also_after_the_other_servers_are_back() =>
         Assert.Contains(Of("consul-servers-return-after-a-recovery").Notes, note => note.Contains("peers.json"));
+
+    [Fact]
+    public void A_side_that_gets_a_majority_by_a_takeover_is_still_cut_off()
+    {
+        var diagnosis = Of("valkey-takeover-gives-each-side-a-majority");
+
+        var cut = Assert.Single(diagnosis.Incidents, incident => !incident.IsHarmless);
+
+        Assert.Equal((FaultKind.Partition, IncidentStatus.Ongoing), (cut.Kind, cut.Period.Status));
+        Assert.Contains("split brain", diagnosis.State?.Headline);
+        Assert.Equal(3, diagnosis.DataWarnings.Count);
+    }
+
+    [Fact]
+    public void Nodes_that_such_a_side_has_flagged_did_not_stand_still() => Assert.Equal(
+        [FaultKind.Partition, FaultKind.PlannedFailover],
+        Of("redis-split-brain-heals").Incidents.Select(incident => incident.Kind));
+
+    [Fact]
+    public void Failed_starts_belong_to_the_crash_before_them() =>
+        Assert.Single(Of("valkey-corrupted-state-is-removed").Incidents);
+
+    [Fact]
+    public void Servers_that_find_only_each_other_have_not_rejoined() => Assert.Contains(
+        "n1 and n2 were started again, but have not rejoined",
+        Of("consul-two-servers-find-only-each-other").State?.Text);
+
+    [Fact]
+    public void The_state_tells_which_servers_a_shutdown_leaves() =>
+        Assert.Contains("Of 3 servers, that leaves s2 and s3.", Of("consul-server-just-shut-down").State?.Text);
 }

@@ -69,7 +69,8 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = DescribeRefusedWrites(self) ?? DescribeUnanswered(nodes, self),
+            Doubt = DescribeRefusedWrites(self) ?? DescribeUnanswered(nodes, self) ?? DescribeMove(self),
+            OwnShare = (double)self.Slots / Slots,
         };
     }
 
@@ -81,6 +82,10 @@ internal sealed class RedisNodeList(string address)
             && ushort.TryParse(last, CultureInfo.InvariantCulture, out var to) => Math.Clamp(to - from + 1, 0, Slots),
         _ => 0,
     });
+
+    private static string? DescribeMove(NodeLine self) => !self.HasOpenSlot ? null
+        : $"{self.Id[..NameLetters]} is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
+            + "and requests to that slot can fail: see redis-cli --cluster check.";
 
     private bool IsLinkDown(NodeLine node) =>
         node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
@@ -166,6 +171,7 @@ internal sealed class RedisNodeList(string address)
                 Ping = long.TryParse(ping, CultureInfo.InvariantCulture, out var sent) ? sent : 0,
                 Pong = long.TryParse(pong, CultureInfo.InvariantCulture, out var at) ? at : 0,
                 Slots = CountSlots(slots.Take(Slots)),
+                HasOpenSlot = Array.Exists(slots, slot => slot.StartsWith('[')),
             };
     }
 
@@ -260,6 +266,8 @@ internal sealed class RedisNodeList(string address)
         public long Pong { get; init; }
 
         public int Slots { get; init; }
+
+        public bool HasOpenSlot { get; init; }
 
         public bool IsSelf => Flags.Contains("myself");
 

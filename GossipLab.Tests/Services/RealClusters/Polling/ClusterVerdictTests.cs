@@ -287,6 +287,24 @@ public sealed class ClusterVerdictTests
         Assert.Contains("more than 1,000 members", Round([.. Enumerable.Range(3, 1_200).Select(Alive)]).Verdict.Text);
     }
 
+    [Fact]
+    public void A_dead_member_is_named_although_the_first_answers_do_not_list_it()
+    {
+        _cluster.Add([Alive(0), Alive(1), Dead]);
+        Round([]);
+
+        Assert.Equal(["n2"], Round([Dead]).Verdict.Down);
+    }
+
+    [Fact]
+    public void Primaries_that_serve_the_same_slots_across_a_cut_are_a_split_brain()
+    {
+        _answer = _answer with { OwnShare = 0.5 };
+
+        Assert.DoesNotContain("split brain", TextOf(Round([Third], answering: Third)));
+        Assert.Contains("split brain", TextOf(Round([Dead], answering: Third)));
+    }
+
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
 
     private static string TextOf(WatchReport report) => $"{report.Verdict.Kind}: {report.Verdict.Text}";

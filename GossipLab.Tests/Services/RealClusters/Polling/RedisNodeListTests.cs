@@ -173,6 +173,16 @@ public sealed class RedisNodeListTests
         Assert.EndsWith("after a failover (MISCONF).", answer.Doubt, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_slot_that_stays_open_rules_out_health()
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379").Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master "
+            + $"- 0 0 1 connected 0-16383 [3300->-{new string('2', 40)}]");
+
+        Assert.Contains("migrating or importing", answer.Doubt, StringComparison.Ordinal);
+        Assert.Equal(1, answer.OwnShare);
+    }
+
     private static PollAnswer ReadTwo(string second, string facts) =>
         new RedisNodeList("10.0.0.1:6379") { Facts = facts, Now = 1_700_000_001_000 }.Read(
             $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99\n"

@@ -1,0 +1,68 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds partitions in which a forced takeover has given the side without the majority one of its own. That side then
+/// flags the other, whose nodes run on and write nothing. Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+internal static class TakeoverSplits
+{
+    private const int MaxTakeovers = 20;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    // With the default timeout, a new majority flags those that it misses within this time.
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the first such partition.</summary>
+    public static Explanation? Find(LogFacts facts) => facts.Log.Program.ReportsProbes ? null : facts.Events
+        .Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).TakeLast(MaxTakeovers)
+        .Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
+
+    /// <summary>Returns a sentence for the headline if such a partition has no known end; otherwise null.</summary>
+    public static string? DescribeLasting(List<LikelyCause> causes) =>
+        causes.Exists(cause => cause is { Kind: FaultKind.Partition, Majority: PartitionSide.Both, Period.Until: null })
+            ? "Two sides flag each other after a takeover, so both may take writes (split brain)." : null;
+
+    private static Explanation? FindAround(LogFacts facts, LogEvent won)
+    {
+        var verdicts = facts.Outages.Where(outage => outage.First.Kind != LogEventKind.Unheard).ToList();
+        var cutOff = verdicts.FindAll(outage => outage.From < won.At - Moment && outage.Contains(won.At));
+        if (cutOff.Find(outage => outage.Member == won.Author) is not { } own)
+        {
+            return null;
+        }
+
+        var accused = verdicts.FindAll(outage => own.Listers.Contains(outage.Member) && own.Contains(outage.From)
+            && (outage.From - won.At).Duration() <= MaxDetection && outage.Listers.Contains(won.Author));
+        if (2 * accused.Count <= own.Listers.Count)
+        {
+            return null;
+        }
+
+        cutOff.RemoveAll(outage => !accused.Exists(other => other.Listers.Contains(outage.Member)));
+        int[] side = [.. cutOff.Select(outage => outage.Member).Distinct().Order()];
+        int[] others = [.. accused.Select(outage => outage.Member).Distinct().Order()];
+        var cause = new LikelyCause(FaultKind.Partition, side)
+        {
+            Title = $"The network was divided: {facts.NamesOf(side)} on one side, {facts.NamesOf(others)} on the "
+                + $"other. After the forced takeover at {facts.TimeOf(won.At)}, each side had its own primaries, and "
+                + "flagged the other as failed.",
+            Advice = Partitions.Advice,
+            IsStated = true,
+            Majority = PartitionSide.Both,
+            For =
+            [
+                facts.Cite($"{facts.NameOf(won.Author)} took over while the others flagged it.", found => found == won),
+                facts.Cite("Its side then flagged those.", found => accused.Exists(outage => outage.First == found)),
+            ],
+            Against = [new("A node that has ended or hangs on the other side causes the same lines.", [])],
+        };
+        List<LogOutage> outages = [.. cutOff, .. accused];
+        return new Explanation(cause, found => outages.Exists(outage => IsOf(found, outage)));
+    }
+
+    // When the sides meet, the primaries that lose become replicas of nodes that they still flag.
+    private static bool IsOf(LogEvent found, LogOutage outage) => found.Subject == outage.Member
+        && (found.IsFailure ? outage.Contains(found.At)
+            : found.Kind is LogEventKind.LostMajority or LogEventKind.TooOldToTakeOver
+                && found.At >= outage.From - MaxDetection && (outage.IsOpen || found.At <= outage.End + MaxDetection));
+}
