@@ -60,6 +60,10 @@ public static class CommandLine
         {
             return Refuse(terminal, refused.Message);
         }
+        catch (OperationCanceledException) when (interrupt.IsCancellationRequested)
+        {
+            return ExitCode.Interrupted;
+        }
     }
 
     private static RootCommand Root(Terminal terminal)

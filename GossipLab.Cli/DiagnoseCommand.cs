@@ -128,7 +128,7 @@ internal static class DiagnoseCommand
             simulation = diagnosis.Check is not { } check ? null : new
             {
                 summary = check.Summary,
-                fits = check.IsMatch,
+                fits = check.Fits,
                 withdrawn = check.IsRefuted,
                 cannotTellFrom = check.Rivals.Where(rival => rival.IsMatch).Select(rival => NameOf(rival.Kind)),
             },

@@ -249,6 +249,7 @@ public sealed record ClusterDiagnosis
     {
         var amended = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         amended = amended.ConvertAll(PartitionEnds.WithBound);
+        amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         return Consistency.WithoutContradictions(amended);
@@ -309,6 +310,8 @@ public sealed record ClusterDiagnosis
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),
+        .. FailedStores.DescribePastOutage(facts, faults),
+        .. StreamCauses.DescribeBeside(facts, faults),
         .. OwnLines.DescribeRestarts(facts, faults),
         .. OwnLines.DescribeAbortedShutdowns(facts),
     ];

@@ -30,6 +30,15 @@ internal static class FailedStores
         FindLasting(causes).SelectMany(cause => cause.Members).Order().ToList() is [_, ..] servers
             ? $"{facts.NamesOf(servers)} cannot write the log of Raft." : null;
 
+    /// <summary>Tells of the last time in which most servers could not write, if that is over.</summary>
+    public static IEnumerable<string> DescribePastOutage(LogFacts facts, List<LikelyCause> causes) => (
+        from cause in causes
+        where cause is { Kind: FaultKind.DiskWriteFailed, Period.Until: not null } && facts.AreAllServersKnown
+        let same = causes.FindAll(other => other.Kind == cause.Kind && other.From <= cause.To && cause.To <= other.To)
+        where 2 * same.Count > facts.Servers.Count
+        select $"Most servers could not write the log of Raft {facts.Between(same.Max(one => one.From), cause.To)}, so "
+            + "writes failed or hung.").TakeLast(1);
+
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
         var member = errors[0].Author;

@@ -25,7 +25,7 @@ internal static class LostService
             return WithRepair(facts, causes, state);
         }
 
-        if (!causes.Exists(cause => cause.Kind == FaultKind.Shutdown || IsLastingEnd(cause)))
+        if (!causes.Exists(cause => cause.Kind is FaultKind.Shutdown or FaultKind.FrozenProcess || IsLastingEnd(cause)))
         {
             return causes;
         }
@@ -90,7 +90,12 @@ internal static class LostService
                 + $"writes need a majority of the servers. {cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
                 + $"meanwhile: writes need a majority of the servers. {cause.Advice}",
+            { Kind: FaultKind.FrozenProcess, Period.Until: null } when hasServer => "Let the server continue, or "
+                + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
+            { Period.Until: null, Members: [var only] } when isLost && hasServer && WasVoterRemoved(facts, only) =>
+                "A leader has removed it from the voters, so its start alone does not restore the majority. Bring back "
+                    + "the other servers first, then start it.",
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
                 + "leader or no server, and no known line ends that. Start it again: writes need a majority of the "
                 + "voters, and a server that was removed is none.",
@@ -109,6 +114,11 @@ internal static class LostService
             && election.At - vacancy.From > MaxElection && vacancy.From <= cause.Period.Until
             && election.At >= cause.Period.Until;
     }
+
+    private static bool WasVoterRemoved(LogFacts facts, int server) => facts.OutagesOf(server)
+        .Select(outage => Removals.FindForced(facts, outage)).OfType<LogEvent>()
+        .Any(leave => facts.Log.Side.Of(LogEventKind.VoterRemoved)
+            .Any(change => (change.At - leave.At).Duration() <= StoppedProcesses.Ending));
 
     // A vote for a replica mentions it.
     private static bool HasNoSequel(LogFacts facts, AbsentMember primary) =>

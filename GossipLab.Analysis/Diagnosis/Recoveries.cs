@@ -101,6 +101,18 @@ internal static class Recoveries
         }
     }
 
+    /// <summary>Says which nodes replicate again without any cleared flag. That of a replica goes at once.</summary>
+    public static IEnumerable<string> DescribeUncleared(LogFacts facts, EndState state) =>
+        from one in state.Absent
+        where one.Kind == Absence.StillFlagged
+        let start = facts.Restarts.LastOf(found => found.Author == one.Member && found.At > one.Since.At)?.At
+        where facts.End - start > Moment
+        let since = facts.About(one.Member, start.GetValueOrDefault(), facts.End)
+        where since.Any(found => found.Kind == LogEventKind.Following)
+            && !since.Any(found => found is { Kind: LogEventKind.Joined, IsInferred: false })
+        select $"The others may instead have forgotten {facts.NameOf(one.Member)}: if CLUSTER NODES lacks it there, "
+            + "add it with CLUSTER MEET.";
+
     /// <summary>Says why nodes refuse commands at the end; null unless each of them only has to wait.</summary>
     public static string? DescribeWait(LogFacts facts, IReadOnlyList<int> refusing, IReadOnlyList<AbsentMember> absent)
     {

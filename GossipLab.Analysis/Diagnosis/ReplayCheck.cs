@@ -48,6 +48,9 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     /// <summary>Whether all figures match.</summary>
     public bool IsMatch => Figures.All(figure => figure.IsMatch);
 
+    /// <summary>As <see cref="IsMatch"/>, but null if a figure matches only because it rests on few lines.</summary>
+    public bool? Fits => IsMatch && Figures.Any(figure => figure.IsInconclusive) ? null : IsMatch;
+
     /// <summary>Whether the figures speak against the cause so clearly that it is withdrawn.</summary>
     public bool IsRefuted { get; private init; }
 
@@ -60,8 +63,7 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     /// <summary>The result in a few sentences.</summary>
     public string Summary =>
         $"{Simulated} simulated with this fault ({Program.Name}). "
-            + $"The mean of {SeedCount} runs " + (IsMatch
-                ? "fits the logs." : $"differs from the logs in {string.Join(" and in ", Differences)}. {Result}")
+            + $"The mean of {SeedCount} runs {Comparison}"
             + Sentence(" The figures cannot tell it from ", isMatch: true)
             + Sentence(" The figures speak against ", isMatch: false);
 
@@ -74,6 +76,13 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     private string Simulated => MemberCount > SampleSize
         ? $"A sample of {SampleSize} of the {LogFacts.Count(MemberCount, "member")} was"
         : $"{LogFacts.Count(MemberCount, "member")} were";
+
+    private string Comparison => Fits switch
+    {
+        true => "fits the logs.",
+        false => $"differs from the logs in {string.Join(" and in ", Differences)}. {Result}",
+        null => "neither confirms nor refutes the cause: the logs have too few problems for a comparison.",
+    };
 
     private string Result
     {

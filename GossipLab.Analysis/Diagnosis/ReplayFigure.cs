@@ -32,6 +32,9 @@ public sealed record ReplayFigure(ReplayAspect Aspect, string Name, double Logge
     /// </summary>
     public bool IsMatch => Difference <= 1;
 
+    // It matches only because the logs have so few problems.
+    internal bool IsInconclusive => IsMatch && Aspect != ReplayAspect.Rate && Math.Abs(Logged - Simulated) > MaxPoints;
+
     internal string AspectName => Aspect switch
     {
         ReplayAspect.Rate => "rate",

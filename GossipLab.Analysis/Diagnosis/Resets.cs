@@ -13,6 +13,15 @@ internal static class Resets
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
+    /// <summary>Says which former replicas are members again after a reset, but have not got a primary.</summary>
+    public static IEnumerable<string> DescribeIdle(LogFacts facts, EndState state) =>
+        from member in facts.Authors.Except(state.Absent.Select(one => one.Member))
+        where !facts.Log.Program.ReportsProbes && !facts.Log.Members[member].IsRenamed
+        let roles = facts.By(member).Select(found => found.Kind)
+            .Where(kind => kind is LogEventKind.Reset or LogEventKind.Following or LogEventKind.ReplicaConnected)
+        where roles.LastOrDefault() == LogEventKind.Reset && roles.Contains(LogEventKind.Following)
+        select $"{facts.NameOf(member)} has been no replica since its reset, so its shard can lack one.";
+
     /// <summary>Returns the first reset after which a node refused commands, with the verdicts on its old id.</summary>
     public static Explanation? Find(LogFacts facts)
     {

@@ -78,7 +78,8 @@ internal static class StaleReplicas
 
     private static int? FindPrimary(LogFacts facts, int replica, TimeSpan at) => facts
         .By(replica, TimeSpan.MinValue, at)
-        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified)
+        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified
+            or LogEventKind.Reset)
         is { Kind: LogEventKind.Following, Address: >= 0 } request ? facts.NodeAt(facts.AddressOf(request)) : null;
 
     // A replica is missed only a timeout after it got its last write. One that has seen the end of its primary has all.

@@ -125,7 +125,8 @@ internal static class StateRemarks
             TakeoverSplits.DescribeLasting(causes),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
-        foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>())
+        foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>()
+            .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state)))
         {
             yield return sentence;
         }

@@ -7,6 +7,22 @@ internal static class StreamCauses
     private const double Most = 0.8;
     private static readonly TimeSpan Near = TimeSpan.FromSeconds(30);
 
+    /// <summary>Names the member with most failed exchanges of state that no incident concerns.</summary>
+    public static IEnumerable<string> DescribeBeside(LogFacts facts, List<LikelyCause> incidents)
+    {
+        var named = incidents.SelectMany(incident => incident.Members)
+            .Union(facts.AllOutages.Select(outage => outage.Member)).ToHashSet();
+        var failures = facts.Log.Events.Where(found => found is { IsSync: true, Kind: LogEventKind.ConnectionTimeout })
+            .Except(incidents.SelectMany(incident => incident.Problems).Where(found => found.IsSync))
+            .Where(found => !named.Contains(found.Author) && !named.Contains(found.Subject))
+            .GroupBy(found => found.Subject).MaxBy(same => same.Count())?.ToList();
+        if (incidents.Count > 0 && failures is [var first, .., var last])
+        {
+            yield return $"Beside the incidents, {failures.Count} exchanges of state with {facts.NameOf(last.Subject)} "
+                + $"failed {facts.Between(first.At, last.At)}. Check that its gossip port is open for TCP.";
+        }
+    }
+
     /// <summary>Finds a member to which no TCP connection can be made.</summary>
     public static Explanation? BlockedTcp(LogFacts facts)
     {

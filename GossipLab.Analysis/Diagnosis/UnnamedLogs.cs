@@ -89,6 +89,26 @@ internal static class UnnamedLogs
         }
     }
 
+    /// <summary>Says that an incident may be that of another node, if nothing tells their empty logs apart.</summary>
+    public static LikelyCause WithReservation(LogFacts facts, LikelyCause incident)
+    {
+        int[] empty =
+        [
+            .. Enumerable.Range(0, facts.MemberCount)
+                .Where(member => facts.Log.Members[member] is { IsInferred: true, HasLog: false }),
+        ];
+        if (!empty.Intersect(incident.Members).Any() || !empty.Except(incident.Members).Any())
+        {
+            return incident;
+        }
+
+        return incident with
+        {
+            Title = $"{incident.Title} The names of {facts.NamesOf(empty)} can be swapped: go by the id in the quoted "
+                + "lines.",
+        };
+    }
+
     // An election follows the verdict within moments.
     private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt) => events
         .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + Moment);

@@ -235,6 +235,16 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public async Task A_command_that_is_interrupted_while_it_reads_has_exit_code_130()
+    {
+        var log = Path.Combine(Repository.Root, "GossipLab.Tests", "Assets", "logs", "crashed.log");
+
+        var code = await CommandLine.RunAsync(["diagnose", log], new Terminal(_out, _notes), new(canceled: true));
+
+        Assert.Equal(ExitCode.Interrupted, code);
+    }
+
+    [Fact]
     public async Task An_interrupted_run_has_exit_code_130()
     {
         using var interrupt = new CancellationTokenSource();

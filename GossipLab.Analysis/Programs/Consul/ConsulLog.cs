@@ -96,6 +96,7 @@ internal static class ConsulLog
             OfAuthor("Syncing node info failed", LogEventKind.NameTaken)
                 with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },
             OfAuthor("Synced node info", LogEventKind.Registered),
+            OfAuthor("Synced service", LogEventKind.Registered),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),

@@ -30,6 +30,7 @@ internal static class RedisLog
     private static readonly string[] AppendFileErrors =
         ["reading the append only file", "Error reading the RDB base file", "Reading the manifest file, at line"];
 
+    private const string LowMemoryLimit = "is smaller than the current memory usage";
     private const string UnreadableState = "corrupted cluster config file";
     private static readonly string[] Crashes = [" crashed by signal: ", "=== ASSERTION FAILED", "# Guru Meditation: "];
 
@@ -272,7 +273,8 @@ internal static class RedisLog
     // "12:00:00.000 # text"
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
         && line[mark - 4] == '.' && line[mark - 7] == ':' && !line[(mark + 2)..].IsWhiteSpace()
-        && !Routine.IsIn(line[mark..]) && !CrashDetails.IsIn(line[mark..]);
+        && (!Routine.IsIn(line[mark..]) || line.Contains(LowMemoryLimit, StringComparison.Ordinal))
+        && !CrashDetails.IsIn(line[mark..]);
 
     // "1234:M 02 Jan", also after the prefix of a collector.
     private static char? RoleOf(ReadOnlySpan<char> line)

@@ -47,6 +47,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
             HasRivalPrimaries = answers.Where(answer => answer.Outage is null).Sum(answer => answer.OwnShare) > 1,
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
+            Sides = Array.Exists(members, one => one.Condition == MemberCondition.Healthy) ? [] : FindSides(observers),
+            Forgotten = answers.Exists(answer => answer.RemovesOnlyByCommand)
+                ? [.. members.Where((one, member) => one.Condition == MemberCondition.Down && !tallies[member].IsListed)
+                    .Select(one => one.Name)]
+                : [],
             Doubt = FindDoubt(answers, tallies),
             Outsider = IsContactForgotten(observers) ? Contact : null,
             StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)
@@ -65,6 +70,16 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     // Redis drops the address of an id when another id answers there. Slots must get a new owner first.
     private bool IsStale(int member, Tally tally) => tally is { Answers: false, Alive: 0, Dead: > 0 }
         && cluster.Member(member) is { HasSlots: false, Address: var address } && !AddressBook.IsAddress(address);
+
+    private List<string[]> FindSides(int[] observers)
+    {
+        var views = observers.ToDictionary(observer => observer, observer =>
+            Array.FindAll(observers, other => cluster.BeliefOf(observer, other).Belief == ObservedBelief.Alive));
+        var sides = observers.GroupBy(observer => views[observer][0]).ToList();
+        var isAgreed = sides.TrueForAll(side => side.All(observer => views[observer].SequenceEqual(side)));
+        return isAgreed && sides.Count > 1
+            ? sides.ConvertAll(side => side.Select(member => cluster.Member(member).Name).ToArray()) : [];
+    }
 
     private void Remember(int member)
     {

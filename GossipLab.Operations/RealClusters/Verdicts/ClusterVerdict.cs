@@ -52,9 +52,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>The headline, the names and the notes.</summary>
     public string Text => string.Join(' ', new[]
     {
-        Headline, Sentence("The members take for failed:", WithAddresses(Down)),
+        Headline, Sentence("The members take for failed:", WithAddresses([.. Down.Except(Forgotten)])),
         Sentence("Disputed:", WithAddresses(Disputed)), Sentence("No answer from", WithAddresses(Silent)),
     }.OfType<string>().Concat(Notes));
+
+    // Those that count as down, but that no member lists any more.
+    private IReadOnlyList<string> Forgotten { get; init; } = [];
 
     // Of the members whose names are only ids.
     private ILookup<string, string?>? Addresses { get; init; }
@@ -76,14 +79,17 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Expected = known + missing,
             Addresses = members.ToLookup(member => member.Name, member => member.Address),
             Down = [.. NamesOf(MemberCondition.Down), .. facts.Failed],
+            Forgotten = facts.Forgotten,
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
             Notes =
             [
                 .. new[]
                 {
-                    RivalNote(members, facts),
-                    facts.Doubt, CutOffNote(members), MissingNote(facts, missing), OutageNote(members, facts),
+                    RivalNote(members, facts), facts.Doubt, CutOffNote(members) ?? SidesNote(facts),
+                    MissingNote(facts, missing), OutageNote(members, facts),
+                    Sentence("If the cluster is complete without these forgotten ids, start the watch again:",
+                        facts.Forgotten),
                     facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
                     Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
                     Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:",
@@ -105,6 +111,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                 + $"{(missing == 1 ? "is" : "are")} missing."),
             { Disputed.Count: > 0 } or { Silent.Count: > 0, Down.Count: 0 } when down > 0 =>
                 (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or cut off."),
+            _ when down > 0 && facts.IsOutageUnanimous =>
+                (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off. Requests fail."),
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off."),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
@@ -114,6 +122,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                 (VerdictKind.Down, $"The cluster is down. Its members disagree about {disputed:N0} of {all:N0}."),
             { Disputed.Count: > 0 and var disputed } =>
                 (VerdictKind.Disagree, $"The members disagree about {disputed:N0} of {all:N0} members."),
+            _ when facts is { Outage: not null, IsOutageUnanimous: false } && members.Count(one => one.Answers) > 1 =>
+                (VerdictKind.Down, "Some members cannot serve all requests."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
@@ -123,8 +133,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ => (VerdictKind.Healthy,
                 all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
         };
-        string[] limits = kind == VerdictKind.Healthy && facts.HasServers
-            ? ["Only gossip is checked, not whether the servers have a leader (Raft)."] : [];
+        var limits = kind == VerdictKind.Healthy && facts.HasServers ? LimitsOf(NamesOf(MemberCondition.Gone)) : [];
         return verdict with { Kind = kind, Headline = headline, Notes = [.. verdict.Notes, .. limits] };
     }
 
@@ -134,6 +143,13 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private string[] WithAddresses(IReadOnlyList<string> names) =>
         [.. names.Select(name => Addresses?[name].FirstOrDefault() is { } address ? $"{name} ({address})" : name)];
+
+    private static IEnumerable<string> LimitsOf(string[] gone) => new[]
+    {
+        Sentence("Not counted, as they have left or were replaced:", gone),
+        "Blocked UDP shows only in the logs, since members then probe over TCP.",
+        "Only gossip is checked, not whether the servers have a leader and can write (Raft).",
+    }.OfType<string>();
 
     private static bool AllAnswer(IReadOnlyList<MemberReading> members) =>
         members.All(member => member.Answers || member.Condition == MemberCondition.Gone);
@@ -149,6 +165,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         facts.HasRivalPrimaries && members.Any(member => member is { Answers: true, HasFailed: true })
             ? "Some slots have two primaries that both take writes (split brain). One of each pair drops its keys when "
                 + "they meet: save and copy the data of both before you repair the network." : null;
+
+    private static string? SidesNote(ClusterFacts facts) => facts.Sides.Count is 0 or > MaxNames ? null
+        : $"The members form {facts.Sides.Count} separate sides: {string.Join("; ", facts.Sides.Select(Join))}.";
 
     // A member that is cut off doubts all others, so they are all disputed.
     private static string? CutOffNote(IReadOnlyList<MemberReading> members)
@@ -171,7 +190,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         if (facts.MissingServers > 0)
         {
-            var overlap = facts.Failed.Count > 0 ? " Members that are down can be among them."
+            var overlap = facts.Failed.Count > 0
+                ? " Members that are down can be among them. If not, the cluster has more members than counted here."
                 : " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs.";
             return $"The cluster lists {Fewer(facts.MissingServers, "server")} than its bootstrap_expect.{overlap}";

@@ -76,6 +76,12 @@ public sealed record ClusterFacts
     /// <summary>Whether the primaries that serve requests claim more slots together than there are.</summary>
     public bool HasRivalPrimaries { get; init; }
 
+    /// <summary>The groups that answer, and believe only their own members alive; empty without such.</summary>
+    public IReadOnlyList<IReadOnlyList<string>> Sides { get; init; } = [];
+
+    /// <summary>The names of the failed members that were removed by a command since.</summary>
+    public IReadOnlyList<string> Forgotten { get; init; } = [];
+
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 

@@ -49,4 +49,12 @@ public sealed class NodeReplacementTests
         Assert.Equal("n7 stopped.", diagnosis.OngoingFirst[0].Title);
         Assert.Contains(diagnosis.Notes, note => note.Contains("\"n1\" for n7"));
     }
+
+    [Fact]
+    public void A_restarted_node_whose_flag_nobody_clears_may_have_been_forgotten() =>
+        Assert.Contains("may instead have forgotten n1", Of("redis-forgotten-node-restarts").State?.Headline);
+
+    [Fact]
+    public void The_incidents_of_two_empty_logs_say_that_their_names_are_a_guess() => Assert.Equal(
+        2, Of("valkey-two-empty-logs").Causes.Count(cause => cause.Title.Contains("n4 and n5 can be swapped")));
 }

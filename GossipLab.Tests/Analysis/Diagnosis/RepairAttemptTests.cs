@@ -141,4 +141,48 @@ public sealed class RepairAttemptTests
     [Fact]
     public void The_state_tells_which_servers_a_shutdown_leaves() =>
         Assert.Contains("Of 3 servers, that leaves s2 and s3.", Of("consul-server-just-shut-down").State?.Text);
+
+    [Fact]
+    public void A_replica_that_was_reset_has_no_copy_and_leaves_its_shard_without_one()
+    {
+        var diagnosis = Of("valkey-replica-is-reset-before-its-primary-ends");
+
+        Assert.Empty(diagnosis.Cautions);
+        Assert.Contains("n5 has been no replica since its reset", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void A_memory_limit_below_the_use_rules_out_health() =>
+        Assert.Equal(DiagnosisVerdict.Unclear, Of("redis-memory-limit-is-lowered").Verdict);
+
+    [Fact]
+    public void Failed_requests_of_one_member_hide_no_blocked_port_of_another() => Assert.Contains(
+        Of("consul-two-firewalls-after-a-rotation").Notes, note => note.Contains("2 exchanges of state with n5"));
+
+    [Fact]
+    public void Full_disks_that_were_repaired_had_stopped_the_writes() =>
+        Assert.Contains(Of("consul-two-full-disks-are-freed").Notes, note => note.EndsWith("writes failed or hung."));
+
+    [Fact]
+    public void One_suspicion_at_a_quick_restart_is_too_little_to_fit_a_simulation()
+    {
+        var check = Of("consul-two-are-wiped-at-once").WithSimulation().Check;
+
+        Assert.NotNull(check);
+        Assert.Null(check.Fits);
+        Assert.Contains("too few problems", check.Summary);
+    }
+
+    [Fact]
+    public void The_start_of_a_removed_server_is_not_offered_as_the_repair_of_the_quorum()
+    {
+        var causes = Of("consul-server-freezes-after-a-removal").Causes;
+
+        Assert.StartsWith("A leader has removed it", causes.Single(cause => cause.Kind == FaultKind.Shutdown).Advice);
+        Assert.StartsWith("Let the server continue", causes.Single(one => one.Kind == FaultKind.FrozenProcess).Advice);
+    }
+
+    [Fact]
+    public void A_service_that_is_registered_shows_that_requests_work_again() =>
+        Assert.DoesNotContain(Of("consul-service-is-synced-after-a-block").Interruptions, one => one.IsOngoing);
 }

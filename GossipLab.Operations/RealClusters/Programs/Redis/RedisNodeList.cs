@@ -69,7 +69,8 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = DescribeRefusedWrites(self) ?? DescribeUnanswered(nodes, self) ?? DescribeMove(self),
+            Doubt = DescribeRefusedWrites(self) ?? DescribeUnanswered(nodes, self) ?? DescribeMove(self)
+                ?? DescribeLostReplica(nodes, self),
             OwnShare = (double)self.Slots / Slots,
         };
     }
@@ -86,6 +87,18 @@ internal sealed class RedisNodeList(string address)
     private static string? DescribeMove(NodeLine self) => !self.HasOpenSlot ? null
         : $"{self.Id[..NameLetters]} is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
             + "and requests to that slot can fail: see redis-cli --cluster check.";
+
+    // A replica that was reset or wiped returns as a primary without slots.
+    private static string? DescribeLostReplica(List<NodeLine> nodes, NodeLine self)
+    {
+        var name = self.Id[..NameLetters];
+        var replicas = nodes.FindAll(node => !node.IsPrimary);
+        var idle = nodes.Find(node => node is { IsPrimary: true, Slots: 0, Address: not ":0" }
+            && StateOf(node.Flags) == MemberState.Alive);
+        return self.Slots == 0 || idle is null || replicas.Count == 0 || replicas.Exists(node => node.Primary == name)
+            ? null : $"{name} has no replica, while {idle.Id[..NameLetters]} is a primary without slots. If that "
+                + "lasts, and that one should be its replica, run CLUSTER REPLICATE there.";
+    }
 
     private bool IsLinkDown(NodeLine node) =>
         node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
@@ -129,8 +142,9 @@ internal sealed class RedisNodeList(string address)
         var unanswered = nodes.Find(node => StateOf(node.Flags) == MemberState.Alive && node.Address != ":0"
             && node.Ping is > 0 and < MinTicks && Now - node.Ping > MaxPingMs);
         return unanswered is null ? null : $"{self.Id[..NameLetters]} gets no answer from "
-            + $"{unanswered.Id[..NameLetters]} on the cluster bus, but has not flagged it. If that lasts, check its "
-            + "bus port and the address that it announces: a failover can need that connection.";
+            + $"{unanswered.Id[..NameLetters]} on the cluster bus, but has not flagged it. It may just have failed. If "
+            + $"it runs, check the bus port of {unanswered.Address}, and that this address is right: a failover can "
+            + "need that connection.";
     }
 
     private long Number(string name) =>

@@ -127,7 +127,7 @@ public sealed class ClusterVerdictTests
         Assert.Equal(
             "Down: At least 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take "
                 + "for failed: old. The cluster lists 2 fewer servers than its bootstrap_expect. "
-                + "Members that are down can be among them.",
+                + "Members that are down can be among them. If not, the cluster has more members than counted here.",
             TextOf(Round([server], answering: server)));
     }
 
@@ -146,7 +146,8 @@ public sealed class ClusterVerdictTests
     {
         var server = Third with { Servers = new ServerGroup("dc1", 1) };
 
-        Assert.EndsWith("not whether the servers have a leader (Raft).", TextOf(Round([server], answering: server)));
+        Assert.EndsWith(
+            "not whether the servers have a leader and can write (Raft).", TextOf(Round([server], answering: server)));
     }
 
     [Fact]
@@ -304,6 +305,47 @@ public sealed class ClusterVerdictTests
         Assert.DoesNotContain("split brain", TextOf(Round([Third], answering: Third)));
         Assert.Contains("split brain", TextOf(Round([Dead], answering: Third)));
     }
+
+    [Fact]
+    public void The_sides_of_a_partition_are_named()
+    {
+        PolledMember[] all = [.. Enumerable.Range(0, 4).Select(Alive)];
+        _cluster.Add(all);
+        for (var observer = 0; observer < all.Length; observer++)
+        {
+            var side = observer % 2;
+            var view = all.Select((one, number) => number % 2 == side ? one : one with { State = MemberState.Dead });
+            _cluster.OnAnswered(observer, _answer with { Members = [.. view] }, _now);
+        }
+
+        Assert.Equal("The members form 2 separate sides: n0, n2; n1, n3.", Assert.Single(Read().Verdict.Notes));
+    }
+
+    [Fact]
+    public void The_headline_tells_whether_all_members_or_only_some_refuse_requests()
+    {
+        Round([]);
+        _answer = _answer with { Outage = "No slots." };
+        _cluster.OnAnswered(0, _answer with { Members = [Alive(0), Alive(1)] }, _now);
+
+        Assert.Equal("Some members cannot serve all requests.", Read().Verdict.Headline);
+        Assert.Equal("1 of 3 members is down or cut off. Requests fail.", Round([Dead]).Verdict.Headline);
+    }
+
+    [Fact]
+    public void Nobody_takes_a_node_for_failed_that_all_have_forgotten()
+    {
+        _answer = _answer with { RemovesOnlyByCommand = true };
+        Round([Dead]);
+
+        Assert.Equal("Down: 1 of 3 members is down or cut off. If the cluster is complete without these forgotten ids, "
+            + "start the watch again: n2.", TextOf(Round([])));
+    }
+
+    [Fact]
+    public void Healthy_names_the_members_that_have_left_and_says_that_UDP_is_not_checked() => Assert.Contains(
+        "left or were replaced: n2. Blocked UDP shows only in the logs",
+        TextOf(Round([Left with { Servers = new ServerGroup("dc1", 0) }])));
 
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
 

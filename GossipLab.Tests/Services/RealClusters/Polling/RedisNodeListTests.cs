@@ -183,6 +183,21 @@ public sealed class RedisNodeListTests
         Assert.Equal(1, answer.OwnShare);
     }
 
+    [Theory]
+    [InlineData('1', false)]
+    [InlineData('2', true)]
+    public void An_idle_primary_is_named_if_a_shard_lacks_its_replica(char followed, bool isNamed)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379").Read($"""
+            {new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-8000
+            {new string('2', 40)} 10.0.0.2:6379@1 master - 0 0 2 connected 8001-16383
+            {new string('3', 40)} 10.0.0.3:6379@1 slave {new string(followed, 40)} 0 0 2 connected
+            {new string('4', 40)} 10.0.0.4:6379@1 master - 0 0 0 connected
+            """);
+
+        Assert.Equal(isNamed, answer.Doubt?.Contains("44444444 is a primary", StringComparison.Ordinal) == true);
+    }
+
     private static PollAnswer ReadTwo(string second, string facts) =>
         new RedisNodeList("10.0.0.1:6379") { Facts = facts, Now = 1_700_000_001_000 }.Read(
             $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99\n"
