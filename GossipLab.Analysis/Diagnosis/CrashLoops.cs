@@ -29,7 +29,7 @@ internal static class CrashLoops
         var outages = facts.Outages.Where(outage => outage.Member == member
             && outage.End >= first.At - notice && outage.From <= last.At + notice
             && !StoppedProcesses.IsUnrelated(facts, outage, first)
-            && !StoppedProcesses.RanDuring(facts, outage, first)).ToList();
+            && !facts.Starts.RanDuring(outage, first)).ToList();
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
         var isTooFast = outages.Count == 0 && facts.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
             && found.At >= first.At - notice && found.At <= last.At

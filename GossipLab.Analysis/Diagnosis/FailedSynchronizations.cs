@@ -7,13 +7,15 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class FailedSynchronizations
 {
     private const int MaxIncidents = 8;
-    private const int MaxReplies = 2_000;
-    private const string Advice = "The warnings in the log of the replica have the reason: often maxclients or a "
-        + "failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until master_link_status "
-        + "is up, the replica has old data or none, so do not stop its primary.";
+    private const string Advice = "The warnings in the log of the replica have the reason: often maxclients, an ACL "
+        + "or a failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until "
+        + "master_link_status is up, the replica has old data or none, so do not stop its primary.";
 
     // After a failover, a primary can put off its replicas for some seconds.
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
+
+    // A primary that answers again within this time is not the node that was flagged in between.
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
 
     // An attempt is given up after a timeout without data.
     private static readonly TimeSpan MaxPause = 2 * StaleReplicas.ReplicationTimeout;
@@ -22,7 +24,7 @@ internal static class FailedSynchronizations
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) =>
     [
         .. facts.Log.PrimaryReplies.GroupBy(found => found.Author)
-            .SelectMany(own => SplitAtResults(facts, own.TakeLast(MaxReplies)))
+            .SelectMany(own => SplitAtResults(facts, own))
             .Where(replies => replies[^1].At - replies[0].At >= MinDuration && !IsTold(facts, causes, replies))
             .OrderBy(replies => replies[^1].At).TakeLast(MaxIncidents).Select(replies => Describe(facts, replies)),
     ];
@@ -33,7 +35,8 @@ internal static class FailedSynchronizations
         foreach (var reply in replies)
         {
             if (runs is not [.., [.., var before]] || reply.At - before.At > MaxPause
-                || facts.By(reply.Author, before.At, reply.At).Any(EndsAttempts))
+                || facts.By(reply.Author, before.At, reply.At)
+                    .Any(found => EndsAttempts(found) || (found.IsFailure && reply.At - before.At > MaxRetry)))
             {
                 runs.Add([]);
             }
@@ -45,7 +48,7 @@ internal static class FailedSynchronizations
     }
 
     // A replica that stands still, or whose primary is away, has other reasons to connect again.
-    private static bool EndsAttempts(LogEvent found) => IsResult(found) || found.IsFailure || found.Kind
+    private static bool EndsAttempts(LogEvent found) => IsResult(found) || found.Kind
         is LogEventKind.Started or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable
         or LogEventKind.LostMajority or LogEventKind.Reset;
 

@@ -47,7 +47,7 @@ internal sealed class LostConnections(LogFacts facts)
         var last = facts.Log.Members[outage.Member].Last;
         var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At)
             && ReplicationPeers.CanBeAbout(facts, loss, outage.Member));
-        var outages = facts.AllOutages.Count(other => other.IsOpen
+        var outages = facts.AllOutages.Count(other => (other.IsOpen || IsWithoutLogDuring(other, losses))
             && losses.Exists(loss => (IsBefore(loss, other) || MayHaveEndedAt(other, loss))
                 && (loss.Author == other.Member || ReplicationPeers.CanBeAbout(facts, loss, other.Member))));
         var restarts = facts.Restarts.Count(restart =>
@@ -185,6 +185,10 @@ internal sealed class LostConnections(LogFacts facts)
 
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>
         outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;
+
+    // No log has the restart with which such an outage can have ended.
+    private bool IsWithoutLogDuring(LogOutage outage, List<LogEvent> losses) =>
+        !facts.Log.Members[outage.Member].HasFile && losses.Exists(loss => outage.Contains(loss.At));
 
     private bool WasReplaced(LogOutage outage, TimeSpan before) =>
         facts.Within(outage.From, before).Any(found => found.Kind == LogEventKind.Promoted);

@@ -8,7 +8,8 @@ internal static class LostService
         + "on a replica whose DBSIZE shows the keys.";
 
     private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
-        + "them again, first a primary that has its data.";
+        + "them again, first a primary that has its data. If its replica runs and has the keys (DBSIZE), but holds no "
+        + "election, run CLUSTER FAILOVER FORCE there instead.";
 
     private const int MaxListed = 3;
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);

@@ -145,9 +145,12 @@ internal static class MissedMembers
 
     // A node that is cut off refuses commands until it is reached again. During a failover all do so for a moment.
     private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage) => facts
-        .By(loss.Author, loss.At, outage.IsOpen ? outage.From + Together : loss.At + MinCutOff)
+        .By(loss.Author, loss.At,
+            outage.IsOpen ? outage.From + Together : LaterOf(loss.At + MinCutOff, outage.From))
         .TakeWhile(found => found.Kind != LogEventKind.Started)
         .Any(found => found.Kind == LogEventKind.Available && found.At >= loss.At);
+
+    private static TimeSpan LaterOf(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     // If those that declare it failed had lost the majority too, the loss does not show that it ran on.
     private static bool IsShared(LogFacts facts, LogEvent loss, LogOutage outage) => outage.From - loss.At > Moment
@@ -172,7 +175,7 @@ internal static class MissedMembers
             && !facts.By(outage.Member, outage.From - Moment / 2, outage.From).Any()
             && (outage.First.Kind != LogEventKind.Unheard || WritesOn(facts, outage));
         return (hasContinued || WakesToShutDown(facts, outage)) && member.HasFile
-            && !(member.First > outage.End + Moment)
+            && !(member.First > outage.End + Moment) && !((outage.From - member.First)?.Duration() < Moment / 2)
             && facts.Log.Events.Any(found => found.Kind is LogEventKind.Available or LogEventKind.Unavailable
                 or LogEventKind.DeclaredFailed)
             && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)

@@ -19,6 +19,17 @@ internal static class PartitionSides
             ? PartitionSide.Other : PartitionSide.Neither;
     }
 
+    /// <summary>Returns whether a side counts as cut off. Of equal ones, it is that without most servers.</summary>
+    public static bool IsSmaller(LogFacts facts, int[] side, int[] others)
+    {
+        if (side.Length != others.Length)
+        {
+            return side.Length < others.Length;
+        }
+
+        return RaftServers.HaveMajority(facts, others) || (!RaftServers.HaveMajority(facts, side) && side[0] == 0);
+    }
+
     /// <summary>Returns whether a side has lost one of its members without a log before the others miss it.</summary>
     public static bool IsMissedFirstWithin(LogFacts facts, HashSet<int> side, List<LogEvent> events) => events
         .Where(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion))

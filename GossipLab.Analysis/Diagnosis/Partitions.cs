@@ -434,7 +434,7 @@ internal static class Partitions
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
             .Except(MembersOf(problems)).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
-        var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
+        var isSmaller = PartitionSides.IsSmaller(facts, side, others);
         var (smaller, larger) = isSmaller
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);
         var inSmaller = smaller.ToHashSet();

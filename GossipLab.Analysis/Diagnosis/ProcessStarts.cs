@@ -109,6 +109,12 @@ internal sealed class ProcessStarts
     public bool FollowsSnapshot(LogEvent start) =>
         _facts.Log.Saves.Any(save => save.Author == start.Author && save.At < start.At - StartDuration);
 
+    /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
+    /// <remarks>Starts that fail do not count, nor do the last lines of a leave that had begun before.</remarks>
+    public bool RanDuring(LogOutage outage, LogEvent start) => !(ShutdownBefore(start)?.At <= outage.From)
+        && _facts.By(outage.Member, outage.From + StoppedProcesses.Ending, start.At - StoppedProcesses.Ending)
+            .Any(found => !found.IsLoadFailure && found.Kind != LogEventKind.StartFailed);
+
     private void Add(LogEvent restart, LogEvent? stop)
     {
         _restarts.Add(restart);

@@ -187,8 +187,8 @@ internal static class RaftPort
             after = $" From {facts.TimeOf(latest[0].At)} on, only those with {facts.NameOf(only)} did.";
         }
 
-        // No line shows a connection to the leader, so a block in both directions has no certain end.
-        if (until is null && facts.Log.RaftConnections.FirstOf(found => found.At > last.At
+        // No line shows a connection to the leader, and attempts from before a repair still time out after it.
+        if (until is null && facts.Log.RaftConnections.FirstOf(found => found.At > last.At - DialTimeout
             && latest.Exists(one => one.Author == found.Author && one.Subject == found.Subject)) is { } success)
         {
             after += $" {facts.NameOf(success.Author)} reached {facts.NameOf(success.Subject)} again at "
@@ -226,8 +226,8 @@ internal static class RaftPort
 
         foreach (var removal in FindRemovedVoters(facts).Take(MaxCited))
         {
-            yield return $"{facts.NameOf(removal.Subject)} was removed at {facts.TimeOf(removal.At)}, after its "
-                + "failure, and has returned while there was no leader. Only a leader can make it a voter again. So "
+            yield return $"{facts.NameOf(removal.Subject)} was removed at {facts.TimeOf(removal.At)}, "
+                + "and has returned while there was no leader. Only a leader can make it a voter again. So "
                 + "its return may not restore the majority: bring back the other servers.";
         }
 

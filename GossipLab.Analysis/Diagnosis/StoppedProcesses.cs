@@ -77,11 +77,6 @@ internal static class StoppedProcesses
         Advice = $"Look whether the process runs. If it does, check the firewall, and add its log. {cause.Advice}",
     };
 
-    /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
-    public static bool RanDuring(LogFacts facts, LogOutage outage, LogEvent start) =>
-        facts.By(outage.Member, outage.From + Ending, start.At - Ending)
-            .Any(found => !found.IsLoadFailure && found.Kind != LogEventKind.StartFailed);
-
     /// <summary>Returns whether a member was missed long before its start, and only by failed members.</summary>
     public static bool IsUnrelated(LogFacts facts, LogOutage outage, LogEvent start) => !outage.IsWithinSide
         && start.At - outage.From > ProbesToNotice * facts.ProbeInterval
@@ -299,7 +294,7 @@ internal static class StoppedProcesses
                 continue;
             }
 
-            if (restart is { } start && !RanDuring(facts, outage, start))
+            if (restart is { } start && !facts.Starts.RanDuring(outage, start))
             {
                 var settled = BeforeNextOutage(facts, start, BeforeNextRestart(restarts, start, start.At + notice));
                 var back = settled > outage.To ? settled : outage.To;

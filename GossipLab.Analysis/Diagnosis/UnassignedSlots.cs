@@ -67,10 +67,20 @@ internal static class UnassignedSlots
     public static IEnumerable<string> FindReservations(LogFacts facts, IEnumerable<int> refusing)
     {
         var last = refusing.Select(member => facts.By(member).Last(MajorityLosses.IsRefusal)).ToList();
-        if (last.TrueForAll(found => found.Kind == LogEventKind.LostMajority)
-            && CanExplain(facts, last.Min(found => found.At)))
+        if (!last.TrueForAll(found => found.Kind == LogEventKind.LostMajority))
+        {
+            yield break;
+        }
+
+        var from = last.Min(found => found.At);
+        if (CanExplain(facts, from))
         {
             yield return Reservation;
+        }
+        else if (last.Count > 1 && FollowsEndAtOnce(facts, from))
+        {
+            yield return "The refusals began just as a primary ended, before any timeout. If it was removed with "
+                + "CLUSTER FORGET, its slots have no owner: CLUSTER INFO then shows fewer than 16384 slots assigned.";
         }
     }
 
@@ -80,6 +90,12 @@ internal static class UnassignedSlots
             or LogEventKind.DeclaredFailed or LogEventKind.PossiblyFailing or LogEventKind.PrimaryRefused
             or LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
             or LogEventKind.Stopped or LogEventKind.Reset);
+
+    // A replica that is removed loses its primary too, but is not refused by it.
+    private static bool FollowsEndAtOnce(LogFacts facts, TimeSpan from) => facts
+        .Within(from - MajorityLosses.Together, from).FirstOf(found => found.Kind == LogEventKind.PrimaryLost)
+        is { } loss && from - loss.At <= Moment / 2
+        && facts.Next(loss.Author, LogEventKind.PrimaryRefused, loss.At)?.At - loss.At <= Moment;
 
     private static TimeSpan? FindEnd(LogFacts facts, List<LogEvent> refusals)
     {

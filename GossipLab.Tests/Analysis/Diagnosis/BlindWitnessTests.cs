@@ -58,8 +58,15 @@ public sealed class BlindWitnessTests
         Of("consul-tails-of-a-freeze-after-a-cut").Causes, cause => cause.Title == "n5 was cut off from all others.");
 
     [Fact]
-    public void A_candidate_that_starts_no_more_elections_may_be_down_although_nobody_misses_it() => Assert.Contains(
-        "n3 has written nothing since 22:36:20, and may be down", Of("consul-last-of-its-side-freezes").State?.Text);
+    public void A_candidate_that_starts_no_more_elections_may_be_down_although_nobody_misses_it()
+    {
+        var lines = LinesOf("sequences/consul-last-of-its-side-freezes");
+
+        var withFiveLogs = Diagnose(TextOf(lines.Where(line => line.Author != "n2")));
+
+        Assert.Contains("n3 has written nothing since 22:36:20, and may be down", withFiveLogs.State?.Text);
+        Assert.Contains("n3 wrote nothing after 22:36:20, and may have ended", Diagnose(TextOf(lines)).State?.Text);
+    }
 
     [Theory]
     [InlineData("consul-tails-in-which-the-smaller-side-accuses")]

@@ -117,7 +117,7 @@ public sealed class ImperfectLogTests
         var diagnosis = Of("consul-108", (author, line) =>
             author == "n4" && string.CompareOrdinal(Time.Match(line).Value, "06:19:49") < 0 ? "" : line);
 
-        Assert.Equal(["BlockedTcp n2", "Partition n1 n2", "Partition n5"], CausesOf(diagnosis));
+        Assert.Equal(["BlockedTcp n2", "Partition n3 n4", "Partition n5"], CausesOf(diagnosis));
     }
 
     [Theory]

@@ -64,5 +64,9 @@ public sealed class IsolatedWitnessTests
         "21:35:30",
         IncidentPeriod.Write(Of("consul-server-without-a-log-leads-behind-a-cut").TimesWithoutLeader[^1].From));
 
+    [Fact]
+    public void Of_two_halves_the_one_without_most_servers_is_not_reached() => Assert.Matches(
+        ", n3 .*, n5 .* and n6 .* are not reached.$", Of("consul-leader-is-in-the-weaker-half").State?.Headline);
+
     private static IncidentStatus StatusOf(LikelyCause incident) => incident.Period.Status;
 }

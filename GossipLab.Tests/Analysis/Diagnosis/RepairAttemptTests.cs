@@ -185,4 +185,35 @@ public sealed class RepairAttemptTests
     [Fact]
     public void A_service_that_is_registered_shows_that_requests_work_again() =>
         Assert.DoesNotContain(Of("consul-service-is-synced-after-a-block").Interruptions, one => one.IsOngoing);
+
+    [Fact]
+    public void A_leave_that_one_member_took_for_a_failure_keeps_its_cause_after_the_restart() =>
+        Assert.Empty(Of("consul-server-returns-from-a-missed-leave").Others);
+
+    [Fact]
+    public void Refusals_just_after_the_end_of_a_primary_suggest_that_it_was_forgotten()
+    {
+        Assert.Contains("CLUSTER FORGET, its slots", Of("redis-primary-is-killed-and-forgotten").State?.Text);
+        Assert.DoesNotContain("CLUSTER FORGET, its slots", Of("redis-removed").State?.Text);
+    }
+
+    // Redis 8.8.0 tried 14,135 times in 20 s after NOPERM. Each of the kept attempts stands for 100 here.
+    [Fact]
+    public void Thousands_of_failed_synchronizations_are_one_incident_also_across_another_failure()
+    {
+        var lines = LinesOf("sequences/redis-replication-is-denied").SelectMany(line =>
+            Enumerable.Repeat(line, line.Text.Contains("replied to PING") ? 100 : 1));
+
+        var diagnosis = Diagnose(TextOf(lines));
+
+        var broken = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.ReplicationBroken);
+        Assert.StartsWith("noticed at 23:00:21, last seen at 23:01:09", diagnosis.Describe(broken));
+    }
+
+    [Theory]
+    [InlineData("redis-tail-begins-with-an-old-refusal", FaultKind.Partition)]
+    [InlineData("redis-tail-begins-just-after-a-restart", FaultKind.FrozenProcess)]
+    [InlineData("valkey-tails-lack-the-restart-of-a-replica", FaultKind.StoppedProcess)]
+    public void Tails_turn_a_restart_into_no_other_fault(string recording, FaultKind wrong) =>
+        Assert.DoesNotContain(Of(recording).Causes, cause => cause.Kind == wrong);
 }
