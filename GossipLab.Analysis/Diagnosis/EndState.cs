@@ -215,7 +215,6 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             _ when !outage.IsOpen && !isUnanswered => null,
             _ when isUnanswered && shutdown is not null && cause is null => null,
             { Kind: FaultKind.SecondPool } => null,
-            { Kind: FaultKind.Partition } when PartitionEnds.IsKeptByIsolated(facts, cause, outage) => null,
             _ when outage.IsOpen && shutdown is { } stop && outage.From >= OwnLines.BeginOf(facts, stop).At
                 && StoppedProcesses.SawLeave(facts, outage, stop) => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,

@@ -34,6 +34,9 @@ public sealed record OutageBar(
     // A later sign of life does not show that a suspicion has lasted until then.
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(10);
 
+    // A member that returns can still reach a verdict before the refutation arrives.
+    private static readonly TimeSpan Meeting = TimeSpan.FromSeconds(1);
+
     /// <summary>Returns the bars of a diagnosis, in the order of their start. They can overlap.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
     public static IReadOnlyList<OutageBar> Of(ClusterDiagnosis diagnosis)
@@ -132,7 +135,7 @@ public sealed record OutageBar(
         var witnesses = outage.Accusers.Union(outage.Listers).ToList();
         return witnesses.TrueForAll(witness => outages[witness].Any(own =>
             own is { IsFailed: true, First.IsSecondPool: false } && own.Listers.Count > witnesses.Count
-            && own.From <= outage.To && (own.IsOpen || own.Contains(outage.To))));
+            && own.From <= outage.To && (own.IsOpen || own.Contains(outage.To) || outage.To - own.End <= Meeting)));
     }
 
     private static TimeSpan EndOf(LogOutage outage, LikelyCause? cause, AbsentMember? absent, EndState state)

@@ -10,12 +10,6 @@ internal static class PartitionEnds
     /// <summary>Returns the outages that can show the end; null if all those of its members can.</summary>
     public static List<LogOutage>? FindTelling(LogFacts facts, LikelyCause cause)
     {
-        if (cause.Outages.Any(outage => IsKeptByIsolated(facts, cause, outage)))
-        {
-            return [.. cause.Outages.Where(outage => cause.Members.Contains(outage.Member)
-                && !IsKeptByIsolated(facts, cause, outage))];
-        }
-
         var ended = cause.Outages.Select(outage => outage.Member).Union(cause.Members)
             .Where(member => OwnLines.FindFinalShutdown(facts, member) is not null)
             .Union(cause.Outages.Where(outage => outage.Next is { IsOpen: true } next && !cause.Outages.Contains(next))
@@ -24,21 +18,6 @@ internal static class PartitionEnds
         var count = cause.Members.Count(ended.Contains);
         return count == 0 || count == cause.Members.Count
             ? null : [.. cause.Outages.Where(outage => !ended.Contains(outage.Member))];
-    }
-
-    /// <summary>Returns whether a member of a cut is back, except for a few that are cut off themselves.</summary>
-    public static bool IsKeptByIsolated(LogFacts facts, LikelyCause cut, LogOutage outage)
-    {
-        if (!outage.IsOpen || !cut.Members.Contains(outage.Member) || !facts.Log.Program.ReportsProbes)
-        {
-            return false;
-        }
-
-        var convinced = cut.Outages.Where(other => other.Member == outage.Member && other.End > outage.From
-                && other is { IsFailed: true, IsOpen: false, IsEndUnreported: false, First.IsSecondPool: false })
-            .SelectMany(other => other.Listers).Except(cut.Members).ToHashSet();
-        return convinced.Count > outage.Listers.Count && outage.Listers.All(lister =>
-            facts.OutagesOf(lister).Any(own => own.IsOpen && own.Listers.Overlaps(convinced)));
     }
 
     /// <summary>
