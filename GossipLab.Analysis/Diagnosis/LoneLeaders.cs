@@ -55,8 +55,7 @@ internal static class LoneLeaders
         from alone in FindLasting(facts)
         where !IsSplit(causes, alone.Author)
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
-            + $"their old data, they may elect a second leader. {Check} To keep the data of "
-            + $"{facts.NameOf(alone.Author)}, set their data folders aside before you start them.";
+            + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them.";
 
     /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
     public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>

@@ -97,7 +97,11 @@ internal sealed class LostConnections(LogFacts facts)
     // Without a majority, the verdict on a node without a log comes only with the repair, however late that is.
     private LogEvent? FindCertainRefusal(LogOutage outage) => FindRefusalOfSuccessor(outage) ?? Refusals.LastOf(first =>
         !facts.Log.Members[outage.Member].HasFile && ReplicationPeers.Names(facts, first, outage.Member)
-        && outage.From - first.At > Moment && LastsUntilTakeover(first));
+        && outage.From - first.At > Moment && LastsUntilTakeover(first)
+        && !HasReturnedSince(first, outage));
+
+    private bool HasReturnedSince(LogEvent refusal, LogOutage outage) =>
+        facts.About(outage.Member, refusal.At, outage.From).Any(found => found.Kind == LogEventKind.Joined);
 
     private bool LastsUntilTakeover(LogEvent refusal) =>
         facts.Next(refusal.Author, LogEventKind.Promoted, refusal.At) is { } won
@@ -140,7 +144,7 @@ internal sealed class LostConnections(LogFacts facts)
     private LogEvent? FindRefusalOfSuccessor(LogOutage outage) => Refusals.LastOf(refusal =>
         IsBefore(refusal, outage) && IsSilentSince(refusal, outage) && IsSuccessor(refusal, outage.Member)
         && ReplicationPeers.CanBeAbout(facts, refusal, outage.Member)
-        && !facts.About(outage.Member, refusal.At, outage.From).Any(found => found.Kind == LogEventKind.Joined));
+        && !HasReturnedSince(refusal, outage));
 
     // Its next line, if it has one, is that of a new process.
     private bool IsSilentSince(LogEvent refusal, LogOutage outage) =>

@@ -216,4 +216,18 @@ public sealed class RepairAttemptTests
     [InlineData("valkey-tails-lack-the-restart-of-a-replica", FaultKind.StoppedProcess)]
     public void Tails_turn_a_restart_into_no_other_fault(string recording, FaultKind wrong) =>
         Assert.DoesNotContain(Of(recording).Causes, cause => cause.Kind == wrong);
+
+    [Fact]
+    public void A_later_failure_is_not_dated_by_the_refusals_before_a_return()
+    {
+        var lines = LinesOf("sequences/valkey-survivors-take-over");
+        var verdicts = Array.FindAll(lines, line => line.Text.Contains("Marking node 7d4c7211"));
+        var returns = verdicts.Select(line => (line.Author,
+            line.Text.Replace("Marking", "Clear FAIL state for").Replace(" as failing (quorum reached)", "")));
+
+        var diagnosis = Diagnose(TextOf(lines.Concat(LongLogs.Shift(returns, TimeSpan.FromMinutes(1)))
+            .Concat(LongLogs.Shift(verdicts, TimeSpan.FromMinutes(20)))));
+
+        Assert.Contains(diagnosis.Incidents, one => diagnosis.Describe(one).StartsWith("noticed at 21:58:42"));
+    }
 }
