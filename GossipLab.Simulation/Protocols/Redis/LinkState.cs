@@ -1,4 +1,6 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 
 namespace GossipLab.Simulation.Protocols.Redis;
@@ -67,14 +69,26 @@ internal struct LinkState
     /// </summary>
     public static int SecondOf(Instant at) => (int)Math.Min(Math.Floor(at.Microseconds / 1e6), MaxSecond);
 
-    /// <summary>Finds the next link that waits, is closed, or has no pong after a second.</summary>
+    /// <summary>Finds the next link that has one of some flags, or no pong after a second.</summary>
     /// <returns>Its place; -1 if there is none.</returns>
-    [MethodImpl(MethodImplOptions.NoInlining)] // Alone, the loop keeps all its values in registers.
-    public static int FindDoubtful(LinkState[] links, int start, int second)
+    public static int Find(LinkState[] links, int start, LinkFlags flags, int second = -MaxSecond)
     {
-        for (var place = start; place < links.Length; place++)
+        var bits = MemoryMarshal.Cast<LinkState, int>(links);
+        var place = start;
+        for (; Vector.IsHardwareAccelerated && place <= bits.Length - Vector<int>.Count; place += Vector<int>.Count)
         {
-            if (links[place].HasAny(LinkFlags.Waiting | LinkFlags.Closed) || links[place].PongSecond <= second)
+            var block = new Vector<int>(bits[place..]);
+            var isFlagged = Vector.GreaterThan(block & new Vector<int>((int)flags), Vector<int>.Zero);
+            var isOld = Vector.LessThanOrEqual(block >> FlagBits, new Vector<int>(second));
+            if ((isFlagged | isOld) != Vector<int>.Zero)
+            {
+                return place + Vector.IndexOfWhereAllBitsSet(isFlagged | isOld);
+            }
+        }
+
+        for (; place < links.Length; place++)
+        {
+            if (links[place].HasAny(flags) || links[place].PongSecond <= second)
             {
                 return place;
             }
@@ -112,11 +126,12 @@ internal struct LinkState
     public readonly Instant LastPong(in LinkTimes times) =>
         new(Math.Max(times.OwnPong.Microseconds, PongSecond * 1_000_000L));
 
-    /// <summary>Takes the second of a pong if it is later than the known one.</summary>
+    /// <summary>Takes the second of a pong if it is later than the known one, unless a ping is unanswered.</summary>
     public void RaisePong(int second)
     {
-        // Without a branch: the processor cannot predict which second is later.
+        // Without a branch: the processor cannot predict which second is later, nor which link waits.
         var gain = second - PongSecond;
-        _bits += (gain & ~(gain >> 31)) << FlagBits;
+        var ignored = (gain | -(_bits & (int)LinkFlags.Waiting)) >> 31;
+        _bits += (gain & ~ignored) << FlagBits;
     }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Text;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -69,21 +71,41 @@ internal static class RedisMessages
     public static TimerType Tick { get; } = new(0, "cluster tick");
 }
 
-/// <summary>What the sender believes about one member, in 8 bytes.</summary>
+/// <summary>What the sender believes about one member. A large cluster has millions on their way.</summary>
 /// <param name="Place">Number of the member.</param>
-/// <param name="Link">The sender's link to it.</param>
-internal readonly record struct GossipSection(int Place, LinkState Link)
+/// <param name="PongAge">Seconds from its last pong to the message, at most 9 hours; -1 if it is failing.</param>
+internal readonly record struct GossipSection(ushort Place, short PongAge)
 {
+    public const short Failing = -1;
+
     public NodeId Member => new(Place);
 
     /// <summary>Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</summary>
-    public bool IsFailing => Link.HasAny(LinkFlags.Suspected | LinkFlags.Failed);
+    public bool IsFailing => PongAge == Failing;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static GossipSection Of(int place, LinkState link, int second)
+    {
+        var age = second - link.PongSecond;
+        if (age > short.MaxValue)
+        {
+            age = short.MaxValue;
+        }
+
+        if (link.HasAny(LinkFlags.Suspected | LinkFlags.Failed))
+        {
+            age = Failing;
+        }
+
+        return new((ushort)place, (short)age);
+    }
 }
 
 /// <summary>The content of a ping, a pong or a meet.</summary>
 /// <param name="Sections">The gossip sections.</param>
+/// <param name="Second">The second in which it was sent.</param>
 /// <param name="IsNewLink">Whether the message is the first on a new connection.</param>
-internal sealed record RedisGossip(GossipSection[] Sections, bool IsNewLink) : MessageBody
+internal sealed record RedisGossip(GossipSection[] Sections, int Second, bool IsNewLink) : MessageBody
 {
     /// <summary>What the sender knows about its own shard; null in a cluster without replicas.</summary>
     public ShardHeader? Header { get; init; }
@@ -97,15 +119,9 @@ internal sealed record RedisGossip(GossipSection[] Sections, bool IsNewLink) : M
 
     private static NodeId FindLastFailing(GossipSection[] sections)
     {
-        for (var place = sections.Length - 1; place >= 0; place--)
-        {
-            if (sections[place].IsFailing)
-            {
-                return sections[place].Member;
-            }
-        }
-
-        return NodeId.None;
+        // No place reads as -1, so both halves of the sections can be searched.
+        var half = MemoryMarshal.Cast<GossipSection, short>(sections).LastIndexOf(GossipSection.Failing);
+        return half < 0 ? NodeId.None : sections[half / 2].Member;
     }
 
     private string NameFailing()

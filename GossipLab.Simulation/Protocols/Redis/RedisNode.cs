@@ -14,6 +14,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
     private const int TicksPerRandomPing = 10;
     private const int RandomPingCandidates = 5;
     private const int ReconnectsPerTimeout = 20;
+    private const LinkFlags Doubtful = LinkFlags.Waiting | LinkFlags.Closed;
 
     // Redis waits 100 ms after the end of a tick, in whole milliseconds: ten ticks took 1,017 ms (median, 7.0.15).
     // So a ping that is due 1 s after a pong leaves at the tenth tick, not the eleventh.
@@ -119,7 +120,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
             Send(turn, from, RedisMessages.Pong, isNewLink: false);
         }
 
-        if (from == Self || !Members.Contains(from))
+        if (!HasLink(from))
         {
             return;
         }
@@ -145,7 +146,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
                 _links[from.Index].Set(LinkFlags.Closed);
             }
 
-            HandleSections(turn, from, gossip.Sections);
+            HandleSections(turn, from, gossip);
         }
         else if (message.Body is RedisFail fail && fail.Member != Self)
         {
@@ -254,7 +255,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         for (var draw = 0; draw < RandomPingCandidates; draw++)
         {
             var place = rng.Below(Members.PlaceCount);
-            if (_links[place].ExistsWithout(LinkFlags.Closed | LinkFlags.Waiting) && IsConnected(place, turn.Now)
+            if (_links[place].ExistsWithout(Doubtful) && IsConnected(place, turn.Now)
                 && (!oldest.IsValid || LastPong(place) < LastPong(oldest.Index)))
             {
                 oldest = new NodeId(place);
@@ -271,11 +272,11 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
     {
         var pingDueBefore = turn.Now - Timeout / 2;
         var dueSecond = LinkState.SecondOf(pingDueBefore);
-        var place = LinkState.FindDoubtful(_links, start: 0, dueSecond);
-        for (; place >= 0; place = LinkState.FindDoubtful(_links, place + 1, dueSecond))
+        var place = LinkState.Find(_links, start: 0, Doubtful, dueSecond);
+        for (; place >= 0; place = LinkState.Find(_links, place + 1, Doubtful, dueSecond))
         {
             if (_links[place].HasAny(LinkFlags.Exists)
-                && (_links[place].HasAny(LinkFlags.Waiting | LinkFlags.Closed) || LastPong(place) < pingDueBefore))
+                && (_links[place].HasAny(Doubtful) || LastPong(place) < pingDueBefore))
             {
                 CheckLink(turn, new NodeId(place));
             }
@@ -340,9 +341,14 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
 
     private void Send(in Turn<DriverEffects> turn, NodeId to, MessageType type, bool isNewLink)
     {
-        var sections = SectionChooser.Choose(_links, Members, turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index));
-        turn.Send(to, type.Create(new RedisGossip(sections, isNewLink) { Header = Header }));
+        var second = LinkState.SecondOf(turn.Now);
+        var rng = turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index);
+        var sections = SectionChooser.Choose(_links, Members, second, rng);
+        turn.Send(to, type.Create(new RedisGossip(sections, second, isNewLink) { Header = Header }));
     }
+
+    private bool HasLink(NodeId member) =>
+        (uint)member.Index < (uint)_links.Length && _links[member.Index].HasAny(LinkFlags.Exists);
 
     private Instant LastPong(int place) => _links[place].LastPong(_times[place]);
 
@@ -381,22 +387,23 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         }
     }
 
-    private void HandleSections(in Turn<DriverEffects> turn, NodeId from, GossipSection[] sections)
+    private void HandleSections(in Turn<DriverEffects> turn, NodeId from, RedisGossip gossip)
     {
         _ = LinkState.Preload(_links);
-        var next = SectionReader.TakeRoutine(_links, sections, start: 0);
-        while (next < sections.Length)
+        var next = SectionReader.TakeRoutine(_links, gossip, start: 0);
+        while (next < gossip.Sections.Length)
         {
-            HandleSection(turn, from, sections[next]);
-            next = SectionReader.TakeRoutine(_links, sections, next + 1);
+            HandleSection(turn, from, gossip.Sections[next], gossip.Second);
+            next = SectionReader.TakeRoutine(_links, gossip, next + 1);
         }
     }
 
-    private void HandleSection(in Turn<DriverEffects> turn, NodeId from, GossipSection section)
+    private void HandleSection(in Turn<DriverEffects> turn, NodeId from, GossipSection section, int second)
     {
         var member = section.Member;
-        if (member == Self || AddMember(turn, member) || !Members.Contains(member))
+        if (!HasLink(member))
         {
+            AddMember(turn, member);
             return;
         }
 
@@ -422,11 +429,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         {
             reports = null;
             link.Set(LinkFlags.Reported, isOn: false);
-        }
-
-        if (!link.HasAny(LinkFlags.Reported | LinkFlags.Waiting))
-        {
-            link.RaisePong(section.Link.PongSecond);
+            link.RaisePong(second - section.PongAge);
         }
     }
 
@@ -469,15 +472,12 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         return true;
     }
 
-    private bool AddMember(in Turn<DriverEffects> turn, NodeId member)
+    private void AddMember(in Turn<DriverEffects> turn, NodeId member)
     {
-        var isNew = Meet(turn, member);
-        if (isNew)
+        if (Meet(turn, member))
         {
             AddLink(member, turn.Now);
         }
-
-        return isNew;
     }
 
     private void AddLink(NodeId member, Instant now)

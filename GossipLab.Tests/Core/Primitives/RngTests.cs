@@ -67,4 +67,22 @@ public sealed class RngTests
         // Standard deviation: sqrt(90,000 x 1/3 x 2/3) = 141.
         Assert.InRange(happened, 30_000 - 566, 30_000 + 566);
     }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2_000)]
+    [InlineData(int.MaxValue)]
+    public void Numbers_that_are_drawn_at_once_equal_those_drawn_one_by_one(int bound)
+    {
+        var atOnce = new Rng(7);
+        var oneByOne = new Rng(7);
+        for (var count = 0; count < 70; count++)
+        {
+            var numbers = new ulong[count];
+
+            atOnce.FillBelow(bound, numbers);
+
+            Assert.All(numbers, number => Assert.Equal((ulong)oneByOne.Below(bound), number));
+        }
+    }
 }
