@@ -51,7 +51,8 @@ public sealed record ClusterDiagnosis
                     .ThenBy(HoursSince)
                     .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
                     .ThenByDescending(one => one.Period.LastSeen)
-                    .ThenBy(one => one is { Kind: FaultKind.Shutdown, Period.Status: IncidentStatus.Ongoing }),
+                    .ThenBy(one => one.Period.Status == IncidentStatus.Ongoing
+                        && one.Kind is FaultKind.Shutdown or FaultKind.NodeReset),
             ];
 
             int HoursSince(LikelyCause one) =>
@@ -308,6 +309,7 @@ public sealed record ClusterDiagnosis
     [
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
+        .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),
         .. FailedStores.DescribePastOutage(facts, faults),

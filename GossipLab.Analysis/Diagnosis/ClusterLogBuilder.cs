@@ -80,7 +80,7 @@ internal sealed class ClusterLogBuilder
         KeepLabel(message, subject, isSecondPool);
         if (message.IsOnce || found.Kind is LogEventKind.Started or LogEventKind.Left)
         {
-            source.Trail.AddChange(found);
+            source.Trail.AddChange(found, message.Subject);
         }
 
         LearnOwnName(source, found, line);

@@ -22,7 +22,7 @@ internal static class DataLosses
         var loads = Find(facts).ToList();
         if (loads.Count > 0)
         {
-            var text = $"Data is lost, unless the shard was empty before: {ListWithTimes(facts, loads)} dropped all "
+            var text = $"{Claim(facts, loads)}: {ListWithTimes(facts, loads)} dropped all "
                 + "keys and copied a primary that had none, so the primary has lost them too."
                 + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
             warnings.Add(new DataWarning(loads, text));
@@ -34,8 +34,13 @@ internal static class DataLosses
         warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => same.ToList())
             .Select(same => new DataWarning(same, DescribeAfterRestarts(facts, same))));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
+        if (facts.Survivors.Count > 0)
+        {
+            warnings.Add(SurvivingReplicas.Describe(facts, facts.Survivors));
+        }
+
         warnings.AddRange(StaleReplicas.Describe(facts));
-        warnings.AddRange(StaleReplicas.DescribeCutOff(facts));
+        warnings.AddRange(ReplacedPrimaries.Describe(facts));
         warnings.AddRange(EmptyServers.DescribeLoss(facts));
         return warnings;
     }
@@ -62,6 +67,15 @@ internal static class DataLosses
                 + "latest data, both have lost it. Check DBSIZE, and add the log of the primary.";
         }
     }
+
+    /// <summary>Returns the first words of a warning about starts or copies without keys.</summary>
+    public static string Claim(LogFacts facts, List<LogEvent> lines) =>
+        IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
+
+    /// <summary>Returns whether no replica seems to have kept what some starts or copies lack.</summary>
+    public static bool IsFinal(LogFacts facts, List<LogEvent> lines) => !facts.Survivors.Exists(shard =>
+        lines.Contains(shard.Start) || lines.SelectMany(line => FindSources(facts, line))
+            .Any(served => served.Author == shard.Start.Author && served.At >= shard.Start.At));
 
     /// <summary>Returns the authors of some lines with their times, as a list in a sentence.</summary>
     public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
@@ -121,7 +135,7 @@ internal static class DataLosses
             ? $"Data may be lost: {who} took over after a restart, without having copied the primary since. Such a "
                 + "replica has only what was on its disk. Check DBSIZE and recent keys. If the old primary is still "
                 + "down, copy its files before you start it."
-            : $"Data is lost, unless the shard was empty before: {who} copied a primary that had no keys, "
+            : $"{Claim(facts, turns)}: {who} copied a primary that had no keys, "
                 + "after both had restarted. Check DBSIZE, and keep backups from being overwritten.";
     }
 

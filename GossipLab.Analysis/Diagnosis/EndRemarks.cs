@@ -37,7 +37,10 @@ internal static class EndRemarks
 
         if (ends.Exists(end => !end.MayHang && facts.Log.Members[end.Member] is { IsInferred: true, HasLog: false }))
         {
-            yield return "That holds only if these are the logs of all nodes. CLUSTER NODES shows which has failed.";
+            // The title has that condition for nodes that only a lost majority shows.
+            var isTold = ends is [{ Kind: EndKind.Stopped }, _] && ends.Exists(end => end.IsUnheard);
+            var condition = isTold ? "" : "That holds only if these are the logs of all nodes. ";
+            yield return $"{condition}CLUSTER NODES shows which has failed.";
         }
 
         if (ends is [{ Kind: EndKind.Stopped } late]

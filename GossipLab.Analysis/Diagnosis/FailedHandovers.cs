@@ -17,6 +17,13 @@ internal static class FailedHandovers
             + "so it is still a replica, and may lack writes. Do not stop its primary before INFO replication shows "
             + "the same offset at both.").Take(MaxTold);
 
+    /// <summary>Returns the last such timeout, or null. A primary that stood still reports it later.</summary>
+    public static LogEvent? FindLastTimeout(LogFacts facts)
+    {
+        var timeouts = facts.Log.Side.Of(LogEventKind.FailoverTimedOut);
+        return timeouts.LastOf(found => !StaleReplicas.IsOfPrimary(facts, found)) ?? timeouts.LastOrNull();
+    }
+
     /// <summary>Returns the line in which the primary of a new one had found it behind at its shutdown.</summary>
     public static LogEvent? FindLag(LogFacts facts, LogEvent won) => facts.Log.Side.Of(LogEventKind.ReplicaLagging)
         .LastOf(lag => lag.At <= won.At && lag.Author != won.Author && IsAbout(facts, lag, won)

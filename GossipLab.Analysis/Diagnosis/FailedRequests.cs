@@ -99,7 +99,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return new Interruption(Authors, From, Until: null, isOngoing)
         {
             Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "
-                + $"{facts.Between(From, last)}. {end}{writes}",
+                + $"{facts.Between(From, last)}. {end}{writes}{DescribeFirstTarget(facts)}",
         };
     }
 
@@ -142,6 +142,17 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         }
 
         return new FailedRequests(attempts, from);
+    }
+
+    // Only the text of a stalled request tells its server, by name or by address.
+    private string DescribeFirstTarget(LogFacts facts)
+    {
+        var stall = facts.Log.FailedRequests.FirstOf(found => found.At == From
+            && found is { Kind: LogEventKind.RequestStalled, Line: >= 0 });
+        var server = stall is { } first ? LogName.FindField(facts.Log.Texts[first.Line], "server").ToString() : "";
+        var isSame = server.Length == 0 || Attempts.Exists(attempt => attempt.Subject >= facts.MemberCount
+            || server == facts.AddressOf(attempt) || server == facts.NameOf(attempt.Subject));
+        return isSame ? "" : $" The first that failed had gone to another server, {server}.";
     }
 
     // A port that drops connections refuses none.

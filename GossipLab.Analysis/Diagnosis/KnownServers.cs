@@ -6,6 +6,21 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class KnownServers
 {
+    /// <summary>Says which missing members are servers, if only the lines of clients tell that.</summary>
+    public static IEnumerable<string> DescribeMissing(LogFacts facts, EndState state)
+    {
+        int[] missing =
+        [
+            .. facts.Log.Side.Of(LogEventKind.ServerRemoved).Select(found => found.Subject)
+                .Intersect(state.Absent.Where(one => one.Kind == Absence.ListedAsFailed).Select(one => one.Member))
+                .Order(),
+        ];
+        if (missing.Length > 1 && facts.Servers.Count == 0)
+        {
+            yield return $"{facts.NamesOf(missing)} are servers, and writes need a majority of the servers.";
+        }
+    }
+
     /// <summary>Returns the lines in which clients miss or find a server. Removing the last one is a miss.</summary>
     /// <param name="events">All events, in the order of time.</param>
     public static List<LogEvent> FindSearches(IReadOnlyList<LogEvent> events)

@@ -48,7 +48,8 @@ internal static class LastCopies
             yield return LostService.Repair;
         }
 
-        foreach (var warning in StaleReplicas.DescribeAway(facts, causes, state))
+        var away = StaleReplicas.DescribeAway(facts, causes, state).ToList();
+        foreach (var warning in away.Count > 0 ? away : StaleReplicas.DescribeHanging(facts, causes, state))
         {
             yield return warning;
         }

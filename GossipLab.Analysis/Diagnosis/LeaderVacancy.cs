@@ -63,6 +63,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                     .FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired);
                 vacancies.Add(new LeaderVacancy(won.Author, end, own ?? election));
             }
+            else if (isComplete && FindFreeze(facts, won, election) is { } freeze)
+            {
+                vacancies.Add(new LeaderVacancy(won.Author, freeze, election));
+            }
         }
 
         vacancies.RemoveAll(vacancy => !HasLogsOfAllServers(facts, vacancy.From) && vacancy.HasCalmTime(facts, lines));
@@ -160,6 +164,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         {
             LogEventKind.LeadershipLost => "stepped down at",
             LogEventKind.Stopped => "was shut down at",
+            LogEventKind.ConnectionSilent => "stood still at",
             _ => "had ended by",
         };
         var freeze = IsSilenceVacant ? $"stood still from {facts.TimeOf(From)} at the latest, then " : "";
@@ -252,7 +257,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     private string DescribeEarlierMiss(LogFacts facts, LogEvent election)
     {
         var name = facts.NameOf(Leader);
-        if (IsSilenceVacant)
+        if (IsSilenceVacant || End.Kind == LogEventKind.ConnectionSilent)
         {
             return "";
         }
@@ -292,6 +297,21 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     // A member that returns reports the leader as new. One that was replaced would have stepped down at once.
     private static bool LedOn(LogFacts facts, LogEvent end, TimeSpan report) => end.Kind == LogEventKind.LeadershipLost
         && end.At - report > 2 * Spreading && facts.By(end.Author, report + Spreading, end.At - 2 * Moment).Any();
+
+    // It accepted a connection without an answer, and wrote nothing from then until it had been replaced.
+    private static LogEvent? FindFreeze(LogFacts facts, LogEvent won, LogEvent election)
+    {
+        var before = election.At - Moment;
+        if (election.Kind != LogEventKind.LeadershipAcquired
+            || facts.Log.Members[won.Author].FindSilenceBefore(before) is not { } silence || silence.To < before)
+        {
+            return null;
+        }
+
+        return facts.About(won.Author, silence.From, before).FirstOf(found =>
+            found.Kind == LogEventKind.ConnectionSilent && found.At > won.At
+            && facts.OutagesOf(won.Author).Any(one => one.Contains(found.At + Moment) && one.Contains(before)));
+    }
 
     private static LogEvent? FindEnd(LogFacts facts, LogEvent won, IEnumerable<LogEvent> later)
     {

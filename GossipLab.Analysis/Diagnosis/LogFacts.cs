@@ -93,6 +93,9 @@ internal sealed class LogFacts
     /// <summary>The warnings about lost data.</summary>
     public List<DataWarning> DataWarnings => field ??= DataLosses.Describe(this);
 
+    /// <summary>The replicas that may still have what their restarted primaries have lost.</summary>
+    public List<SurvivingReplicas> Survivors => field ??= SurvivingReplicas.Find(this);
+
     /// <summary>The members that the lines show as servers of Raft, without those that were replaced.</summary>
     public List<int> Servers => field ??= [.. AllServers.Except(Replacements.Select(one => one.Server))];
 

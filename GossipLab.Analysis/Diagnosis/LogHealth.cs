@@ -225,7 +225,7 @@ internal static class LogHealth
             return $"{DescribeQuiet(facts)}, but a node could not write its append-only file.";
         }
 
-        if (facts.Log.Side.Of(LogEventKind.FailoverTimedOut) is [.., var timeout])
+        if (FailedHandovers.FindLastTimeout(facts) is { } timeout)
         {
             return $"{DescribeQuiet(facts)}, but a requested failover timed out at {facts.TimeOf(timeout.At)}.";
         }

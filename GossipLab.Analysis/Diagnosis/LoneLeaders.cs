@@ -57,6 +57,14 @@ internal static class LoneLeaders
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
             + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them.";
 
+    /// <summary>Returns how to bring back some servers if one leads without them as the only voter; or null.</summary>
+    public static string? AdviseOnReturn(LogFacts facts, IReadOnlyList<int> servers) => FindLasting(facts)
+        .FirstOf(alone => !servers.Contains(alone.Author) && FindOthers(facts, alone).Intersect(servers).Any())
+        is { } lone
+            ? $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. If that "
+                + "one has the data that you want to keep, move the old data folder away first, and let it join empty."
+            : null;
+
     /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
     public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>
         from line in facts.Log.Side.Of(LogEventKind.PeersRecovered).TakeLast(1)

@@ -34,7 +34,8 @@ internal static class LostService
         // A member that the others refuse finds no server, however many run.
         var refused = causes.Where(cause => cause.Kind is FaultKind.KeyMismatch or FaultKind.Rejected)
             .SelectMany(cause => cause.Affected).ToList();
-        var losses = InterruptionSearch.FindReported(facts, state)
+        var reported = InterruptionSearch.FindReported(facts, state).ToList();
+        var losses = reported
             .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
 
         // A leader that reaches no majority steps down, so beside one that stays only some members miss it.
@@ -43,7 +44,7 @@ internal static class LostService
             .Any(server => RaftServers.Leads(facts, server));
         return causes.ConvertAll(cause => cause with
         {
-            Advice = AdviseAfterRestart(causes, cause) ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause)),
+            Advice = AdviseAfterRestart(causes, cause) ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
         });
 
         bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection));
@@ -53,6 +54,41 @@ internal static class LostService
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
         .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
         .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
+
+    /// <summary>Says which primaries are left without a replica by the nodes that are down.</summary>
+    public static IEnumerable<string> DescribeUnprotected(LogFacts facts, EndState state)
+    {
+        if (facts.Log.Program.ReportsProbes || facts.Log.IsFiltered || state.MayLackMembers)
+        {
+            yield break;
+        }
+
+        var down = state.Absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member).ToList();
+        var running = facts.Authors.Except(state.Absent.Select(one => one.Member)).ToList();
+        var deserted = down.Select(member => StaleReplicas.FindPrimary(facts, member, facts.End))
+            .Except(running.Select(member => StaleReplicas.FindPrimary(facts, member, facts.End))).ToHashSet();
+        var alone = running.FindAll(member => down.Count > 0 && ReplicaCauses.IsPrimary(facts, member)
+            && CountReplicas(facts, member) == (deserted.Contains(member) ? 1 : 0));
+        if (alone.Count > 0)
+        {
+            yield return $"No known line shows a running replica of {facts.NamesOf(alone)}. If a primary without one "
+                + "fails, nothing can replace it.";
+        }
+    }
+
+    // Those that have connected since it became a primary; null if its log shows neither.
+    private static int? CountReplicas(LogFacts facts, int primary)
+    {
+        var won = facts.By(primary).LastOf(found => found.Kind == LogEventKind.Promoted);
+        var copies = facts.By(primary, won?.At ?? TimeSpan.MinValue, facts.End)
+            .Where(found => found.Kind == LogEventKind.ReplicaConnected).ToList();
+        return (won, copies) switch
+        {
+            (null, []) => null,
+            (_, []) => 0,
+            _ => Math.Max(1, copies.Where(found => found.Address >= 0).DistinctBy(found => found.Address).Count()),
+        };
+    }
 
     // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
     private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
@@ -73,20 +109,36 @@ internal static class LostService
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
     }
 
-    private static string? AdviseAfterRestart(List<LikelyCause> causes, LikelyCause cause) =>
-        cause is { Kind: FaultKind.Shutdown, Period.Until: { } restart } && causes.Exists(other =>
-            other is { Kind: FaultKind.DemotedServer or FaultKind.SplitBrain, Period.Until: null }
-            && other.Members.Intersect(cause.Members).Any() && other.From >= restart - MaxElection)
-            ? "Even if you planned the restart, it came back with other settings: see its other incident." : null;
+    private static string? AdviseAfterRestart(List<LikelyCause> causes, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.Shutdown, Period.Until: { } restart })
+        {
+            return null;
+        }
+
+        var later = causes.FindAll(other =>
+            other.Members.Intersect(cause.Members).Any() && other.From >= restart - MaxElection);
+        if (later.Exists(one => one is { Kind: FaultKind.DemotedServer or FaultKind.SplitBrain, Period.Until: null }))
+        {
+            return "Even if you planned the restart, it came back with other settings: see its other incident.";
+        }
+
+        var isRefused = later.Exists(other =>
+            other.Kind is FaultKind.Rejected or FaultKind.KeyMismatch && other.From <= restart + MaxElection);
+        return isRefused ? "Even if you planned the restart, a refusal followed it: see that incident." : null;
+    }
 
     private static bool IsLastingEnd(LikelyCause cause) =>
         cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Period.Until: null };
 
-    private static string AdviceOn(LogFacts facts, LikelyCause cause, bool isLost)
+    private static string AdviceOn(LogFacts facts, LikelyCause cause, bool isLost, List<Interruption> reported)
     {
+        var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
         return cause switch
         {
+            { Period.Until: null } when Consistency.IsEnd(cause)
+                && LoneLeaders.AdviseOnReturn(facts, cause.Members) is { } advice => advice,
             _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
                 + $"writes need a majority of the servers. {cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
@@ -98,8 +150,8 @@ internal static class LostService
                 "A leader has removed it from the voters, so its start alone does not restore the majority. Bring back "
                     + "the other servers first, then start it.",
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
-                + "leader or no server, and no known line ends that. Start it again: writes need a majority of the "
-                + "voters, and a server that was removed is none.",
+                + $"leader or no server, and no known line ends that. Start {them} again: writes need a majority of "
+                + "the voters, and a server that was removed is none.",
             _ when isLost && (hasServer || !facts.AreAllServersKnown) => "Even if you planned the shutdown, members "
                 + "found no leader or no server, and no known line ends that. Check that a majority of the servers "
                 + "runs: writes need it.",
@@ -108,8 +160,15 @@ internal static class LostService
             _ when hasServer && facts.Vacancies.Exists(vacancy => IsLongDuring(vacancy, cause)) => "Even if you "
                 + "planned the shutdown, the cluster had no leader for long. Check that all other servers run and "
                 + "vote before you stop one.",
+            _ when hasServer && reported.Exists(gap => IsLongGapDuring(gap, cause)) => "Even if you planned the "
+                + "shutdown, members found no leader for long. Check that all other servers run and vote before you "
+                + "stop one.",
             _ => cause.Advice,
         };
+
+        static bool IsLongGapDuring(Interruption gap, LikelyCause cause) => gap.Members.Except(cause.Members).Any()
+            && gap.IsOwnView && gap.LastMiss - gap.From > MaxElection
+            && gap.From <= cause.Period.Until && gap.LastMiss >= cause.Period.From + MaxElection;
 
         static bool IsLongDuring(LeaderVacancy vacancy, LikelyCause cause) => vacancy.Election is { } election
             && election.At - vacancy.From > MaxElection && vacancy.From <= cause.Period.Until
@@ -121,8 +180,9 @@ internal static class LostService
         .Any(leave => facts.Log.Side.Of(LogEventKind.VoterRemoved)
             .Any(change => (change.At - leave.At).Duration() <= StoppedProcesses.Ending));
 
-    // A vote for a replica mentions it.
-    private static bool HasNoSequel(LogFacts facts, AbsentMember primary) =>
+    /// <summary>Returns whether a primary was flagged, and neither a failover nor a refusal follows.</summary>
+    /// <remarks>A vote for a replica mentions it.</remarks>
+    public static bool HasNoSequel(LogFacts facts, AbsentMember primary) =>
         facts.About(primary.Member, primary.Since.At, facts.End)
             .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed)
         && !facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))

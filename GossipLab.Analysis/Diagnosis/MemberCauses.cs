@@ -216,15 +216,12 @@ internal static class MemberCauses
             .ToDictionary(own => own.Key, own => (From: own.First().At - lead, To: own.Last().At + Aftermath));
         int[] members = [.. times.Keys.Order()];
         var next = all.Skip(refusals.Count).FirstOrNull()?.At;
+        var targets = SendErrors.DescribeTargets(facts, refusals);
         var later = facts.Outages.Where(IsLaterFault).ToLookup(outage => outage.Member);
         return new Explanation(new LikelyCause(FaultKind.SendRefused, members)
         {
-            Title = $"The operating system of {facts.NamesOf(members)} refuses to send packets.",
-            Advice = "The end of the line has the reason. \"Operation not permitted\": a local firewall rule, a full "
-                + "conntrack table, or a bind address on the wrong interface. \"Invalid argument\" or \"no buffer "
-                + "space\": a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3), or a loopback bind "
-                + "address. \"Network is unreachable\": an interface that is down, or a missing route. If the "
-                + "lines have only some destinations, these addresses can be wrong instead.",
+            Title = $"The operating system of {facts.NamesOf(members)} refuses to send packets.{targets}",
+            Advice = SendErrors.Advise(facts, refusals),
             For =
             [
                 facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",
@@ -234,7 +231,7 @@ internal static class MemberCauses
             && !later[found.Subject].Any(outage => found.At >= outage.From - lead && found.Author != found.Subject))
         {
             Recurrence = new(Recovery.ReturnOrSilence,
-                $"The operating system of {facts.NamesOf(members)} refused to send packets."),
+                $"The operating system of {facts.NamesOf(members)} refused to send packets.{targets}"),
         };
 
         bool IsDuring(int member, TimeSpan at) => times.TryGetValue(member, out var time) && at >= time.From

@@ -43,7 +43,8 @@ internal static class MissedMembers
             + "another fault came first, or the clocks differ.";
         var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
         var ran = members.Length == 1 ? "was running when it was" : "were running when they were";
-        var when = isLate ? "Later" : "At the same time";
+        var usual = FindLossBeforeTakeover(facts, first) is null ? "At the same time" : "Before that";
+        var when = isLate ? "Later" : usual;
         var who = members.Length == 1 ? $"{when} it" : $"Each of {names}";
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
@@ -61,7 +62,30 @@ internal static class MissedMembers
                 new LogEvidence("Another node failed at about that time. If the clocks differ by some seconds, that "
                     + "failure may have taken the majority, and not the network.", []),
             ],
-        }, found => outages.Exists(outage => IsOf(found, outage)));
+        }, found => losses.Contains(found) || outages.Exists(outage => IsOf(found, outage)));
+    }
+
+    /// <summary>Returns the loss of the majority by a node that could be flagged only after a takeover.</summary>
+    /// <remarks>If all nodes have reported that loss, all ran, and no side had a majority for a verdict.</remarks>
+    public static LogEvent? FindLossBeforeTakeover(LogFacts facts, LogOutage outage)
+    {
+        var isForced = facts.Within(outage.From - MaxUnnoticed, outage.From + Moment)
+            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true } && found.Author != outage.Member);
+        if (!isForced || outage.First.Kind == LogEventKind.Unheard)
+        {
+            return null;
+        }
+
+        var state = facts.By(outage.Member, TimeSpan.MinValue, outage.From).LastOf(found =>
+            IsStartOrStop(found) || found.Kind is LogEventKind.Available or LogEventKind.LostMajority);
+        if (state is not { Kind: LogEventKind.LostMajority } loss)
+        {
+            return null;
+        }
+
+        var witnesses = facts.Within(loss.At - MaxUnnoticed, loss.At + MaxUnnoticed)
+            .Where(found => found.Kind == LogEventKind.LostMajority).DistinctBy(found => found.Author);
+        return witnesses.Count() == facts.MemberCount ? loss : null;
     }
 
     /// <summary>Finds a member that reports a pause of its own.</summary>
@@ -141,7 +165,8 @@ internal static class MissedMembers
             || (found.Kind != LogEventKind.Started && outage.Contains(found.At)))
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
         .Where(loss => !IsAtReturn(loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
-        .FirstOf(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage));
+        .FirstOf(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage))
+        ?? FindLossBeforeTakeover(facts, outage);
 
     // A node that is cut off refuses commands until it is reached again. During a failover all do so for a moment.
     private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage) => facts

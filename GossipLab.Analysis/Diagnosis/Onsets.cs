@@ -107,8 +107,8 @@ internal static class Onsets
 
     /// <summary>Returns since when the member of an outage is missed, whether it runs or not.</summary>
     public static StatedTime OfAbsence(LogFacts facts, LogOutage outage) =>
-        Bound(facts, outage.Member,
-            FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From) ?? outage.From);
+        Bound(facts, outage.Member, MissedMembers.FindLossBeforeTakeover(facts, outage)?.At
+            ?? FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From) ?? outage.From);
 
     /// <summary>Returns whether a member accuses it that most others do not miss at that time.</summary>
     public static bool HasCredibleWitness(LogFacts facts, LogOutage outage) =>

@@ -163,8 +163,10 @@ internal static class RaftPort
         last = FindLastRequest(facts, timeouts, last);
 
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
+        var isOneWay = members.Length > 1 && timeouts.TrueForAll(one => one.Subject == timeouts[0].Subject);
+        var target = isOneWay ? $" All of them went to {facts.NameOf(timeouts[0].Subject)}." : "";
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);
-        var from = loss?.At ?? timeouts[0].At;
+        var from = (loss ?? FindFirstMiss(facts, timeouts[0]))?.At ?? timeouts[0].At;
         var before = loss is not { } step ? "" : $" The first timeout came at {facts.TimeOf(timeouts[0].At)}, but "
             + $"{facts.NameOf(step.Author)} had stepped down as the leader before, which a block causes too.";
         var election = FindElectionAfter(facts, timeouts, last.At);
@@ -198,7 +200,7 @@ internal static class RaftPort
         yield return new LikelyCause(FaultKind.BlockedRaft, members)
         {
             Returned = freed,
-            Title = $"Connections to the port of Raft timed out between {between}.{before}{after}",
+            Title = $"Connections to the port of Raft timed out between {between}.{target}{before}{after}",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
                 + "network policies. A server that is cut off there cannot vote, and requests to it fail, so stop no "
                 + "other server meanwhile.",
@@ -346,7 +348,8 @@ internal static class RaftPort
     // Servers can elect a leader beside a block. Only a winner that had reached no majority shows a repair.
     private static LogEvent? FindElectionAfter(LogFacts facts, List<LogEvent> timeouts, TimeSpan last)
     {
-        var election = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > last);
+        var election = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired
+            && (one.At > last || AreLaterOnesOld(one)));
         if (election is not { } won || !facts.AreAllServersKnown)
         {
             return null;
@@ -355,6 +358,11 @@ internal static class RaftPort
         var unreached = timeouts.Where(one => one.Author == won.Author && last - one.At <= MaxPause)
             .DistinctBy(one => one.Subject).Count();
         return 2 * unreached >= facts.Servers.Count ? won : null;
+
+        // Attempts from before the election still time out, at ports that its winner has reached since.
+        bool AreLaterOnesOld(LogEvent win) => last == timeouts[^1].At && last - win.At < DialTimeout
+            && timeouts.Where(one => one.At >= win.At).All(one => facts.Log.RaftConnections
+                .Any(found => found.Subject == one.Subject && found.Author == win.Author && found.At >= win.At));
     }
 
     /// <summary>Returns when each port of some failed connections was reached again; null if one was not.</summary>
@@ -375,6 +383,16 @@ internal static class RaftPort
             && !GossipTrouble.IsNear(facts, timeout with { At = found.At }, MaxPause)
             && !facts.By(found.Author, found.At - MaxPause, timeout.At)
                 .Any(own => own.Kind == LogEventKind.Stopped || facts.Restarts.Contains(own)));
+
+    // A follower whose port is blocked misses the leader before a new connection of that leader has timed out.
+    private static LogEvent? FindFirstMiss(LogFacts facts, LogEvent timeout)
+    {
+        var lines = facts.Log.Elections.Where(found => found.At < timeout.At && timeout.At - found.At <= MaxDelay)
+            .ToList();
+        return lines.Exists(found => found.Kind != LogEventKind.LeaderMissing) ? null
+            : lines.FirstOf(found => found.Author == timeout.Subject && timeout.At - found.At <= MaxPause
+                && !GossipTrouble.IsNear(facts, timeout with { At = found.At }, MaxPause));
+    }
 
     // The author's log has to show the join: without it, the member can have failed before that log begins.
     private static bool IsListed(LogFacts facts, LogEvent timeout)

@@ -176,7 +176,7 @@ internal static class ReplicaCauses
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
         .Select(member => FindLastingLoss(facts, member)).OfType<LogEvent>().Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {facts.TimeOf(loss.At)}, "
-            + "and no known line shows that it replicates again.");
+            + $"and no known line shows that it replicates again.{ReplicationPeers.DescribeSilence(facts, loss)}");
 
     /// <summary>Returns a sentence for each primary that has lost a replica too recently for a verdict.</summary>
     public static IEnumerable<string> DescribeJustLostReplicas(LogFacts facts) => FindWithoutReplica(facts)
@@ -278,7 +278,8 @@ internal static class ReplicaCauses
         };
         int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
         var result = forced.Length == 0 ? "That is no fault."
-            : $"The failover to {facts.NamesOf(forced)} was forced: writes that had not been replicated are lost.";
+            : $"The failover to {facts.NamesOf(forced)} was forced: writes that had not been replicated are lost."
+                + ReplacedPrimaries.DescribeKept(facts, requests[^1]);
         return new LikelyCause(FaultKind.PlannedFailover, members)
         {
             Title = $"{title} {result}",

@@ -90,7 +90,12 @@ internal static class ReplicationPeers
     public static IEnumerable<string> DescribeTimeouts(LogFacts facts, EndState state) => FindTimeouts(facts, state)
         .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
             + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
-            + "primary runs, check the network between the two.");
+            + $"primary runs, check the network between the two.{DescribeSilence(facts, loss)}");
+
+    /// <summary>Returns a further sentence on when a connection that timed out had failed; otherwise empty.</summary>
+    public static string DescribeSilence(LogFacts facts, LogEvent loss) => !IsDropped(facts.Log, loss) ? ""
+        : " It had got nothing for repl-timeout before: with the default, since about "
+            + $"{facts.TimeOf(loss.At - StaleReplicas.ReplicationTimeout)}.";
 
     /// <summary>Returns the first of those for the headline if no missing member explains it; otherwise null.</summary>
     public static string? DescribeUnreachedPrimary(LogFacts facts, EndState state)

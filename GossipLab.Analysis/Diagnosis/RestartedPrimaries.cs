@@ -24,23 +24,26 @@ internal static class RestartedPrimaries
             yield break;
         }
 
-        var starts = facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts).ToList();
+        var starts = FindStarts(facts).ToList();
         var runs = starts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
         var untold = runs.Where(run => !told.Exists(line => IsCopiedAt(run, line.At)) && !MayHaveSavedAll(facts, run))
             .ToLookup(run => LoadOf(facts, run) is LogEventKind.LoadedKeys or LogEventKind.SnapshotLoaded);
         if (LastOfEach(untold[false]) is [_, ..] empty)
         {
             yield return new DataWarning(empty,
-                $"Data is lost, unless the shard was empty before: {DataLosses.ListWithTimes(facts, empty)} "
+                $"{DataLosses.Claim(facts, empty)}: {DataLosses.ListWithTimes(facts, empty)} "
                 + "restarted without saved keys, and went on as primary. A replica drops its own keys "
                 + "when it connects. Check DBSIZE, and keep backups from being overwritten.");
         }
 
         if (LastOfEach(untold[true]) is [_, ..] outdated)
         {
+            var writes = DataLosses.IsFinal(facts, outdated)
+                ? "The writes since that snapshot are gone, also on replicas that have connected."
+                : "It lacks the writes since that snapshot.";
             yield return new DataWarning(outdated,
                 $"Data may be lost: {DataLosses.ListWithTimes(facts, outdated)} restarted from a "
-                + "snapshot, and went on as primary. The writes since that snapshot are gone, also on replicas.");
+                + $"snapshot, and went on as primary. {writes}");
         }
 
         // The log of the primary tells more, unless it begins with the load of a snapshot.
@@ -57,6 +60,14 @@ internal static class RestartedPrimaries
                 + "saved. Look at its log.");
         }
     }
+
+    /// <summary>Returns the last such restart of each primary, unless it may have saved all its data.</summary>
+    public static IEnumerable<LogEvent> FindLatest(LogFacts facts) => (
+        from start in FindStarts(facts).LatestFirst()
+        where !facts.Log.Program.ReportsProbes && !facts.Log.IsFiltered
+        let run = RunOf(facts, start)
+        where StaysPrimary(facts, run) && !MayHaveSavedAll(facts, run)
+        select start).DistinctBy(start => start.Author);
 
     /// <summary>Returns notes on logs that begin with such a restart, if no replica shows what was kept.</summary>
     public static IEnumerable<string> DescribeUnsure(LogFacts facts) => (
@@ -80,6 +91,9 @@ internal static class RestartedPrimaries
         where facts.Log.Program.HasCluster && IsWithoutCluster(facts, start)
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
+
+    private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
+        facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts);
 
     private static bool IsWithoutCluster(LogFacts facts, LogEvent start) => facts.Restarts.Contains(start)
         && facts.Log.StandaloneStarts.Any(found =>

@@ -23,21 +23,6 @@ internal static class StaleReplicas
         : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted).Select(won => Describe(facts, won))
             .OfType<DataWarning>().TakeLast(MaxTold);
 
-    /// <summary>Returns a warning for the last primaries that were replaced while they ran behind a cut.</summary>
-    public static IEnumerable<DataWarning> DescribeCutOff(LogFacts facts) => (
-        from loss in facts.Log.Events
-        where loss is { Kind: LogEventKind.LostMajority, Line: >= 0 } && IsOfPrimary(facts, loss)
-        let next = facts.By(loss.Author, loss.At, facts.End)
-            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started)
-        where !HasKeptAll(facts, next)
-        let near = facts.Within(loss.At - MaxDetection / 2, loss.At + MaxDetection / 2)
-        where near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
-            && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author)
-        select new DataWarning(loss.At,
-            $"Data may be lost: {facts.NameOf(loss.Author)}, a primary, was cut off before it began to refuse "
-            + $"commands at {facts.TimeOf(loss.At)}, and a replica took over. If it took writes that did not reach the "
-            + $"replica, {DescribeWrites(facts, next)}")).TakeLast(MaxTold);
-
     /// <summary>Returns a warning for each replica that was lost before its primary, and would replace it.</summary>
     /// <remarks>A replica that has restarted holds no election until it has replicated.</remarks>
     public static IEnumerable<string> DescribeAway(LogFacts facts, List<LikelyCause> causes, EndState state) => (
@@ -56,16 +41,28 @@ internal static class StaleReplicas
         && FindPrimary(facts, replica, facts.End) is { } primary && state.Absent.All(one => one.Member != replica)
         && state.Absent.Any(one => one.Member == primary && one.Kind == Absence.Down && !HasSuccessor(facts, one));
 
-    /// <summary>Says which missing nodes are a primary and its replica, while commands are refused.</summary>
-    public static IEnumerable<string> DescribeLostShards(LogFacts facts, EndState state) => (
+    /// <summary>Says which missing nodes are a primary and its replica, if no other has taken over.</summary>
+    public static IEnumerable<string> DescribeLostShards(LogFacts facts, EndState state) => FindLostShards(facts, state)
+        .Select(shard => $"{facts.NameOf(shard.Replica)} was a replica of {facts.NameOf(shard.Primary)}, so the two "
+            + "have the same shard.");
+
+    /// <summary>Returns a warning for each such replica that may still have its keys in memory.</summary>
+    public static IEnumerable<string> DescribeHanging(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+        from shard in FindLostShards(facts, state)
+        where causes.Exists(cause => cause.Kind == FaultKind.StoppedOrHung && cause.Affected.Contains(shard.Replica))
+        select $"If {facts.NameOf(shard.Replica)} only hangs, its memory may have the only copy of the shard. It drops "
+            + $"that if {facts.NameOf(shard.Primary)} is started without its keys: copy and check the data files "
+            + "before you restart either.";
+
+    private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent
-        where state.MayLackMembers && replica.Kind is Absence.Down or Absence.Left
+        where replica.Kind is Absence.Down or Absence.Left
         let followed = FindPrimary(facts, replica.Member, facts.End)
         from primary in state.Absent
         where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left
+        where state.MayLackMembers || LostService.HasNoSequel(facts, primary)
         where !HasSuccessor(facts, primary) && ReplicaCauses.IsPrimary(facts, primary.Member)
-        select $"{facts.NameOf(replica.Member)} was a replica of {facts.NameOf(primary.Member)}, so the two have the "
-            + "same shard.").Take(MaxTold);
+        select (replica.Member, primary.Member)).Take(MaxTold);
 
     private static string DescribeAway(string replica, string primary) =>
         $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
@@ -76,7 +73,8 @@ internal static class StaleReplicas
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart
         && cause.IsStated && cause.Affected.Contains(member));
 
-    private static int? FindPrimary(LogFacts facts, int replica, TimeSpan at) => facts
+    /// <summary>Returns the node that a replica followed at a time; null if unknown, or if it was none.</summary>
+    public static int? FindPrimary(LogFacts facts, int replica, TimeSpan at) => facts
         .By(replica, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified
             or LogEventKind.Reset)
@@ -92,20 +90,6 @@ internal static class StaleReplicas
         .Within(primary.Since.At, facts.End).Any(won => won.Kind == LogEventKind.Promoted
             && facts.By(won.Author, TimeSpan.MinValue, won.At).LastOf(found => found.Kind == LogEventKind.Following)
                 is { } request && ReplicationPeers.Names(facts, request, primary.Member));
-
-    // Its successor accepts a partial resynchronization only if it has every write of the old primary.
-    private static bool HasKeptAll(LogFacts facts, LogEvent? next) =>
-        next is { Kind: LogEventKind.Synchronized, Line: >= 0 and var line }
-        && facts.Log.Program.IsPartialResync?.Invoke(facts.Log.Texts[line]) == true;
-
-    // It drops its keys for those of its successor, and a restart can have lost them before that.
-    private static string DescribeWrites(LogFacts facts, LogEvent? next) => next switch
-    {
-        { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
-        { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
-        null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
-            + "and copy its files before you repair the network.",
-    };
 
     // A primary that rejects the password of its replica runs, and can take writes.
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts
@@ -127,9 +111,9 @@ internal static class StaleReplicas
             return Warn(facts, won, $"was behind {primary} when that one shut down at {facts.TimeOf(lag.At)}");
         }
 
-        if (DescribeSecondPrimary(facts, won) is { } split)
+        if (ReplacedPrimaries.FindRival(facts, won) is not null)
         {
-            return split;
+            return null;
         }
 
         if (FindOwnAbsence(facts, won) is { } away)
@@ -156,29 +140,6 @@ internal static class StaleReplicas
 
         var when = isDropped ? $"long before its timeout at {facts.TimeOf(loss.At)}" : facts.TimeOf(loss.At);
         return Warn(facts, won, $"had got nothing from its primary since {when}");
-    }
-
-    // A takeover needs no votes, so it also works behind a cut, while the primary serves on with the majority.
-    // The new primary can then vote for further replicas of its side.
-    private static DataWarning? DescribeSecondPrimary(LogFacts facts, LogEvent won)
-    {
-        var isForced = facts.Within(won.At - MaxDetection, won.At)
-            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true });
-        if (!isForced || FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
-            || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At) && !outage.Listers.Contains(won.Author))
-            || !facts.OutagesOf(won.Author).Any(own => own.Contains(won.At) && own.Listers.Contains(primary))
-            || facts.By(won.Author, won.At - MinLead, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused))
-        {
-            return null;
-        }
-
-        var next = facts.By(primary, won.At, facts.End)
-            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
-        var name = facts.NameOf(primary);
-        return HasKeptAll(facts, next) ? null : new DataWarning(won.At,
-            $"Data may be lost: {facts.NameOf(won.Author)} took over at {facts.TimeOf(won.At)} while it was cut off "
-            + $"from {name}, so the shard may have had two primaries. If {name} took writes during the cut, "
-            + DescribeWrites(facts, next));
     }
 
     // The replica was away before its primary, and got no chance to catch up.

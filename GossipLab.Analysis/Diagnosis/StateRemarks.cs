@@ -15,7 +15,8 @@ internal static class StateRemarks
         var remarks = DescribeEmptyLogs(facts, state).Concat(StaleVerdicts.Describe(facts, state.Absent))
             .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
-            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state));
+            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
+            .Concat(KnownServers.DescribeMissing(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);

@@ -152,10 +152,24 @@ internal static class Witnesses
             return true;
         }
 
+        // A client whose key is accepted learns of the servers at once.
+        var search = facts.Log.ServerSearches.LastOf(found => found.Author == one.Member);
+        if (search is { Kind: LogEventKind.ServerMissing } miss && facts.End - miss.At <= MaxAge
+            && facts.About(one.Member, one.Since.At, facts.End).Any(found => found.Kind == LogEventKind.KeyMismatch))
+        {
+            return true;
+        }
+
         var missed = facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member));
         return one.Kind == Absence.Unreached && facts.End - facts.Log.Members[one.Member].Last <= MaxAge
-            && missed.DistinctBy(outage => outage.Member).Count() > 1;
+            && missed.DistinctBy(outage => outage.Member).Count() > 1 && !HearsMajority(facts, one);
     }
+
+    // Without probes, a verdict needs a majority. Only a takeover gives one to a side that is still cut off.
+    private static bool HearsMajority(LogFacts facts, AbsentMember one) => !facts.Log.Program.ReportsProbes
+        && !facts.Within(one.Since.At, facts.End).Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true })
+        && facts.By(one.Member, one.Since.At + MaxAge, facts.End)
+            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed);
 
     // Whoever is refused at the address of a member is a witness too, also without a verdict.
     private static bool StillRefuses(LogFacts facts, int member) =>

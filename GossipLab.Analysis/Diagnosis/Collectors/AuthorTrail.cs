@@ -19,7 +19,7 @@ internal sealed class AuthorTrail
     private static readonly ProcessReader[] Readers =
         [.. ProgramCatalog.Logs.Select(log => log.ReadProcess).OfType<ProcessReader>()];
 
-    private readonly List<LogEvent> _changes = [];
+    private readonly List<(LogEvent Change, string Name)> _changes = [];
     private readonly List<string> _processes = []; // The one that wrote last is at the end.
     private (string Process, TimeSpan At)? _lastReturn;
     private int _turns; // The returns in quick succession.
@@ -93,8 +93,9 @@ internal sealed class AuthorTrail
     }
 
     /// <summary>Records a change that each member reports once, a leave, or the start of a process.</summary>
-    /// <param name="change">The event. Its subject is the name as it is written, with its data center.</param>
-    public void AddChange(LogEvent change)
+    /// <param name="change">The event.</param>
+    /// <param name="written">Its subject as it is written. A server that has changed its data center has two.</param>
+    public void AddChange(LogEvent change, ReadOnlySpan<char> written)
     {
         if (change.Kind == LogEventKind.Started)
         {
@@ -103,7 +104,8 @@ internal sealed class AuthorTrail
         }
 
         // A collector can deliver the same line twice, but not with another time.
-        var before = _changes.FindLast(one => one.Subject == change.Subject && one.IsSecondPool == change.IsSecondPool);
+        var name = change.IsSecondPool ? written.ToString() : "";
+        var (before, _) = _changes.FindLast(one => one.Change.Subject == change.Subject && one.Name == name);
         var distance = (change.At - before.At).Duration();
         var isSame = before.Kind == change.Kind && change.Kind != LogEventKind.Left;
         if (isSame && distance > TimeSpan.Zero && distance <= Spreading)
@@ -111,7 +113,7 @@ internal sealed class AuthorTrail
             Sign ??= $"at {TimeFormat.Dated.Write(change.At)} it reports the same change twice";
         }
 
-        Keep(_changes, change);
+        Keep(_changes, (change, name));
     }
 
     // A role can follow the id of a process, after a colon.

@@ -9,6 +9,9 @@ public enum ReachProblemKind
     /// <summary>The port belongs to another program that can be watched.</summary>
     OtherProgram,
 
+    /// <summary>An agent has answered, but with another encryption key than the given one, or with none.</summary>
+    OtherKey,
+
     /// <summary>Any other reason, such as a refused connection or an answer that cannot be read.</summary>
     Other,
 }

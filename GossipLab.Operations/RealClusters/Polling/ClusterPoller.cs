@@ -296,7 +296,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private PollUpdate Fail(int member, ReachProblem problem)
     {
         var isNew = Cluster.ProblemOf(member) != problem.Text;
-        Cluster.OnFailed(member, problem.Text);
+        Cluster.OnFailed(member, problem);
         _schedule.OnFailed(member, Now);
         return new PollUpdate(member, []) { Problem = isNew ? problem : null };
     }

@@ -33,7 +33,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
         var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
         failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
-        var tallies = Array.ConvertAll(all, member => Count(member, observers, failed));
+        var tallies = Array.ConvertAll(all, member => Count(member, observers, failed, now));
         Array.ForEach(all, member => Update(_memories[member], tallies[member], answers));
         Replace(tallies, answers.Exists(answer => answer.RemembersFailures));
         var members = Array.ConvertAll(all, member => ReadingOf(member, tallies[member], now));
@@ -41,6 +41,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             Expected = Expected,
             MissingServers = Expected > 0 ? 0 : CountMissingServers(members),
+            LeftServers =
+            [
+                .. all.Where(member => _memories[member].Fate == Fate.Left)
+                    .Select(cluster.Member).Where(one => one.Servers is not null).Select(one => one.Name),
+            ],
             HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
@@ -109,10 +114,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         && Array.TrueForAll(
             observers, other => other == member || cluster.BeliefOf(other, member).Belief == ObservedBelief.Absent);
 
-    private Tally Count(int member, int[] observers, HashSet<string> failed)
+    private Tally Count(int member, int[] observers, HashSet<string> failed, Instant now)
     {
-        var tally = new Tally();
-        var isPrimary = cluster.BeliefOf(member, member).IsPrimary;
+        var own = cluster.BeliefOf(member, member);
+        var tally = new Tally { IsLeaving = own.Belief == ObservedBelief.Left && cluster.IsFresh(member, now) };
         foreach (var observer in observers)
         {
             var belief = cluster.BeliefOf(observer, member);
@@ -145,7 +150,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                     tally.Removed++;
                 }
 
-                tally.HasOtherRole |= belief.Belief == ObservedBelief.Alive && belief.IsPrimary != isPrimary;
+                tally.HasOtherRole |= belief.Belief == ObservedBelief.Alive && belief.IsPrimary != own.IsPrimary;
             }
         }
 
@@ -172,7 +177,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             { Answers: true, Dead: > 0 } => Fate.Failed,
             { Answers: true } => tally.Alive < tally.Others && memory.Fate == Fate.Failed ? Fate.Failed : Fate.Present,
-            { Alive: 0, Left: > 0 } => Fate.Left,
+            { IsLeaving: true } or { Alive: 0, Left: > 0 } => Fate.Left,
             _ when memory.Fate is Fate.Left or Fate.Replaced && tally.Alive + tally.Suspect == 0 => memory.Fate,
             _ when isDead => Fate.Failed,
             { Suspect: > 0 } => memory.Fate == Fate.Failed ? Fate.Failed : Fate.Suspected,
@@ -291,6 +296,13 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             return $"The cluster has more than {PolledCluster.MaxMembers:N0} members; the others are not asked.";
         }
 
+        string[] apart = [.. _memories.Where((_, member) => cluster.HasOtherKey(member)).Select(memory => memory.Name)];
+        if (apart.Length > 0 && answers.Count > 0)
+        {
+            return $"At the address of {ClusterVerdict.Join(apart)}, an agent runs whose encryption key differs. "
+                + "Unless the key is being changed, it cannot take part.";
+        }
+
         if (answers.Find(answer => answer.Doubt is not null) is { } doubtful)
         {
             return doubtful.Doubt;
@@ -316,6 +328,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     private sealed class Tally
     {
         public bool Answers { get; set; }
+
+        public bool IsLeaving { get; init; }
 
         public bool IsListed { get; set; }
 

@@ -34,6 +34,7 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
 
     // Each test for another protocol is an error line in the log of a member, so they are made once.
     private volatile bool _isPortKnown;
+    private volatile bool _isKeyRight;
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
@@ -57,6 +58,11 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         }
 
         var answer = Read(reply.Bytes, reply.Endpoint);
+        if (answer.Problem is null)
+        {
+            _isKeyRight = true;
+        }
+
         return answer with { Bytes = Math.Max(answer.Bytes, reply.Length) };
     }
 
@@ -127,8 +133,8 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         return message switch
         {
             PushPullMessage list => Read(list, endpoint),
-            ErrorMessage refusal => PollAnswer.Failed(TextOf(refusal)),
-            _ => PollAnswer.Failed(TextOf(error)),
+            ErrorMessage refusal => PollAnswer.Failed(ProblemOf(refusal)),
+            _ => PollAnswer.Failed(ProblemOf(error)),
         };
     }
 
@@ -210,17 +216,21 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
     private static string? ProtocolOf(ListedMember member) => member.Versions.Length == 6 && member.Versions.Span[5] > 0
         ? FormattableString.Invariant($"protocol {member.Versions.Span[5]}") : null;
 
-    private static string TextOf(ErrorMessage refusal) =>
-        refusal.Error.Contains("encryption is not configured", StringComparison.Ordinal)
-            ? "the cluster is not encrypted: remove the key"
-            : $"the member refused the question: {PollText.Clean(refusal.Error)}";
+    // Once a member has taken the key, one that does not tells nothing about the cluster.
+    private ReachProblem OtherKey(string ofCluster) => new(ReachProblemKind.OtherKey,
+        _isKeyRight ? "its encryption key differs from that of the members that have answered" : ofCluster);
 
-    private static string TextOf(MemberlistError error) => error switch
+    private ReachProblem ProblemOf(ErrorMessage refusal) =>
+        refusal.Error.Contains("encryption is not configured", StringComparison.Ordinal)
+            ? OtherKey("the cluster is not encrypted: remove the key")
+            : ReachProblem.Other($"the member refused the question: {PollText.Clean(refusal.Error)}");
+
+    private ReachProblem ProblemOf(MemberlistError error) => error switch
     {
-        MemberlistError.KeyMissing => "the cluster is encrypted: enter its key",
-        MemberlistError.KeyWrong => "the key is wrong: it does not decrypt the member's answer",
-        MemberlistError.Truncated => "the answer is incomplete",
-        MemberlistError.TooLarge => "the answer is too large",
-        _ => "the program at this address is not Serf, Consul or memberlist",
+        MemberlistError.KeyMissing => OtherKey("the cluster is encrypted: enter its key"),
+        MemberlistError.KeyWrong => OtherKey("the key is wrong: it does not decrypt the member's answer"),
+        MemberlistError.Truncated => ReachProblem.Other("the answer is incomplete"),
+        MemberlistError.TooLarge => ReachProblem.Other("the answer is too large"),
+        _ => ReachProblem.Other("the program at this address is not Serf, Consul or memberlist"),
     };
 }

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Operations.RealClusters.Polling;
 
@@ -27,7 +28,10 @@ internal sealed class PolledCluster
     public Instant? AnsweredAt(int member) => _rows[member].AnsweredAt;
 
     /// <summary>Returns the reason why the last question to a member failed; null if it was answered.</summary>
-    public string? ProblemOf(int member) => _rows[member].Problem;
+    public string? ProblemOf(int member) => _rows[member].Problem?.Text;
+
+    /// <summary>Returns whether an agent with another encryption key has answered at the address of a member.</summary>
+    public bool HasOtherKey(int member) => _rows[member].Problem?.Kind == ReachProblemKind.OtherKey;
 
     /// <summary>Returns whether a member answered its last question, so that its beliefs are current.</summary>
     public bool IsCurrent(int member) => _rows[member] is { AnsweredAt: not null, Problem: null };
@@ -157,7 +161,7 @@ internal sealed class PolledCluster
     }
 
     /// <summary>Records that a question to a member failed. Its last beliefs are kept, but not current.</summary>
-    public void OnFailed(int member, string problem) => _rows[member].Problem = problem;
+    public void OnFailed(int member, ReachProblem problem) => _rows[member].Problem = problem;
 
     // Most members remember the same names, so their answers share them.
     private PollAnswer Shrink(PollAnswer answer) => _lastAnswer = answer with
@@ -226,7 +230,7 @@ internal sealed class PolledCluster
 
         public PollAnswer? Answer { get; set; }
 
-        public string? Problem { get; set; }
+        public ReachProblem? Problem { get; set; }
 
         public Vacancy Vacancy { get; set; }
 

@@ -190,10 +190,15 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         if (facts.MissingServers > 0)
         {
-            var overlap = facts.Failed.Count > 0
-                ? " Members that are down can be among them. If not, the cluster has more members than counted here."
-                : " A server that has left counts as missing. One that was removed leaves no name in the list: look "
-                    + "for it in the logs.";
+            var overlap = facts switch
+            {
+                { Failed.Count: > 0 } =>
+                    " Members that are down can be among them. If not, the cluster has more members than counted here.",
+                _ when facts.LeftServers.Count >= facts.MissingServers =>
+                    $" A server that has left or was removed counts as missing: {Join(facts.LeftServers)}.",
+                _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
+                    + "for it in the logs.",
+            };
             return $"The cluster lists {Fewer(facts.MissingServers, "server")} than its bootstrap_expect.{overlap}";
         }
 

@@ -61,6 +61,9 @@ public sealed record ClusterFacts
     /// <summary>Number of servers that Consul or Nomad lacks to have those that it was configured with.</summary>
     public int MissingServers { get; init; }
 
+    /// <summary>The names of the servers that are listed as left, or were while they were watched.</summary>
+    public IReadOnlyList<string> LeftServers { get; init; } = [];
+
     /// <summary>Whether a member is a server of Consul or Nomad.</summary>
     public bool HasServers { get; init; }
 

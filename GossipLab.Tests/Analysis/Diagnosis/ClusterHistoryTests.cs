@@ -91,7 +91,7 @@ public sealed class ClusterHistoryTests
     [Fact]
     public void A_line_about_a_reused_address_is_about_the_member_that_had_it_then() => Assert.Equal(
         [
-            "Connections to the port of Raft timed out between srv2 and srv4.",
+            "Connections to the port of Raft timed out between srv2 and srv4. All of them went to srv4.",
             "srv3 stopped. Raft then had srv4 in place of srv3.",
         ],
         Of("consul-new-server-at-an-old-address").OngoingFirst.Select(incident => incident.Title));

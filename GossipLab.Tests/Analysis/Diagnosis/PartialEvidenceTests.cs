@@ -234,7 +234,8 @@ public sealed class PartialEvidenceTests
 
     [Fact]
     public void An_incident_that_is_over_does_not_hide_a_broken_replication() => Assert.EndsWith(
-        "n4 lost the connection to its primary at 02:28:22, and no known line shows that it replicates again.",
+        "n4 lost the connection to its primary at 02:28:22, and no known line shows that it replicates again. It had "
+            + "got nothing for repl-timeout before: with the default, since about 02:27:22.",
         Of("redis-replication-blocked-after-freeze").State?.Text);
 
     [Fact]

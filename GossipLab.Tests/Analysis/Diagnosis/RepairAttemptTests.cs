@@ -121,7 +121,9 @@ public sealed class RepairAttemptTests
 
         Assert.Equal((FaultKind.Partition, IncidentStatus.Ongoing), (cut.Kind, cut.Period.Status));
         Assert.Contains("split brain", diagnosis.State?.Headline);
-        Assert.Equal(3, diagnosis.DataWarnings.Count);
+        Assert.Collection(diagnosis.DataWarnings,
+            warning => Assert.Contains("If n1 and n2 took writes during the cut, only they have them", warning),
+            warning => Assert.Contains("n3, a primary, was cut off", warning));
     }
 
     [Fact]
@@ -230,4 +232,75 @@ public sealed class RepairAttemptTests
 
         Assert.Contains(diagnosis.Incidents, one => diagnosis.Describe(one).StartsWith("noticed at 21:58:42"));
     }
+
+    [Fact]
+    public void A_cut_that_is_flagged_only_after_a_takeover_began_with_the_loss_of_the_majority()
+    {
+        var diagnosis = Of("redis-two-cut-off-primaries-are-taken-over");
+
+        Assert.Equal(FaultKind.Partition, diagnosis.Incidents[0].Kind);
+        Assert.Contains("n1 and n2 are not reached (noticed at 23:00:39)", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void A_side_that_gets_new_verdicts_does_not_show_that_it_is_still_cut_off() => Assert.Equal(
+        IncidentStatus.Unknown,
+        Of("valkey-cut-ends-after-its-witnesses").Causes.Single(one => one.Kind == FaultKind.Partition).Period.Status);
+
+    [Fact]
+    public void Attempts_from_before_an_election_do_not_prolong_a_block() => Assert.Equal(
+        IncidentStatus.Over, Assert.Single(Of("consul-old-attempts-time-out-after-a-repair").Incidents).Period.Status);
+
+    [Fact]
+    public void A_block_at_a_follower_is_dated_by_its_first_miss_of_the_leader() => Assert.StartsWith(
+        "noticed at 05:30:24", Of("consul-new-server-at-an-old-address").OngoingFirst[0].Period.ToString());
+
+    [Fact]
+    public void A_shutdown_before_a_long_time_without_a_leader_gets_no_all_clear_in_rotated_logs() => Assert.StartsWith(
+        "Even if you planned the shutdown", Of("consul-rotated-shutdown-then-freeze").Incidents[0].Advice);
+
+    [Fact]
+    public void A_server_that_corrects_its_data_center_is_one_author()
+    {
+        var diagnosis = Of("consul-server-corrects-its-data-center");
+
+        Assert.Empty(diagnosis.Log.SetAside);
+        Assert.Contains("a refusal followed it", diagnosis.Incidents[0].Advice);
+    }
+
+    [Fact]
+    public void After_a_recovery_the_other_servers_must_not_return_with_their_old_data() => Assert.StartsWith(
+        "Do not just start a server with its old data", Of("consul-recovered-from-peers-json").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void A_frozen_leader_is_none_until_it_is_replaced() => Assert.Contains(
+        "The cluster had no leader for at least 7.4 s: n3, the leader, stood still at 21:50:06, and n2 was elected at "
+            + "21:50:13.",
+        Of("consul-frozen-leader-is-replaced-beside-a-kill").Interruptions.Select(one => one.Text));
+
+    [Fact]
+    public void Refused_packets_get_their_targets_and_the_reasons_of_their_own_error()
+    {
+        var cause = Of("consul-servers-cannot-send").Causes.Single(one => one.Kind == FaultKind.SendRefused);
+
+        Assert.Contains("only about packets to client4, client5 and client6.", cause.Title);
+        Assert.DoesNotContain("neighbor table", cause.Advice);
+    }
+
+    [Fact]
+    public void A_removal_on_request_is_listed_after_a_crash() =>
+        Assert.Equal(FaultKind.NodeReset, Of("redis-reset-then-crash").OngoingFirst[1].Kind);
+
+    [Fact]
+    public void The_logs_of_clients_tell_that_the_missing_members_are_servers() =>
+        Assert.Contains("n2 and n3 are servers", Of("consul-clients-and-a-kill-beside-a-cut").State?.Text);
+
+    [Fact]
+    public void A_client_with_a_wrong_key_shows_itself_that_it_is_still_out() =>
+        Assert.Contains("n6 is listed as failed", Of("consul-wrong-key-beside-quiet-logs").State?.Headline);
+
+    [Fact]
+    public void Failed_requests_say_if_the_first_went_to_another_server() => Assert.Contains(
+        Of("consul-failed-start-and-a-blocked-client").Interruptions,
+        one => one.Text.Contains("The first that failed had gone to another server", StringComparison.Ordinal));
 }

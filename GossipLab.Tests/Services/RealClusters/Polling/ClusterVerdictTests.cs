@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Programs.Redis;
 using GossipLab.Operations.RealClusters.Verdicts;
@@ -347,6 +348,30 @@ public sealed class ClusterVerdictTests
         "left or were replaced: n2. Blocked UDP shows only in the logs",
         TextOf(Round([Left with { Servers = new ServerGroup("dc1", 0) }])));
 
+    [Fact]
+    public void An_agent_that_has_left_and_returns_with_another_key_rules_out_health()
+    {
+        Assert.Equal(VerdictKind.Healthy, Round([Left]).Verdict.Kind);
+
+        _cluster.OnFailed(2, new ReachProblem(ReachProblemKind.OtherKey, "other key"));
+
+        Assert.Equal(VerdictKind.Unknown, Read().Verdict.Kind);
+        Assert.Contains("At the address of n2, an agent runs whose encryption key differs.", Read().Verdict.Text);
+    }
+
+    [Fact]
+    public void A_member_that_says_that_it_has_left_is_not_silent_until_the_others_know()
+    {
+        Round([Alive(2)], answering: Alive(2));
+
+        Assert.Empty(Round([Alive(2)], answering: Left).Verdict.Silent);
+    }
+
+    [Fact]
+    public void A_server_that_is_missing_because_it_has_left_is_named() => Assert.EndsWith(
+        "counts as missing: n2.",
+        ClusterVerdict.Of([], new ClusterFacts { MissingServers = 1, LeftServers = ["n2"] }).Text);
+
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
 
     private static string TextOf(WatchReport report) => $"{report.Verdict.Kind}: {report.Verdict.Text}";
@@ -356,7 +381,8 @@ public sealed class ClusterVerdictTests
         _now += TimeSpan.FromSeconds(1);
         PolledMember[] both = [Alive(0), Alive(1)];
         _cluster.Add([.. both, .. others]);
-        Enumerable.Range(0, _cluster.Count).ToList().ForEach(member => _cluster.OnFailed(member, "no reply"));
+        Enumerable.Range(0, _cluster.Count).ToList()
+            .ForEach(member => _cluster.OnFailed(member, ReachProblem.TimedOut));
         _cluster.OnAnswered(0, _answer with { Members = [.. both, .. others] }, _now);
         _cluster.OnAnswered(1, _answer with { Members = [.. both, .. others] }, _now);
         if (_cluster.Find(answering?.Name) is { } third)

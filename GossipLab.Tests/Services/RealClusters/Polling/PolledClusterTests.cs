@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Polling;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -51,7 +52,7 @@ public sealed class PolledClusterTests
         var elsewhere = Alive("n1") with { Address = "10.0.0.2:7946" };
 
         Assert.Empty(_cluster.Add([elsewhere]));
-        _cluster.OnFailed(1, "no reply");
+        _cluster.OnFailed(1, ReachProblem.TimedOut);
 
         Assert.Equal([1], _cluster.Add([elsewhere]));
         Assert.Equal("10.0.0.2:7946", _cluster.Member(1).Address);
@@ -71,7 +72,7 @@ public sealed class PolledClusterTests
     public void A_member_behind_address_translation_keeps_the_address_that_was_entered()
     {
         _cluster.FixAddress(1, "192.0.2.1:7001");
-        _cluster.OnFailed(1, "no reply");
+        _cluster.OnFailed(1, ReachProblem.TimedOut);
 
         Assert.Empty(_cluster.Add([Alive("n1")]));
         Assert.Equal("192.0.2.1:7001", _cluster.Member(1).Address);

@@ -1,0 +1,129 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Warns of the writes of primaries that ran on while a replica behind a cut replaced them. Those whose writes can
+/// still be saved share one warning, because they need the same step before the same repair.
+/// </summary>
+internal static class ReplacedPrimaries
+{
+    private const int MaxTold = 3;
+    private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
+        + "each that still runs, and copy its files before you repair the network.";
+
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    // A replica tries a primary that has ended every second.
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(3);
+
+    // With the default timeout, a primary is flagged within this time of its end.
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the warnings for primaries that kept the majority, then for those that lost it.</summary>
+    public static IEnumerable<DataWarning> Describe(LogFacts facts)
+    {
+        if (facts.Log.Program.ReportsProbes)
+        {
+            return [];
+        }
+
+        var rivals = facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted)
+            .Select(won => FindRival(facts, won)).OfType<ReplacedPrimary>();
+        return Group(rivals).Select(same => Warn(same, DescribeRivals(facts, same)))
+            .Concat(Group(FindCutOff(facts)).Select(same => Warn(same, DescribeCutOff(facts, same))));
+    }
+
+    /// <summary>Returns the primary that served on with the majority during a takeover; null if none did.</summary>
+    /// <remarks>A takeover needs no votes. Its winner can then vote for further replicas of its side.</remarks>
+    public static ReplacedPrimary? FindRival(LogFacts facts, LogEvent won)
+    {
+        var isForced = facts.Within(won.At - MaxDetection, won.At)
+            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true });
+        if (!isForced || StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
+            || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At) && !outage.Listers.Contains(won.Author))
+            || !facts.OutagesOf(won.Author).Any(own => own.Contains(won.At) && own.Listers.Contains(primary))
+            || facts.By(won.Author, won.At - MaxRetry, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused))
+        {
+            return null;
+        }
+
+        return FindWrites(facts, primary, won);
+    }
+
+    /// <summary>Returns a further sentence on a forced failover if no node has copied its winner; or empty.</summary>
+    public static string DescribeKept(LogFacts facts, LogEvent request) =>
+        facts.Next(request.Author, LogEventKind.ReplicaConnected, request.At) is null
+            ? " Until it rejoins, an old primary may still have them." : "";
+
+    private static IEnumerable<ReplacedPrimary> FindCutOff(LogFacts facts) => facts.Log.Events
+        .Where(loss => loss.Kind == LogEventKind.LostMajority && StaleReplicas.IsOfPrimary(facts, loss))
+        .Where(loss => WasReplaced(facts, loss))
+        .Select(loss => FindWrites(facts, loss.Author, loss)).OfType<ReplacedPrimary>();
+
+    private static bool WasReplaced(LogFacts facts, LogEvent loss)
+    {
+        var flag = facts.OutagesOf(loss.Author).FirstOrDefault(outage => outage.From >= loss.At);
+        var at = flag is not null && MissedMembers.FindLossBeforeTakeover(facts, flag) == loss ? flag.From : loss.At;
+        var near = facts.Within(at - MaxDetection / 2, at + MaxDetection / 2);
+        return near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
+            && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author);
+    }
+
+    // Its successor accepts a partial resynchronization only if it has every write of the old primary.
+    private static ReplacedPrimary? FindWrites(LogFacts facts, int primary, LogEvent sign)
+    {
+        var next = facts.By(primary, sign.At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+        var hasKeptAll = next is { Kind: LogEventKind.Synchronized, Line: >= 0 and var line }
+            && facts.Log.Program.IsPartialResync?.Invoke(facts.Log.Texts[line]) == true;
+        return hasKeptAll ? null : new ReplacedPrimary(primary, sign, next);
+    }
+
+    private static IEnumerable<ReplacedPrimary[]> Group(IEnumerable<ReplacedPrimary> all)
+    {
+        var byEnd = all.ToLookup(one => one.End is not null);
+        ReplacedPrimary[] lasting = [.. byEnd[false].Reverse().DistinctBy(one => one.Node).OrderBy(one => one.Node)];
+        return byEnd[true].TakeLast(MaxTold).Chunk(1).Append(lasting).Where(same => same.Length > 0);
+    }
+
+    private static DataWarning Warn(ReplacedPrimary[] same, string text) =>
+        new(same.Max(one => one.Sign.At), $"Data may be lost: {text}");
+
+    private static string DescribeRivals(LogFacts facts, ReplacedPrimary[] same)
+    {
+        var winners = facts.NamesOf([.. same.Select(one => one.Sign.Author).Order()]);
+        var names = facts.NamesOf([.. same.Select(one => one.Node)]);
+        var start = $"{winners} took over {When(facts, same)}";
+        return same is [var only]
+            ? $"{start} while it was cut off from {names}, so the shard may have had two primaries. If {names} took "
+                + $"writes during the cut, {DescribeWrites(facts, only)}"
+            : $"{start} behind a cut, so their shards may have had two primaries. If {names} took writes during the "
+                + $"cut, {Rescue}";
+    }
+
+    private static string DescribeCutOff(LogFacts facts, ReplacedPrimary[] same)
+    {
+        var names = facts.NamesOf([.. same.Select(one => one.Node)]);
+        return same is [var only]
+            ? $"{names}, a primary, was cut off before it began to refuse commands {When(facts, same)}, and a replica "
+                + $"took over. If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
+            : $"the primaries {names} were cut off before they began to refuse commands {When(facts, same)}, and a "
+                + $"failover followed. If they took writes that did not reach their replicas, {Rescue}";
+    }
+
+    private static string When(LogFacts facts, ReplacedPrimary[] same) =>
+        facts.Between(same.Min(one => one.Sign.At), same.Max(one => one.Sign.At));
+
+    private static string DescribeWrites(LogFacts facts, ReplacedPrimary primary) => primary.End switch
+    {
+        { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
+        { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
+        null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
+            + "and copy its files before you repair the network.",
+    };
+}
+
+/// <summary>A primary that may have writes which its successor lacks.</summary>
+/// <param name="Node">Index of the primary.</param>
+/// <param name="Sign">The takeover, or its own loss of the majority.</param>
+/// <param name="End">The restart or the new copy that has replaced its keys; null if it still has them.</param>
+internal sealed record ReplacedPrimary(int Node, LogEvent Sign, LogEvent? End);

@@ -1,0 +1,68 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// The replicas that were away when their primary came back without its latest data. They keep theirs until they
+/// connect, so no warning may call that data lost. The advice has saved all keys with Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+/// <param name="Start">The restart of the primary.</param>
+/// <param name="Known">Those replicas by index; empty if a node is away whose primary is unknown.</param>
+internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
+{
+    /// <summary>Returns them for each primary that may have some.</summary>
+    public static List<SurvivingReplicas> Find(LogFacts facts) =>
+        [.. RestartedPrimaries.FindLatest(facts).Select(start => Find(facts, start)).OfType<SurvivingReplicas>()];
+
+    /// <summary>Returns how to save the data of at least one such shard.</summary>
+    public static DataWarning Describe(LogFacts facts, List<SurvivingReplicas> shards)
+    {
+        var starts = shards.ConvertAll(shard => shard.Start);
+        var primaries = facts.NamesOf([.. starts.Select(start => start.Author).Order()]);
+        var replicas = shards.Exists(shard => shard.Known.Count == 0)
+            ? "a replica that is away" : facts.NamesOf([.. shards.SelectMany(shard => shard.Known).Order()]);
+        return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}. "
+            + "Before you wake, start or reconnect such a replica, copy its files, and block its way to the client "
+            + "port of its primary, or it drops its keys. If DBSIZE then shows them, run SAVE there. CLUSTER FAILOVER "
+            + "FORCE brings them back, and drops what the primary has taken since.");
+    }
+
+    private static SurvivingReplicas? Find(LogFacts facts, LogEvent start)
+    {
+        var copy = facts.Next(start.Author, LogEventKind.ReplicaConnected, start.At);
+        var candidates = Enumerable.Range(0, facts.MemberCount)
+            .Where(member => member != start.Author && HasKeptData(facts, member, start)).ToList();
+        var known = candidates.FindAll(member => Follows(member) == true && (copy is null || IsAway(member)));
+        var mayExist = copy is null && candidates.Exists(member => Follows(member) is null && IsAway(member));
+        var isPrimary = facts.Next(start.Author, LogEventKind.Following, start.At) is null;
+        return isPrimary && (known.Count > 0 || mayExist) ? new SurvivingReplicas(start, known) : null;
+
+        bool IsAway(int member) => facts.OutagesOf(member).Any(outage => outage.IsOpen);
+
+        bool? Follows(int member) => IsReplicaOf(facts, member, start);
+    }
+
+    // A replica that has restarted has only what was on its disk.
+    private static bool HasKeptData(LogFacts facts, int member, LogEvent start) =>
+        !LastCopies.HasStartedEmpty(facts, member) && !facts.By(member, start.At, facts.End)
+            .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.LoadedNothing);
+
+    // Returns null if the lines do not tell.
+    private static bool? IsReplicaOf(LogFacts facts, int member, LogEvent start)
+    {
+        if (ReplicaCauses.IsPrimary(facts, member))
+        {
+            return false;
+        }
+
+        if (facts.By(member).LastOf(found => found.Kind == LogEventKind.Following) is not { } request)
+        {
+            return null;
+        }
+
+        if (ReplicationPeers.NamedThen(facts, request, start.Author))
+        {
+            return true;
+        }
+
+        return facts.NodeAt(facts.AddressOf(request)) is null ? null : false;
+    }
+}

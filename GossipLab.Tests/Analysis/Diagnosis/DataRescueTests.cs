@@ -1,0 +1,34 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Data that can still be saved is not called lost. Recorded with Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class DataRescueTests
+{
+    [Theory]
+    [InlineData("redis-primary-loads-a-snapshot-beside-a-frozen-replica")]
+    [InlineData("valkey-primary-starts-empty-beside-a-frozen-replica")]
+    public void A_frozen_replica_still_has_what_its_restarted_primary_lacks(string name)
+    {
+        var warnings = Of(name).DataWarnings;
+
+        Assert.StartsWith("Data may be lost: n1", warnings[0]);
+        Assert.DoesNotContain("are gone", warnings[0]);
+        Assert.StartsWith("The data from before the restart of n1 may still be on n5.", warnings[1]);
+    }
+
+    [Fact]
+    public void A_replica_that_may_hang_gets_a_warning_also_without_full_coverage() => Assert.StartsWith(
+        "If n5 only hangs, its memory may have the only copy",
+        Assert.Single(Of("valkey-shard-hangs-without-full-coverage").Cautions));
+
+    [Fact]
+    public void A_forced_failover_leaves_the_last_writes_on_the_old_primary() => Assert.EndsWith(
+        "Until it rejoins, an old primary may still have them.",
+        Of("redis-two-cut-off-primaries-are-taken-over").Incidents[^1].Title);
+
+    [Fact]
+    public void A_failover_leaves_the_new_primary_without_a_replica() => Assert.Contains(
+        "No known line shows a running replica of redis-5. If a primary without one fails, nothing can replace it.",
+        Of("redis-forced-failover").Notes);
+}
