@@ -123,6 +123,12 @@ internal static class TuneCommand
         }
 
         var file = ConfigurationFile.Check(path, read, terminal);
+        if (read.Unread is [var unread, ..] && (given.GetValue(Check) || given.GetValue(Write)))
+        {
+            throw new FormatException($"{path}:{unread.Line}: members may run with other settings than were read, so "
+                + "nothing was checked or written. Without --check and --write, you get advice for those that were");
+        }
+
         var plans = read.Groups.Select(group => PlanOf(given, group)).ToList();
         if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || given.GetValue(Bandwidth) is null))
         {

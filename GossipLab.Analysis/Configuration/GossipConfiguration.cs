@@ -81,6 +81,12 @@ public sealed class GossipConfiguration
     /// <summary>Mistakes that make members unreachable. Their warnings are among the notes.</summary>
     public IReadOnlyList<DeploymentRisk> Risks { get; private init; } = [];
 
+    /// <summary>
+    /// The signs that members run with other settings than were read; usually empty. They are among the notes. Such a
+    /// text is not written, and must not pass a check.
+    /// </summary>
+    public IReadOnlyList<ConfigurationNote> Unread { get; private init; } = [];
+
     /// <summary>The program that the caller named; null if it was recognized.</summary>
     public ProgramDefinition? Chosen { get; private init; }
 
@@ -162,7 +168,7 @@ public sealed class GossipConfiguration
             return Text;
         }
 
-        return Groups.Count == 1 ? ConfigurationWriter.WriteAll(_members, options) : null;
+        return Groups.Count == 1 && Unread.Count == 0 ? ConfigurationWriter.WriteAll(_members, options) : null;
     }
 
     /// <summary>Names the member that prevents <see cref="Write"/>; null unless it is one of several.</summary>
@@ -210,9 +216,10 @@ public sealed class GossipConfiguration
         var members = MemberSelection.Read(all, pool, out var others);
         var groups = members.GroupBy(member => member.Options).ToList();
         DeploymentRisk[] risks = [.. DeploymentRisk.Find(text, members[0].Rules.SendsOverTcp)];
+        var unread = UnreadSettings.Find(members, others);
         List<ConfigurationNote> notes =
         [
-            .. members.SelectMany(member => member.Notes), .. risks.Select(risk => risk.Note),
+            .. members.SelectMany(member => member.Notes), .. risks.Select(risk => risk.Note), .. unread,
             .. others.Select(other => Warning($"the configuration at line {other.Found.Line} has no gossip settings "
                 + "and stays unchanged. If it is for other members, change it in the same way")),
         ];
@@ -229,6 +236,7 @@ public sealed class GossipConfiguration
             Chosen = ProgramCatalog.Of(all[0].Choice.Format),
             Lines = [.. group.Select(member => member.Found.Line)],
             Risks = risks,
+            Unread = unread,
         });
 
         static ConfigurationNote Warning(string why) => new(0, 0, ConfigurationNoteKind.Warning, "", why);

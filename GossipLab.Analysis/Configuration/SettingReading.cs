@@ -59,6 +59,9 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
            select new ConfigurationNote(at.Line, at.Column, note.Kind, note.Key, note.Text),
     ];
 
+    /// <summary>The lines of the whole text in which a setting was read or checked.</summary>
+    public HashSet<int> ReadLines { get; } = [];
+
     private string RenderAdvice =>
         field ??= $"render it first with {TemplateMask.FindRendering(found.Text.Text)}, and paste the result";
 
@@ -121,6 +124,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     /// <summary>Reads the value of a setting.</summary>
     public void Take(GossipKey key, ConfigurationEntry entry)
     {
+        ReadLines.Add(LineOf(entry));
         if (Find(key) is { } earlier)
         {
             AddNote(entry, ConfigurationNoteKind.Warning,
@@ -145,6 +149,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     // Returns the setting of an entry; null with a note if it is none.
     private GossipKey? CheckKey(ConfigurationEntry section, ConfigurationEntry entry)
     {
+        ReadLines.Add(LineOf(entry));
         var key = Format.Find(entry.Key);
         if (key is not null && entry.IsNull)
         {

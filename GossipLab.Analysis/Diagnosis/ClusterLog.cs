@@ -130,6 +130,9 @@ public sealed record ClusterLog
     /// <summary>Whether all lines are about trouble, so that the others seem to have been left out.</summary>
     internal bool IsFiltered { get; init; }
 
+    /// <summary>Whether the logs count as filtered because a file marks the lines that were left out.</summary>
+    internal bool HasGaps { get; init; }
+
     /// <summary>How an answer writes its times: with their dates if the logs cover more than one day.</summary>
     public TimeFormat Times { get; init; }
 

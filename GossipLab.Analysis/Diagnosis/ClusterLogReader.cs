@@ -135,6 +135,7 @@ public sealed class ClusterLogReader
             Program = _configuration is { IsValid: true } ? program with { Options = _configuration.Options } : program,
             Configuration = _configuration,
             OtherProgram = _otherProgram,
+            HasGaps = _filter.HasGaps,
             IsFiltered = _filter.AreFiltered(_sources.Count, _accusations),
             UnusedFiles = [.. _unused],
         };
@@ -239,6 +240,9 @@ public sealed class ClusterLogReader
             Advance(path, now, line, isNewRole: false);
         }
     }
+
+    /// <summary>Records that a file marks places at which lines were left out.</summary>
+    internal void AddGap() => _filter.HasGaps = true;
 
     private LogSource BeginSource(int path)
     {

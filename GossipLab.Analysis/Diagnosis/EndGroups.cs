@@ -45,6 +45,16 @@ internal static class EndGroups
         return IsSequence(facts, ends) && !AreTogether(facts, ends[0], ends[^1]);
     }
 
+    /// <summary>Returns whether lines show that several members were not all down at once.</summary>
+    /// <remarks>A start does not date the end before it, but another line of the old process does.</remarks>
+    public static bool ShowOrder(LogFacts facts, List<ProcessEnd> ends)
+    {
+        var firsts = ends.OrderBy(end => end.From).DistinctBy(end => end.Member).ToList();
+        var back = ends.Min(end => end.Restart?.At);
+        return firsts.Count > 1 && (back is not { } at || firsts.Exists(end => end.From > at
+            && (end is not { Outage: null, Shutdown: null } || facts.By(end.Member, at, end.From - Moment).Any())));
+    }
+
     private static List<ProcessEnd> Distinct(List<ProcessEnd> ends) =>
         [.. ends.DistinctBy(end => (end.Member, end.Restart?.At ?? end.From))];
 

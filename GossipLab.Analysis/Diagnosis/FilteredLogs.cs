@@ -6,8 +6,13 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal sealed class FilteredLogs
 {
-    /// <summary>The reservation for such logs.</summary>
-    public const string Reservation = "Every line is a warning or has a word such as \"fail\", so these logs may "
+    /// <summary>The line that grep writes between two matches and their context.</summary>
+    public const string Separator = "--";
+
+    private const string Gaps = "The lines \"--\" suggest that grep has left out parts of these logs. They can then "
+        + "lack starts, failures and returns, and the real state can be another. Use all lines.";
+
+    private const string Reservation = "Every line is a warning or has a word such as \"fail\", so these logs may "
         + "be filtered. They can then lack starts, failures and returns, and the real state can be another. Use all "
         + "lines, at level INFO. Logs that were just rotated can look the same: then add the older files.";
 
@@ -18,6 +23,12 @@ internal sealed class FilteredLogs
 
     private long _lines;
     private bool _hasOtherLine;
+
+    /// <summary>Whether a file has the <see cref="Separator"/>.</summary>
+    public bool HasGaps { get; set; }
+
+    /// <summary>Returns the reservation for logs that count as filtered.</summary>
+    public static string Describe(ClusterLog log) => log.HasGaps ? Gaps : Reservation;
 
     /// <summary>Returns whether a cause rests on a missing line of a kind that such logs can lack.</summary>
     public static bool RulesOut(LogFacts facts, LikelyCause cause) => facts.Log.IsFiltered && cause.Kind
@@ -71,5 +82,5 @@ internal sealed class FilteredLogs
     /// <summary>Returns whether the lines of some logs seem to be filtered.</summary>
     /// <remarks>A member that misses others can write only accusations, which have the word "failed".</remarks>
     public bool AreFiltered(int logCount, long accusations) =>
-        !_hasOtherLine && _lines > accusations && (logCount > 1 || _lines >= MinLinesOfOne);
+        HasGaps || (!_hasOtherLine && _lines > accusations && (logCount > 1 || _lines >= MinLinesOfOne));
 }

@@ -12,7 +12,7 @@ internal static class LastCopies
 
     // Which of the two has the newer data is not known, so the advice is one that destroys neither.
     private const string Rescue = "copy the data files of both. Then, if DBSIZE shows keys on the replica, run SAVE "
-        + "there and keep that file too.";
+        + "there and keep that file too, in another folder.";
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
 

@@ -184,7 +184,9 @@ internal static class LogHealth
         {
             var warnings = GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
                 : "No known line shows a suspicion, but the logs have warnings that need attention.";
-            return string.Join(' ', ReplicaCauses.DescribeLostPrimaries(facts).Prepend(warnings));
+            var breaks = ReplicaCauses.DescribeLostPrimaries(facts)
+                .DefaultIfEmpty(ReplicationPeers.DescribeRepaired(facts)).OfType<string>();
+            return string.Join(' ', breaks.Prepend(warnings));
         }
 
         if (GossipTrouble.FindAccusedInEchoes(facts) is [_, ..] accused)

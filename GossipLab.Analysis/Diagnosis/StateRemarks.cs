@@ -29,7 +29,7 @@ internal static class StateRemarks
 
         if (facts.Log.IsFiltered)
         {
-            remarks = remarks.Append(FilteredLogs.Reservation);
+            remarks = remarks.Append(FilteredLogs.Describe(facts.Log));
         }
 
         // An incident that is over must not hide a replication that is broken now.

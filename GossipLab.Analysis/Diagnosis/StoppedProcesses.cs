@@ -162,9 +162,6 @@ internal static class StoppedProcesses
         return [.. group.Union(ends.Where(end => end.Restart is { } restart && restarts.Contains(restart)))];
     }
 
-    private static bool WereDownAtOnce(List<ProcessEnd> ends) =>
-        ends.GroupBy(end => end.Member).Max(own => own.Min(end => end.From)) < ends.Min(end => end.Restart?.At);
-
     private static LikelyCause Describe(LogFacts facts, List<ProcessEnd> ends, int[] members)
     {
         var was = members.Length == 1 ? "was" : "were";
@@ -184,7 +181,7 @@ internal static class StoppedProcesses
             return MassRestarts.Describe(facts, ends, members, verb);
         }
 
-        var order = members.Length > 1 && together.Length == 1 && !WereDownAtOnce(ends) ? " one after the other" : "";
+        var order = together.Length == 1 && EndGroups.ShowOrder(facts, ends) ? " one after the other" : "";
         var failed = Array.FindAll(members, one => ends.Exists(end => end.Member == one && end.IsListedAsFailed));
         var rest = ends[0].Kind switch
         {

@@ -21,8 +21,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             ? "a replica that is away" : facts.NamesOf([.. shards.SelectMany(shard => shard.Known).Order()]);
         return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}. "
             + "Before you wake, start or reconnect such a replica, copy its files, and block its way to the client "
-            + "port of its primary, or it drops its keys. If DBSIZE then shows them, run SAVE there. CLUSTER FAILOVER "
-            + "FORCE brings them back, and drops what the primary has taken since.");
+            + "port of its primary, or it drops its keys. If DBSIZE then shows them, run SAVE and copy that file. "
+            + "CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since.");
     }
 
     private static SurvivingReplicas? Find(LogFacts facts, LogEvent start)

@@ -242,6 +242,17 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Empty($"{_out}");
     }
 
+    [Theory]
+    [InlineData("--check")]
+    [InlineData("--write")]
+    public async Task A_flag_that_overrides_the_file_stops_a_check_and_a_write(string option)
+    {
+        const string Values = "memberlist:\n  gossip_nodes: 4\nextraArgs: [-memberlist.gossip-nodes=1]\n";
+        await File.WriteAllTextAsync(_file, Values, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "5", option));
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

@@ -29,6 +29,15 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Whether a duration needs quotes on the command line too.</summary>
     public virtual bool QuotesFlags => false;
 
+    /// <summary>The flags, without dashes, that name files which can have gossip settings.</summary>
+    public virtual IReadOnlyList<string> FileFlags => [];
+
+    /// <summary>Returns whether a configuration is a command line or a part of one, and no file.</summary>
+    public virtual bool IsOnCommandLine(FoundConfiguration found) => found.Syntax == ConfigurationSyntax.Flags;
+
+    /// <summary>Returns a warning for each group of members that a text starts without these configurations.</summary>
+    public virtual IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) => [];
+
     /// <summary>Returns the names and defaults of the settings.</summary>
     /// <param name="names">The language of the configuration: flags have other names than keys of a file.</param>
     /// <param name="pool">The gossip pool, if the program has two.</param>

@@ -212,7 +212,8 @@ internal sealed class ConfigurationFinder
         return 2 * best.Count >= root.Entries.Count ? best.Format : null;
     }
 
-    private static ConfigurationEntry? ReadYaml(string masked)
+    /// <summary>Returns the structure of a text without template expressions; null if it is not YAML.</summary>
+    public static ConfigurationEntry? ReadYaml(string masked)
     {
         try
         {

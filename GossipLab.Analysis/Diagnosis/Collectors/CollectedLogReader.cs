@@ -157,6 +157,11 @@ public sealed class CollectedLogReader
             return;
         }
 
+        if (lines.Contains(FilteredLogs.Separator))
+        {
+            _reader.AddGap();
+        }
+
         _layout = LogLayout.Find(lines);
         _isNewestFirst = IsNewestFirst(_layout is null ? lines : lines.Select(_layout.Unwrap));
 

@@ -6,9 +6,14 @@ internal sealed class LogLayout
     private const int LinesOfForm = 100;
     private const int MaxPlain = 8;
 
+    // The fields that tell the instances on one host apart.
+    private static readonly string[] UnitKeys = ["systemdunit", "unit", "containername"];
+
     private readonly Func<string, CollectedLine?> _read;
     private readonly HashSet<string> _authors = [];
     private readonly string? _key;
+    private readonly string? _unitKey;
+    private readonly HashSet<string> _units = [];
     private readonly LineField[] _usual = [];
     private readonly bool _addsTime;
 
@@ -24,6 +29,9 @@ internal sealed class LogLayout
         if (_key is not null)
         {
             _authors.UnionWith(timed.Select(line => line.Find(_key)).OfType<string>().Take(short.MaxValue));
+            _unitKey = Array.Find(UnitKeys, key => known.GroupBy(line => line.Find(_key))
+                .Any(host => host.Select(line => line.Find(key)).OfType<string>().Distinct().Count() > 1));
+            _units.UnionWith(known.Select(UnitOf).OfType<string>());
         }
         else if (telling is [var first, ..])
         {
@@ -77,7 +85,7 @@ internal sealed class LogLayout
 
         if (read?.Find(_key) is { } author && (_authors.Contains(author) || IsTimed(read)))
         {
-            return $"{NameOf(author)} | {TextOf(read)}";
+            return WithUnit(author, read) is { } name ? $"{NameOf(name)} | {TextOf(read)}" : null;
         }
 
         if (KnownPhrases.TryFind(line, out _))
@@ -150,6 +158,25 @@ internal sealed class LogLayout
         var name = value.IndexOf(".log", folder, StringComparison.Ordinal) is var end && end > folder
             ? PodPaths.Shorten(value[..end]) : value;
         return string.Concat(name.TakeLast(LogName.MaxLength).Select(letter => letter <= ' ' ? '_' : letter));
+    }
+
+    private string? UnitOf(CollectedLine line) => _unitKey is null ? null : line.Find(_unitKey);
+
+    // Returns null for the line of another service on that host.
+    private string? WithUnit(string host, CollectedLine line)
+    {
+        if (_unitKey is null)
+        {
+            return host;
+        }
+
+        var unit = UnitOf(line) ?? "";
+        if (_units.Count < short.MaxValue && KnownPhrases.TryFind(line.Text, out _))
+        {
+            _units.Add(unit);
+        }
+
+        return _units.Contains(unit) ? $"{host}-{unit.Replace(".service", "", StringComparison.Ordinal)}" : null;
     }
 
     private string TextOf(CollectedLine line)

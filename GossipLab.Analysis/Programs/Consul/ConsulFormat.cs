@@ -51,6 +51,14 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     public override bool QuotesFlags => true;
 
+    public override IReadOnlyList<string> FileFlags => ["config-file", "config-dir"];
+
+    public override bool IsOnCommandLine(FoundConfiguration found) => base.IsOnCommandLine(found)
+        || found.Text.Whole.AsSpan(0, found.Text.SourceOf(0)).TrimEnd("=\"' ").EndsWith("-hcl");
+
+    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) =>
+        members[0].Pool == GossipPool.Wan ? [] : ConsulChart.FindUnconfigured(members.ConvertAll(one => one.Found));
+
     // Consul's WAN pool has the WAN profile's times, but the number of gossip targets of the LAN pool.
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new()
     {

@@ -32,6 +32,9 @@ internal static class RedisLog
 
     private const string LowMemoryLimit = "is smaller than the current memory usage";
     private const string UnreadableState = "corrupted cluster config file";
+
+    private static readonly SearchValues<string> ServerRoles =
+        SearchValues.Create([":M ", ":S "], StringComparison.Ordinal);
     private static readonly string[] Crashes = [" crashed by signal: ", "=== ASSERTION FAILED", "# Guru Meditation: "];
 
     // The first and the last line of a crash report stand for these.
@@ -196,7 +199,7 @@ internal static class RedisLog
     {
         [FaultKind.Partition] = "Check the network and the firewalls between the sides, also for the port of the "
             + "cluster bus: by default the client port plus 10000. If a replica took over, the last writes to the old "
-            + "primary are lost.",
+            + "primary can be lost.",
         [FaultKind.FrozenProcess] = "Look for a slow command (SLOWLOG GET), a slow fork (latest_fork_usec), swapping "
             + "or a paused machine. To survive such pauses, raise cluster-node-timeout; \"Tune\" finds the value for "
             + "your redis.conf.",
@@ -298,13 +301,15 @@ internal static class RedisLog
     // Only in containers do several nodes have the same id, so only there does the role help to tell them apart.
     private static ReadOnlySpan<char> ReadProcess(ReadOnlySpan<char> line)
     {
-        var end = line.IndexOfAnyExceptInRange('0', '9');
-        if (end is <= 0 or > MaxProcessDigits || line[end..] is not [':', 'M' or 'S', ' ', ..])
+        // A collector can have written a prefix.
+        var end = line.IndexOfAny(ServerRoles);
+        var start = line[..Math.Max(0, end)].LastIndexOfAnyExceptInRange('0', '9') + 1;
+        if (end - start is <= 0 or > MaxProcessDigits || line[..start] is not ([] or [.., ' ']))
         {
             return default;
         }
 
-        return end <= MaxDigitsInContainer ? line[..(end + 2)] : line[..end];
+        return end - start <= MaxDigitsInContainer ? line[start..(end + 2)] : line[start..end];
     }
 
     // "FAIL message received from ID about ID": the subject is the last id. Valkey can add that of its shard.

@@ -72,4 +72,27 @@ public sealed class DeployedConfigurationTests
         Assert.Equal(kind, read.Risks.SingleOrDefault()?.Kind);
         Assert.All(read.Risks, risk => Assert.Contains(risk.Note, read.Notes));
     }
+
+    [Theory]
+    [InlineData("memberlist:\n  gossip_nodes: 4\ningester:\n  extraArgs:\n    memberlist.gossip-nodes: 1\n", 5)]
+    [InlineData("data:\n  a.yaml: |\n    memberlist:\n      gossip_nodes: 4\nargs: [-memberlist.gossip-nodes=1]", 5)]
+    [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: true\n", 4)]
+    [InlineData("consul agent -server -config-dir=/etc/consul.d", 1)]
+    [InlineData("consul agent -hcl='gossip_lan { gossip_nodes = 4 }' -config-file=a.hcl", 1)]
+    public void A_text_is_not_written_if_members_can_have_other_settings_than_were_read(string text, int line)
+    {
+        var read = GossipConfiguration.Read(text);
+
+        Assert.Equal(line, Assert.Single(read.Unread).Line);
+        Assert.Contains(read.Unread[0], read.Notes);
+        Assert.Null(read.Write(read.Options with { GossipNodes = 6 }));
+    }
+
+    [Theory]
+    [InlineData("gossip_lan {\n  gossip_nodes = 4\n}\ngossip_wan {\n  gossip_nodes = 5\n}\n")]
+    [InlineData("memberlist:\n  gossip_nodes: 4\n# -memberlist.gossip-nodes=1\n")]
+    [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: false\n")]
+    [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: true\n  extraConfig: |\n    {}\n")]
+    public void The_other_pool_and_what_is_turned_off_are_no_unread_settings(string text) =>
+        Assert.Empty(GossipConfiguration.Read(text).Unread);
 }

@@ -143,6 +143,42 @@ public sealed class CollectedLogTests
         Assert.NotEmpty(Diagnose(text + string.Join('\n', damaged)).Summary);
     }
 
+    [Fact]
+    public void The_units_of_one_host_are_different_authors()
+    {
+        var lines = Interleaved(CrashLoop).Select(line => JsonSerializer.Serialize(new
+        {
+            _HOSTNAME = $"host{line.Author[^1] % 2}",
+            _SYSTEMD_UNIT = $"{line.Author}.service",
+            MESSAGE = line.Text,
+        }));
+
+        var summary = Diagnose(string.Join('\n', lines)).Summary;
+
+        Assert.Equal(LogSamples.Diagnose(LogSamples.Read(CrashLoop)).Summary, Regex.Replace(summary, "host.-", ""));
+    }
+
+    [Fact]
+    public void The_separators_of_grep_show_that_lines_are_missing()
+    {
+        var matches = Interleaved(CrashLoop).Chunk(10).Select(lines => Wrap("AUTHOR.log:LINE", lines.Take(5)));
+
+        var diagnosis = Diagnose(string.Join("\n--\n", matches));
+
+        Assert.Contains("grep has left out parts of these logs", diagnosis.State?.Text);
+    }
+
+    [Fact]
+    public void Two_processes_that_take_turns_are_noticed_behind_a_prefix()
+    {
+        var lines = Interleaved("sequences/redis-two-cut-off-primaries-are-taken-over")
+            .Select(line => (line.Author == "n5" ? "n1" : line.Author, line.Text));
+
+        var diagnosis = Diagnose(Wrap("AUTHOR | LINE", lines));
+
+        Assert.Contains(diagnosis.Notes, note => note.Contains("take turns", StringComparison.Ordinal));
+    }
+
     private static IEnumerable<(string Author, string Text)> Interleaved(string log) => LogSamples.LinesOf(log)
         .OrderBy(line => Regex.Match(line.Text, @"\d\d:\d\d:\d\d\.\d+").Value, StringComparer.Ordinal);
 

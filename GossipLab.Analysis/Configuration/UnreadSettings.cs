@@ -1,0 +1,46 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration;
+
+/// <summary>
+/// Keeps an invariant for all programs on memberlist: a text passes a check, or is written, only if no setting in it
+/// was left unread, and if it does not show that members have their settings from elsewhere.
+/// </summary>
+internal static partial class UnreadSettings
+{
+    private const int MaxLines = 8;
+
+    /// <summary>Returns a warning for each sign that members run with other settings than were read.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    /// <param name="others">The further files of the text.</param>
+    public static List<ConfigurationNote> Find(List<SettingReading> members, List<SettingReading> others)
+    {
+        var rules = members[0].Rules;
+        var lines = CommentMask.Apply(members[0].Found.Text.Whole).Split('\n');
+        var read = members.Concat(others).SelectMany(reading => reading.ReadLines).ToHashSet();
+        var keys = Enum.GetValues<ConfigurationSyntax>()
+            .SelectMany(names => rules.SettingsOf(names, members[0].Pool).Keys).Select(key => key.Name).ToHashSet();
+        var settings =
+            from word in WordsOf(lines)
+            where keys.Contains(word.Text) && !read.Contains(word.Line)
+            select Warn(word.Line, word.Text, "is not read, but can override or add to the settings that are. Keep all "
+                + "gossip settings in one place");
+        var hasFile = members.Concat(others).Any(reading => !rules.IsOnCommandLine(reading.Found));
+        var files =
+            from word in hasFile ? [] : WordsOf(lines)
+            where rules.FileFlags.Contains(word.Text)
+            select Warn(word.Line, word.Text, "names further configuration, which is not read. Give that instead, "
+                + "or add it");
+        return [.. settings.Take(MaxLines), .. files.Take(1), .. rules.FindUnconfigured(members)];
+    }
+
+    private static IEnumerable<(int Line, string Text)> WordsOf(string[] lines) =>
+        lines.SelectMany((line, index) => Word().Matches(line).Select(word => (index + 1, word.Value)));
+
+    private static ConfigurationNote Warn(int line, string key, string text) =>
+        new(line, 1, ConfigurationNoteKind.Warning, key, text);
+
+    [GeneratedRegex(@"\w[\w.-]*", RegexOptions.NonBacktracking)]
+    private static partial Regex Word();
+}
