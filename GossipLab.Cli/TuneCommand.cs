@@ -132,8 +132,8 @@ internal static class TuneCommand
         var plans = read.Groups.Select(group => PlanOf(given, group)).ToList();
         if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || given.GetValue(Bandwidth) is null))
         {
-            await terminal.Notes.WriteLineAsync("warning: without --detect-within and --max-bandwidth, these limits "
-                + "follow the settings in the file, so slower or more expensive settings pass");
+            await terminal.Notes.WriteLineAsync("warning: where --detect-within or --max-bandwidth is missing, "
+                + "these limits follow the settings in the file, so slower or more expensive settings pass");
         }
 
         var reports = new List<GroupReport>();

@@ -17,7 +17,8 @@ internal static partial class UnreadSettings
     public static List<ConfigurationNote> Find(List<SettingReading> members, List<SettingReading> others)
     {
         var rules = members[0].Rules;
-        var lines = CommentMask.Apply(members[0].Found.Text.Whole).Split('\n');
+        var plain = CommentMask.Apply(members[0].Found.Text.Whole);
+        var lines = plain.Split('\n');
         var read = members.Concat(others).SelectMany(reading => reading.ReadLines).ToHashSet();
         var keys = Enum.GetValues<ConfigurationSyntax>()
             .SelectMany(names => rules.SettingsOf(names, members[0].Pool).Keys).Select(key => key.Name).ToHashSet();
@@ -27,13 +28,19 @@ internal static partial class UnreadSettings
             select Warn(word.Line, word.Text, "is not read, but can override or add to the settings that are. Keep all "
                 + "gossip settings in one place");
         var hasFile = members.Concat(others).Any(reading => !rules.IsOnCommandLine(reading.Found));
+        var variable = hasFile ? null : FindFlagVariable(plain);
         var files =
             from word in hasFile ? [] : WordsOf(lines)
-            where rules.FileFlags.Contains(word.Text)
+            where rules.FileFlags.Contains(word.Text) || word.Text == variable
             select Warn(word.Line, word.Text, "names further configuration, which is not read. Give that instead, "
                 + "or add it");
         return [.. settings.Take(MaxLines), .. files.Take(1), .. rules.FindUnconfigured(members)];
     }
+
+    /// <summary>Returns the name of a variable for further flags that a text uses but does not set; or null.</summary>
+    public static string? FindFlagVariable(string plain) => FlagVariable().Matches(plain).Take(MaxLines)
+        .Select(found => found.Groups["name"].Value)
+        .FirstOrDefault(name => !plain.Contains($"{name}=", StringComparison.Ordinal));
 
     private static IEnumerable<(int Line, string Text)> WordsOf(string[] lines) =>
         lines.SelectMany((line, index) => Word().Matches(line).Select(word => (index + 1, word.Value)));
@@ -43,4 +50,7 @@ internal static partial class UnreadSettings
 
     [GeneratedRegex(@"\w[\w.-]*", RegexOptions.NonBacktracking)]
     private static partial Regex Word();
+
+    [GeneratedRegex(@"\s\$\{?(?<name>\w*(?:ARGS|OPTS|OPTIONS|FLAGS))\b", RegexOptions.NonBacktracking)]
+    private static partial Regex FlagVariable();
 }

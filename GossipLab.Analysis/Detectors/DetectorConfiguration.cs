@@ -54,7 +54,7 @@ public sealed partial class DetectorConfiguration
     public IReadOnlyList<string> Notes => field ??= [.. FindNotes()];
 
     /// <summary>Whether all that can set the timeout was read. Otherwise another value can be in effect.</summary>
-    public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude);
+    public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude) && !_all.Exists(HasOtherSource);
 
     /// <summary>Sentences that belong to every answer, because the text can make it false; often none.</summary>
     public IEnumerable<string> Caveats
@@ -70,6 +70,12 @@ public sealed partial class DetectorConfiguration
             {
                 yield return "An included file may set another value, for which this does not hold: check it too, or "
                     + $"set {Key} after the last include.";
+            }
+
+            if (_own.Exists(HasOtherSource))
+            {
+                yield return "The command line names a file or a variable that is not read. If that sets another "
+                    + "value, this does not hold: check it instead, before you change anything.";
             }
 
             foreach (var name in _own.Select(member => VariableOf(member.Timeout)?.Groups["name"].Value)
@@ -123,7 +129,8 @@ public sealed partial class DetectorConfiguration
             return null;
         }
 
-        var unset = $"{Key} is not set, so it has its default, {ValueOf(Node)}. To set it, add";
+        var unset = IsComplete ? $"{Key} is not set, so it has its default, {ValueOf(Node)}. To set it, add"
+            : $"No value of {Key} was read, so its default, {ValueOf(Node)}, was assumed. To set it, add";
         return found.Syntax == ConfigurationSyntax.Flags ? $"{unset} this to the command line: --{LineOf(node)}"
             : $"{unset} this line to {found.Section ?? _format.FileTitle}: {LineOf(node)}";
     }
@@ -178,6 +185,11 @@ public sealed partial class DetectorConfiguration
     // The last line that sets a value wins.
     private static bool HasLaterInclude(Member member) => member.Found.Syntax != ConfigurationSyntax.Flags
         && Include().IsMatch(member.Found.Text.Text, member.Timeout?.End ?? 0);
+
+    // A flag overrides the file.
+    private static bool HasOtherSource(Member member) => member is { Timeout: null, Found: var found }
+        && found.Syntax == ConfigurationSyntax.Flags && CommentMask.Apply(found.Text.Text) is var command
+        && (FileArgument().IsMatch(command) || UnreadSettings.FindFlagVariable(command) is not null);
 
     private decimal NumberOf(GossipNodeOptions node) => Timeout.GetNumber!(node); // A timeout is a number.
 
@@ -310,6 +322,11 @@ public sealed partial class DetectorConfiguration
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Include();
+
+    // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
+    [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FileArgument();
 
     // A variable with a default, as in a shell or a compose file.
     [GeneratedRegex(@"^[""']?\$\{(?<name>\w+):?[-=](?<default>[0-9]+)\}[""']?$",

@@ -68,10 +68,13 @@ internal static class LastingFailures
         var name = facts.NameOf(member);
         var what = outage.First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
         var silence = facts.Log.Members[member].Last is { } last ? $" Its log ends at {facts.TimeOf(last)}." : "";
+        var fate = RefusingPrimaries.FindRefusals(facts, member) is [var refusal, _, ..]
+            ? $"Its replica was refused from {facts.TimeOf(refusal.At)} on, so it has ended, or a firewall did that."
+            : "The logs do not tell whether it still runs.";
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var rest = FindFutileStart(facts, outage) is { } start
             ? $", and no known line ends that, although it was started again at {facts.TimeOf(start.At)}."
-            : $", and has not come back.{silence} The logs do not tell whether it still runs.";
+            : $", and has not come back.{silence} {fate}";
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = $"{name} was {what}{byWhom}{rest}",

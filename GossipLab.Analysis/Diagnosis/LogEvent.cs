@@ -425,6 +425,9 @@ public enum LogEventKind
     /// <summary>The servers do not register the author, because its name belongs to another node ID.</summary>
     NameTaken,
 
+    /// <summary>The author, a server, does not register the subject, whose name belongs to another node ID.</summary>
+    NameRefused,
+
     /// <summary>The servers have registered the author.</summary>
     Registered,
 

@@ -178,15 +178,20 @@ internal static class LogHealth
             + "which tell whether the nodes had crashed.";
     }
 
+    private static string DescribeWarnings(LogFacts facts)
+    {
+        var warnings = GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
+            : "No known line shows a suspicion, but the logs have warnings that need attention.";
+        var breaks = ReplicaCauses.DescribeLostPrimaries(facts)
+            .DefaultIfEmpty(ReplicationPeers.DescribeRepaired(facts)).OfType<string>();
+        return string.Join(' ', breaks.Prepend(warnings));
+    }
+
     private static string? FindOtherTrouble(LogFacts facts)
     {
         if (HasWarnings(facts.Log))
         {
-            var warnings = GossipTrouble.HasAccusation(facts) ? "The logs have warnings that need attention."
-                : "No known line shows a suspicion, but the logs have warnings that need attention.";
-            var breaks = ReplicaCauses.DescribeLostPrimaries(facts)
-                .DefaultIfEmpty(ReplicationPeers.DescribeRepaired(facts)).OfType<string>();
-            return string.Join(' ', breaks.Prepend(warnings));
+            return DescribeWarnings(facts);
         }
 
         if (GossipTrouble.FindAccusedInEchoes(facts) is [_, ..] accused)

@@ -73,15 +73,17 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     }
 
     // Only a leader can add a server again, so one that it had removed does not help to elect the next.
-    private static string DescribeFormerVoters(LogFacts facts, List<AbsentMember> gone)
+    private static string DescribeFormerVoters(LogFacts facts, List<AbsentMember> gone, List<int> away)
     {
-        if (facts.Vacancies is not [.., { Election: null } vacancy])
+        var since = facts.Vacancies is [.., { Election: null } vacancy] ? vacancy.From
+            : facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection).LastOrNull()?.At;
+        if (since is not { } lost)
         {
             return "";
         }
 
-        var byRemoval = gone.Select(one => one.Member).Order()
-            .ToLookup(server => WasRemovedBy(facts, server, vacancy.From - MaxRemoval));
+        var byRemoval = gone.Select(one => one.Member).Union(away).Order()
+            .ToLookup(server => WasRemovedBy(facts, server, lost - MaxRemoval));
         return byRemoval.Count < 2 ? ""
             : $" A server that was removed earlier has no vote, which holds for {facts.NamesOf([.. byRemoval[true]])}: "
                 + $"start {facts.NamesOf([.. byRemoval[false]])} first.";
@@ -191,7 +193,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         return new LostQuorum(
             $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",
             $"Of the servers {facts.NamesOf(servers)}, {missing}{returned}, and {facts.NameOf(miss.Author)} still "
-            + $"found no {missed} at {facts.TimeOf(miss.At)}.{DescribeFormerVoters(facts, gone)}",
+            + $"found no {missed} at {facts.TimeOf(miss.At)}.{DescribeFormerVoters(facts, gone, away)}",
             isCertain);
     }
 

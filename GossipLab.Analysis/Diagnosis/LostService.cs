@@ -55,7 +55,7 @@ internal static class LostService
         .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
         .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
 
-    /// <summary>Says which primaries are left without a replica by the nodes that are down.</summary>
+    /// <summary>Says which primaries are left without a replica by the nodes that are gone.</summary>
     public static IEnumerable<string> DescribeUnprotected(LogFacts facts, EndState state)
     {
         if (facts.Log.Program.ReportsProbes || facts.Log.IsFiltered || state.MayLackMembers)
@@ -63,9 +63,10 @@ internal static class LostService
             yield break;
         }
 
-        var down = state.Absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member).ToList();
+        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left or Absence.Reset)
+            .Select(one => one.Member).ToList();
         var running = facts.Authors.Except(state.Absent.Select(one => one.Member)).ToList();
-        var deserted = down.Select(member => StaleReplicas.FindPrimary(facts, member, facts.End))
+        var deserted = down.Select(member => StaleReplicas.FindPrimary(facts, member, LastRoleAt(member)))
             .Except(running.Select(member => StaleReplicas.FindPrimary(facts, member, facts.End))).ToHashSet();
         var alone = running.FindAll(member => down.Count > 0 && ReplicaCauses.IsPrimary(facts, member)
             && CountReplicas(facts, member) == (deserted.Contains(member) ? 1 : 0));
@@ -74,6 +75,10 @@ internal static class LostService
             yield return $"No known line shows a running replica of {facts.NamesOf(alone)}. If a primary without one "
                 + "fails, nothing can replace it.";
         }
+
+        // A reset makes a replica forget its primary.
+        TimeSpan LastRoleAt(int member) => facts.By(member)
+            .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.At ?? facts.End;
     }
 
     // Those that have connected since it became a primary; null if its log shows neither.

@@ -31,7 +31,7 @@ internal static class OwnFaults
 
     /// <summary>Returns whether a warning follows from a fault that other lines state, and an incident tells.</summary>
     public static bool IsTold(LogFacts facts, RepeatedWarning warning) =>
-        (NameRefusals.IsIn(warning.Text) && facts.Log.Registrations.Any(found => found.Kind == LogEventKind.NameTaken))
+        (NameRefusals.IsIn(warning.Text) && ReservedNames.Find(facts).Any())
         || (StoreErrors.IsIn(warning.Text) && facts.Log.StoreErrors.Count > 0)
         || (TlsErrors.IsIn(warning.Text) && TlsFailures.AreAt(facts, warning.Last));
 

@@ -7,22 +7,31 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class ReservedNames
 {
     private const int MaxAgents = 8;
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns an incident for each such agent.</summary>
-    public static IEnumerable<LikelyCause> Find(LogFacts facts) => facts.Log.Registrations
-        .GroupBy(found => found.Author).Where(own => own.Any(found => found.Kind == LogEventKind.NameTaken))
-        .Take(MaxAgents).Select(own => Describe(facts, [.. own]));
+    public static IEnumerable<LikelyCause> Find(LogFacts facts) => FindRefusals(facts)
+        .GroupBy(found => found.Subject).Take(MaxAgents).Select(same => Describe(facts, same.Key, [.. same]));
 
-    private static LikelyCause Describe(LogFacts facts, List<LogEvent> own)
+    // An agent tells it best itself. A server that starts repeats old refusals, as it applies the log of Raft.
+    private static IEnumerable<LogEvent> FindRefusals(LogFacts facts)
     {
-        var refusals = own.FindAll(found => found.Kind == LogEventKind.NameTaken);
-        var name = facts.NameOf(own[0].Author);
+        var own = facts.Log.Side.Of(LogEventKind.NameTaken);
+        var told = own.Select(found => found.Subject).ToHashSet();
+        return own.Concat(facts.Log.Side.Of(LogEventKind.NameRefused).Where(found => !told.Contains(found.Subject)
+            && !facts.By(found.Author, found.At - Starting, found.At).Any(one => one.Kind == LogEventKind.Started)));
+    }
+
+    private static LikelyCause Describe(LogFacts facts, int agent, List<LogEvent> refusals)
+    {
+        var name = facts.NameOf(agent);
         var last = refusals[^1].At;
-        var accepted = own.FirstOf(found => found.Kind == LogEventKind.Registered && found.At > last);
-        var left = facts.About(own[0].Author, last, facts.End).FirstOf(found => found.Kind == LogEventKind.Left);
-        var duplicate = facts.About(own[0].Author).Any(found => found.Kind == LogEventKind.AddressConflict)
+        var accepted = facts.Log.Side.Of(LogEventKind.Registered).FirstOf(one => one.Author == agent && one.At > last);
+        var left = facts.About(agent, last, facts.End).FirstOf(found => found.Kind == LogEventKind.Left);
+        var attempts = refusals.CountBy(found => found.Author).Max(count => count.Value);
+        var duplicate = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
             ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
-        return new LikelyCause(FaultKind.Rejected, [own[0].Author])
+        return new LikelyCause(FaultKind.Rejected, [agent])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "
                 + "ID, as after the loss of the data directory.",
@@ -33,7 +42,7 @@ internal static class ReservedNames
             From = refusals[0].At,
             To = last,
             Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
-            For = [new($"{LogFacts.Count(refusals.Count, "attempt")} failed.", RaftPort.LinesOf(facts, refusals))],
+            For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", RaftPort.LinesOf(facts, refusals))],
         };
     }
 }

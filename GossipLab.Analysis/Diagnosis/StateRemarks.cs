@@ -126,7 +126,8 @@ internal static class StateRemarks
             TakeoverSplits.DescribeLasting(causes),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
-        foreach (var sentence in incidents.Append(StalledFollowers.Describe(facts, state)).OfType<string>()
+        foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))
+            .Append(StalledFollowers.Describe(facts, state)).OfType<string>()
             .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state)))
         {
             yield return sentence;
@@ -180,6 +181,16 @@ internal static class StateRemarks
         {
             yield return leader;
         }
+    }
+
+    // Without its own log, the last word on such a member is its leave.
+    private static string? DescribeRefusedReturn(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var refused = state.Absent.Where(one => one.Kind == Absence.Left && causes.Exists(cause =>
+            cause.Kind == FaultKind.KeyMismatch && cause.Affected.Contains(one.Member)
+            && cause.To - one.Since.At > Recent)).Select(one => one.Member).ToList();
+        return refused.Count == 0 ? null
+            : $"Since then, the address of {facts.NamesOf(refused)} has used another key or label.";
     }
 
     // A headline that names only the missing members reads as if nothing else were wrong.

@@ -11,6 +11,7 @@ namespace GossipLab.Analysis.Tuning;
 internal static class TuningGrid
 {
     private const int Side = 4;
+    private static readonly int[] LargeFactors = [8, 16, 32];
 
     // Shorter times are not useful: many systems have timer ticks of this length.
     private static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(20);
@@ -60,6 +61,20 @@ internal static class TuningGrid
         return plan.IsCheck || plan.Profiles.Count > 0 ? [] :
         [
             .. Changeable(plan).SelectMany(range => range.Beside(center)).Where(options => IsUseful(plan, options)),
+        ];
+    }
+
+    /// <summary>Returns settings with much slower probes, as far as the limit for the detection allows them.</summary>
+    /// <remarks>While probes are faster than an overloaded node, one step changes little, and variations end.</remarks>
+    public static List<MembershipOptions> SlowerThan(TuningPlan plan, CandidateResult best)
+    {
+        var room = plan.Limits.DetectWithin?.TotalSeconds / best.Detection.Percentile95 ?? double.MaxValue;
+        var center = WithinBounds(plan, best.Candidate.Options);
+        return plan.IsCheck || plan.Profiles.Count > 0 ? [] :
+        [
+            .. Changeable(plan).Where(range => range.Setting.Name == nameof(center.ProbeInterval))
+                .SelectMany(range => LargeFactors.Where(one => one <= room).Select(one => range.Times(center, one)))
+                .Where(options => IsUseful(plan, options)),
         ];
     }
 
@@ -116,6 +131,9 @@ internal static class TuningGrid
             };
             return values.Select(other => With(center, Math.Clamp(Math.Round(other), least, most)));
         }
+
+        public MembershipOptions Times(MembershipOptions options, int factor) =>
+            With(options, Math.Min(factor * Get(options), most));
 
         // A value that turns the feature off becomes the default.
         public MembershipOptions Clamp(MembershipOptions options) =>

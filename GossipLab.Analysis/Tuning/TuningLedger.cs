@@ -188,6 +188,10 @@ public sealed class TuningLedger : RunLedger<TuningRun>
             _center = best.Candidate.Index;
             TuningGrid.VariationsOf(Plan, best.Candidate.Options).ForEach(options => AddCandidate(options, false));
         }
+        else if (best.FalseDeathsVerdict == TuningVerdict.Breaks)
+        {
+            TuningGrid.SlowerThan(Plan, best).ForEach(options => AddCandidate(options, false));
+        }
     }
 
     private void Decide(TuningRanking ranking)

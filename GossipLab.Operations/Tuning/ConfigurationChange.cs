@@ -21,6 +21,9 @@ public sealed record ConfigurationChange(
 
     private const int Context = 2;
 
+    /// <summary>The first sign that members run with other settings than were judged; null if there is none.</summary>
+    public ConfigurationNote? Unread { get; init; }
+
     /// <summary>Returns the change of a valid configuration.</summary>
     /// <param name="configuration">The configuration.</param>
     /// <param name="options">The other settings.</param>
@@ -29,7 +32,10 @@ public sealed record ConfigurationChange(
         ArgumentNullException.ThrowIfNull(configuration);
         var text = configuration.Write(options);
         var diff = text is null ? [] : Compare(configuration.Text, text);
-        return new(options, configuration.ChangesTo(options), text, diff);
+        return new(options, configuration.ChangesTo(options), text, diff)
+        {
+            Unread = configuration.Unread is [var first, ..] ? first : null,
+        };
     }
 
     private static List<string> Compare(string before, string after)

@@ -253,6 +253,15 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "5", option));
     }
 
+    [Fact]
+    public async Task Probes_that_are_far_too_fast_are_slowed_down_in_one_step()
+    {
+        const string Flags = "alertmanager --cluster.probe-interval=100ms --cluster.probe-timeout=50ms\n";
+        await File.WriteAllTextAsync(_file, Flags, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.Done, await RunAsync("--nodes", "3", "--detect-within", "30"));
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

@@ -29,6 +29,7 @@ public sealed class CollectedLogReader
     private bool _isDecided;
     private bool _isPacked;
     private bool _isNewestFirst;
+    private bool _hasColors;
     private long _reversedLength;
     private long _skipped;
 
@@ -162,6 +163,7 @@ public sealed class CollectedLogReader
             _reader.AddGap();
         }
 
+        _hasColors = start.Contains('\e', StringComparison.Ordinal);
         _layout = LogLayout.Find(lines);
         _isNewestFirst = IsNewestFirst(_layout is null ? lines : lines.Select(_layout.Unwrap));
 
@@ -196,7 +198,7 @@ public sealed class CollectedLogReader
             return;
         }
 
-        if (_layout is null && !_isNewestFirst)
+        if (_layout is null && !_isNewestFirst && !_hasColors)
         {
             _reader.Append(text);
             return;

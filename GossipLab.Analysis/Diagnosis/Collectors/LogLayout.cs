@@ -7,7 +7,7 @@ internal sealed class LogLayout
     private const int MaxPlain = 8;
 
     // The fields that tell the instances on one host apart.
-    private static readonly string[] UnitKeys = ["systemdunit", "unit", "containername"];
+    private static readonly string[] UnitKeys = ["systemdunit", "unit", "containername", "filename", "source"];
 
     private readonly Func<string, CollectedLine?> _read;
     private readonly HashSet<string> _authors = [];
@@ -30,8 +30,8 @@ internal sealed class LogLayout
         {
             _authors.UnionWith(timed.Select(line => line.Find(_key)).OfType<string>().Take(short.MaxValue));
             _unitKey = Array.Find(UnitKeys, key => known.GroupBy(line => line.Find(_key))
-                .Any(host => host.Select(line => line.Find(key)).OfType<string>().Distinct().Count() > 1));
-            _units.UnionWith(known.Select(UnitOf).OfType<string>());
+                .Any(host => host.Select(line => UnitOf(line, key)).OfType<string>().Distinct().Count() > 1));
+            _units.UnionWith(known.Select(line => UnitOf(line, _unitKey)).OfType<string>());
         }
         else if (telling is [var first, ..])
         {
@@ -160,7 +160,8 @@ internal sealed class LogLayout
         return string.Concat(name.TakeLast(LogName.MaxLength).Select(letter => letter <= ' ' ? '_' : letter));
     }
 
-    private string? UnitOf(CollectedLine line) => _unitKey is null ? null : line.Find(_unitKey);
+    private static string? UnitOf(CollectedLine line, string? key) =>
+        key is not null && line.Find(key) is { } unit and not ("stdout" or "stderr") ? NameOf(unit) : null;
 
     // Returns null for the line of another service on that host.
     private string? WithUnit(string host, CollectedLine line)
@@ -170,7 +171,7 @@ internal sealed class LogLayout
             return host;
         }
 
-        var unit = UnitOf(line) ?? "";
+        var unit = UnitOf(line, _unitKey) ?? "";
         if (_units.Count < short.MaxValue && KnownPhrases.TryFind(line.Text, out _))
         {
             _units.Add(unit);

@@ -95,6 +95,7 @@ internal static class ConsulLog
             OfAuthor("not part of stable configuration", LogEventKind.RaftExcluded),
             OfAuthor("Syncing node info failed", LogEventKind.NameTaken)
                 with { Condition = text => text.Contains("is reserved by node", StringComparison.Ordinal) },
+            new("EnsureRegistration failed", LogEventKind.NameRefused) { Read = ReadReservedName },
             OfAuthor("Synced node info", LogEventKind.Registered),
             OfAuthor("Synced service", LogEventKind.Registered),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
@@ -147,6 +148,12 @@ internal static class ConsulLog
     private static bool HasOneVote(ReadOnlySpan<char> text) => LogName.FindField(text, "tally") is "1";
 
     private static bool NamesServer(ReadOnlySpan<char> text) => text.Contains(BeforeServer, StringComparison.Ordinal);
+
+    private static LogMessage ReadReservedName(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        var start = after[..Math.Max(0, after.IndexOf(" is reserved by node"))];
+        return message with { Subject = start[(start.LastIndexOf(' ') + 1)..] };
+    }
 
     private static LogMessage ReadServer(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         after.IndexOf(BeforeServer) is >= 0 and var at

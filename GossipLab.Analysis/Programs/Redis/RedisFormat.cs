@@ -142,7 +142,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
     private static partial Regex Line();
 
     // The value is the next word, or the next item of a list.
-    [GeneratedRegex("--" + Keys + @"[""']?,?\s+(\\\s+|-[ \t]+)?" + Value,
+    [GeneratedRegex("--" + Keys + @"[""']?(,\s*|\s+)(\\\s+|-[ \t]+)?" + Value,
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex Flag();
 

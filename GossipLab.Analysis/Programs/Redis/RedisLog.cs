@@ -35,6 +35,7 @@ internal static class RedisLog
 
     private static readonly SearchValues<string> ServerRoles =
         SearchValues.Create([":M ", ":S "], StringComparison.Ordinal);
+
     private static readonly string[] Crashes = [" crashed by signal: ", "=== ASSERTION FAILED", "# Guru Meditation: "];
 
     // The first and the last line of a crash report stand for these.

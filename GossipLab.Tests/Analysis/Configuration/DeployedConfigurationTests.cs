@@ -77,6 +77,7 @@ public sealed class DeployedConfigurationTests
     [InlineData("memberlist:\n  gossip_nodes: 4\ningester:\n  extraArgs:\n    memberlist.gossip-nodes: 1\n", 5)]
     [InlineData("data:\n  a.yaml: |\n    memberlist:\n      gossip_nodes: 4\nargs: [-memberlist.gossip-nodes=1]", 5)]
     [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: true\n", 4)]
+    [InlineData("ExecStart=/usr/bin/alertmanager --cluster.peer=a:9094 $ARGS", 1)]
     [InlineData("consul agent -server -config-dir=/etc/consul.d", 1)]
     [InlineData("consul agent -hcl='gossip_lan { gossip_nodes = 4 }' -config-file=a.hcl", 1)]
     public void A_text_is_not_written_if_members_can_have_other_settings_than_were_read(string text, int line)
@@ -95,4 +96,13 @@ public sealed class DeployedConfigurationTests
     [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: true\n  extraConfig: |\n    {}\n")]
     public void The_other_pool_and_what_is_turned_off_are_no_unread_settings(string text) =>
         Assert.Empty(GossipConfiguration.Read(text).Unread);
+
+    [Theory]
+    [InlineData("redis-server /etc/redis/redis.conf --cluster-enabled yes", false)]
+    [InlineData("redis-server --cluster-enabled yes $REDIS_ARGS", false)]
+    [InlineData("redis-server /etc/redis/redis.conf --cluster-node-timeout 5000", true)]
+    [InlineData("redis-server --cluster-enabled yes --cluster-config-file nodes.conf", true)]
+    [InlineData("""command: ["redis-server","--cluster-node-timeout","5000"]""", true)]
+    public void A_command_line_without_the_timeout_leaves_it_to_its_file(string text, bool isComplete) =>
+        Assert.Equal(isComplete, GossipConfiguration.Read(text).Detector?.IsComplete);
 }

@@ -18,6 +18,7 @@ public sealed class CollectedLogTests
         "prod AUTHOR app LINE",
         "\e[32mAUTHOR\e[0m \e[36mapp\e[0m LINE",
         "AUTHOR app 12-26 18:00:00 LINE",
+        "\e[36mAUTHOR  |\e[0m LINE",
         "[AUTHOR] LINE",
         "AUTHOR: LINE",
         "host=AUTHOR LINE",

@@ -72,5 +72,22 @@ public sealed class IsolatedWitnessTests
     public void A_verdict_at_the_return_of_an_isolated_member_is_not_drawn_as_a_failure() => Assert.DoesNotContain(
         OutageBar.Of(Of("consul-one-of-two-isolated-returns")), bar => bar.Kind == OutageBarKind.Failed);
 
+    [Fact]
+    public void The_logs_of_the_servers_show_a_reserved_name_and_a_return_with_another_key()
+    {
+        var diagnosis = Of("consul-servers-refuse-two-clients");
+
+        Assert.Contains("The servers refused to register n5", diagnosis.Summary);
+        Assert.Contains("the address of n4 has used another key", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void The_survivors_tell_which_server_restores_the_quorum() =>
+        Assert.Contains("start n2 first", Of("consul-survivors-of-a-removal-and-a-shutdown").State?.Text);
+
+    [Fact]
+    public void A_replica_shows_the_end_of_its_primary_behind_a_cut() => Assert.Contains(
+        "Its replica was refused from 02:21:05 on", Of("valkey-primary-of-a-cut-off-shard-ends").OngoingFirst[0].Title);
+
     private static IncidentStatus StatusOf(LikelyCause incident) => incident.Period.Status;
 }
