@@ -47,7 +47,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
             terminal.Notes.WriteLine(Write(searches));
         }
 
-        var isUnknown = IsCheck && code == ExitCode.Done && !searches[0].Configuration.IsComplete;
+        var isUnknown = (IsCheck || Writes) && code == ExitCode.Done && !searches[0].Configuration.IsComplete;
         return isUnknown ? ExitCode.InvalidInput : code;
     }
 
@@ -78,13 +78,19 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
         }
 
         var rollOut = search.After is { Deaths: 0 } ? detector.RollOut(best.Node) : null;
-        return string.Join('\n', new[] { search.Answer, detector.FindAddition(best.Node), rollOut }.OfType<string>());
+        var addition = best.Deaths == 0 ? detector.FindAddition(best.Node) : null;
+        return string.Join('\n', new[] { search.Answer, addition, rollOut }.OfType<string>());
     }
 
     // The longest timeout that any member needs is written for all that have a shorter one.
     private string Write(List<TimeoutSearch> searches)
     {
         var detector = searches[0].Configuration;
+        if (!detector.IsComplete)
+        {
+            return $"{Path} was not changed, because another value than the one that was read can be in effect";
+        }
+
         var needed = searches.Select(search => search.After).OfType<TimeoutFigures>()
             .OrderBy(figures => detector.Timeout.Get(figures.Node)).ToList();
         if (needed.Count == 0 || needed.Exists(figures => figures.Deaths > 0))

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
 
 namespace GossipLab.Analysis.Configuration;
 
@@ -28,13 +29,21 @@ internal static partial class UnreadSettings
             select Warn(word.Line, word.Text, "is not read, but can override or add to the settings that are. Keep all "
                 + "gossip settings in one place");
         var hasFile = members.Concat(others).Any(reading => !rules.IsOnCommandLine(reading.Found));
-        var variable = hasFile ? null : FindFlagVariable(plain);
+        string[] marks = hasFile ? [] : [.. rules.FileMarks.Append(FindFlagVariable(plain)).OfType<string>()];
         var files =
-            from word in hasFile ? [] : WordsOf(lines)
-            where rules.FileFlags.Contains(word.Text) || word.Text == variable
-            select Warn(word.Line, word.Text, "names further configuration, which is not read. Give that instead, "
+            from line in lines.Index()
+            from mark in marks
+            where line.Item.Contains(mark, StringComparison.Ordinal)
+            select Warn(line.Index + 1, mark, "names further configuration, which is not read. Give that instead, "
                 + "or add it");
-        return [.. settings.Take(MaxLines), .. files.Take(1), .. rules.FindUnconfigured(members)];
+
+        // A service with a command of its own can be a tool, and no member.
+        var services =
+            from service in MemberParts.FindSkipped([.. members.Concat(others).Select(reading => reading.Found)])
+            where !WordsOf([service.Text]).Any(word => word.Text is "command" or "entrypoint")
+            select Warn(service.PlaceOf(0).Line, "", "this service has the image of a member, but no command, so it "
+                + "would keep the default settings. Give it a command like that of the others");
+        return [.. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. rules.FindUnconfigured(members)];
     }
 
     /// <summary>Returns the name of a variable for further flags that a text uses but does not set; or null.</summary>

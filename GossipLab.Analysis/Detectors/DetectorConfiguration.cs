@@ -20,13 +20,15 @@ public sealed partial class DetectorConfiguration
     private readonly List<Member> _all; // Of the whole text.
     private readonly List<Member> _own;
     private readonly int? _unreadLine;
+    private readonly string? _doubt;
 
-    private DetectorConfiguration(List<Member> all, List<Member> own, int? unreadLine)
+    private DetectorConfiguration(List<Member> all, List<Member> own, int? unreadLine, string? doubt)
     {
         _format = (TimeoutFormat)own[0].Found.Format;
         _all = all;
         _own = own;
         _unreadLine = unreadLine;
+        _doubt = doubt;
         Error = all.Select(member => member.Error).FirstOrDefault(error => error is not null);
         if (unreadLine is { } line && all.TrueForAll(member => member.Timeout is null))
         {
@@ -54,7 +56,7 @@ public sealed partial class DetectorConfiguration
     public IReadOnlyList<string> Notes => field ??= [.. FindNotes()];
 
     /// <summary>Whether all that can set the timeout was read. Otherwise another value can be in effect.</summary>
-    public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude) && !_all.Exists(HasOtherSource);
+    public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude) && _doubt is null;
 
     /// <summary>Sentences that belong to every answer, because the text can make it false; often none.</summary>
     public IEnumerable<string> Caveats
@@ -72,10 +74,9 @@ public sealed partial class DetectorConfiguration
                     + $"set {Key} after the last include.";
             }
 
-            if (_own.Exists(HasOtherSource))
+            if (_doubt is not null)
             {
-                yield return "The command line names a file or a variable that is not read. If that sets another "
-                    + "value, this does not hold: check it instead, before you change anything.";
+                yield return _doubt;
             }
 
             foreach (var name in _own.Select(member => VariableOf(member.Timeout)?.Groups["name"].Value)
@@ -144,14 +145,14 @@ public sealed partial class DetectorConfiguration
     /// in nothing else.
     /// </summary>
     /// <param name="node">Settings with the new timeout.</param>
-    /// <returns>Null if the timeout of any of these members has no safe place in this text.</returns>
+    /// <returns>Null unless the text <see cref="IsComplete"/>, and has a safe place for each timeout.</returns>
     public string? Write(GossipNodeOptions node)
     {
         var wanted = _all.ConvertAll(member => NumberOf(member.Node) < NumberOf(node)
             ? Timeout.With(member.Node, Timeout.Get(node)) : member.Node);
         var edits = _all.Where((member, index) => member.Node != wanted[index])
             .Select(member => FindEdit(member, node)).ToList();
-        if (_unreadLine is not null || edits.Contains(null))
+        if (!IsComplete || edits.Contains(null))
         {
             return null;
         }
@@ -175,9 +176,11 @@ public sealed partial class DetectorConfiguration
     {
         var all = members.ConvertAll(Read);
         var unread = FindUnreadLine(members);
+        var doubt = ((TimeoutFormat)members[0].Format).FindDoubt(members);
         return
         [
-            .. all.GroupBy(member => member.Node).Select(group => new DetectorConfiguration(all, [.. group], unread))
+            .. all.GroupBy(member => member.Node)
+                .Select(group => new DetectorConfiguration(all, [.. group], unread, doubt))
                 .OrderBy(group => group.NumberOf(group.Node)),
         ];
     }
@@ -185,11 +188,6 @@ public sealed partial class DetectorConfiguration
     // The last line that sets a value wins.
     private static bool HasLaterInclude(Member member) => member.Found.Syntax != ConfigurationSyntax.Flags
         && Include().IsMatch(member.Found.Text.Text, member.Timeout?.End ?? 0);
-
-    // A flag overrides the file.
-    private static bool HasOtherSource(Member member) => member is { Timeout: null, Found: var found }
-        && found.Syntax == ConfigurationSyntax.Flags && CommentMask.Apply(found.Text.Text) is var command
-        && (FileArgument().IsMatch(command) || UnreadSettings.FindFlagVariable(command) is not null);
 
     private decimal NumberOf(GossipNodeOptions node) => Timeout.GetNumber!(node); // A timeout is a number.
 
@@ -322,11 +320,6 @@ public sealed partial class DetectorConfiguration
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Include();
-
-    // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
-    [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
-    private static partial Regex FileArgument();
 
     // A variable with a default, as in a shell or a compose file.
     [GeneratedRegex(@"^[""']?\$\{(?<name>\w+):?[-=](?<default>[0-9]+)\}[""']?$",

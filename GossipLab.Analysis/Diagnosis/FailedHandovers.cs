@@ -8,6 +8,9 @@ internal static class FailedHandovers
 {
     private const int MaxTold = 3;
 
+    // An election ends after two timeouts, by default 30 s.
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(35);
+
     /// <summary>Warns of each replica whose requested failover has timed out, and that has not recovered.</summary>
     public static IEnumerable<string> DescribeTimeouts(LogFacts facts) => (
         from timeout in facts.Log.Side.Of(LogEventKind.FailoverTimedOut).LatestFirst().DistinctBy(one => one.Author)
@@ -22,6 +25,19 @@ internal static class FailedHandovers
     {
         var timeouts = facts.Log.Side.Of(LogEventKind.FailoverTimedOut);
         return timeouts.LastOf(found => !StaleReplicas.IsOfPrimary(facts, found)) ?? timeouts.LastOrNull();
+    }
+
+    /// <summary>Returns sentences if a replica was just back when it lost its only election; or empty.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="reasons">The lines in which it says why it does not take over; at least one.</param>
+    public static string DescribeLostVotes(LogFacts facts, List<LogEvent> reasons)
+    {
+        var first = reasons[0];
+        var isOnly = reasons[^1].Kind == LogEventKind.ElectionLost && reasons[^1].At - first.At < MaxElection;
+        var wasJustBack = facts.OutagesOf(first.Author)
+            .Any(outage => !outage.IsOpen && outage.End < first.At && first.At - outage.End < MaxElection);
+        return isOnly && wasJustBack ? " It had just been reached again, and votes can get lost while connections "
+            + "recover. It tries again four times cluster-node-timeout after its first attempt." : "";
     }
 
     /// <summary>Returns the line in which the primary of a new one had found it behind at its shutdown.</summary>

@@ -438,7 +438,10 @@ internal static class InterruptionSearch
         var first = facts.TimeOf(all.From);
         var last = facts.TimeOf(same.Max(report => report.Last));
         var when = last == first ? $"at {first}" : $"at times between {first} and {last}";
-        var start = $"{facts.NamesOf(all.Members)} found no leader {when}";
+        var latest = same[^1].First;
+        var isApart = same[^1].LastFound > all.From && all.Members.Count > 1;
+        var part = isApart ? $" ({facts.NameOf(latest.Author)} only from {facts.TimeOf(latest.At)} on)" : "";
+        var start = $"{facts.NamesOf(all.Members)} found no leader {when}{part}";
         var end = all switch
         {
             { Until: { } until } => $", then learned of a new one by {facts.TimeOf(until)}.",

@@ -63,9 +63,9 @@ internal static class ReplacedPrimaries
     {
         var flag = facts.OutagesOf(loss.Author).FirstOrDefault(outage => outage.From >= loss.At);
         var at = flag is not null && MissedMembers.FindLossBeforeTakeover(facts, flag) == loss ? flag.From : loss.At;
-        var near = facts.Within(at - MaxDetection / 2, at + MaxDetection / 2);
-        return near.Any(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
-            && near.Any(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author);
+        var near = facts.Within(at - MaxDetection / 2, at + MaxDetection / 2).ToList();
+        return near.Exists(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
+            && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author);
     }
 
     // Its successor accepts a partial resynchronization only if it has every write of the old primary.

@@ -128,6 +128,10 @@ internal static class ReplicaCauses
             var loss = isEmptied ? ", after it had flushed its data and loaded 0 keys" : "";
             title = $"At first, {title} It took over at {facts.TimeOf(won.At)}{loss}.";
         }
+        else if (end is null)
+        {
+            title += FailedHandovers.DescribeLostVotes(facts, own);
+        }
 
         var flags = facts.AllOutages.Where(one => one.From <= own[0].At).ToList();
         var lasting = flags.FindAll(one => one.Contains(own[0].At));

@@ -22,7 +22,9 @@ internal static class StateRemarks
             remarks = remarks.Prepend(suspected);
         }
 
-        if (causes.Count == 0 && DescribeLeftServers(facts, state) is { } servers)
+        // An incident of a server has this advice itself.
+        if (!causes.Exists(cause => cause.Period.Until is null && cause.Members.Any(facts.Servers.Contains))
+            && DescribeLeftServers(facts, state) is { } servers)
         {
             remarks = remarks.Append(servers);
         }

@@ -29,8 +29,8 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Whether a duration needs quotes on the command line too.</summary>
     public virtual bool QuotesFlags => false;
 
-    /// <summary>The flags, without dashes, that name files which can have gossip settings.</summary>
-    public virtual IReadOnlyList<string> FileFlags => [];
+    /// <summary>The flags and folders that stand for files which can have gossip settings.</summary>
+    public virtual IReadOnlyList<string> FileMarks => [];
 
     /// <summary>Returns whether a configuration is a command line or a part of one, and no file.</summary>
     public virtual bool IsOnCommandLine(FoundConfiguration found) => found.Syntax == ConfigurationSyntax.Flags;

@@ -54,6 +54,10 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <param name="text">The whole text without its comments.</param>
     public virtual string? FindCaveat(string text) => null;
 
+    /// <summary>Says why members may have another timeout than was read; null if nothing suggests that.</summary>
+    /// <param name="members">The configurations of one text; at least one.</param>
+    public virtual string? FindDoubt(IReadOnlyList<FoundConfiguration> members) => null;
+
     /// <inheritdoc/>
     public override bool HasSettings(FoundConfiguration found) => found.Root.Named(Key).Any();
 

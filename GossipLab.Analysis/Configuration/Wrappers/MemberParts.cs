@@ -27,6 +27,26 @@ internal static partial class MemberParts
         return Divide(text, starts, Math.Max(end, starts[^1]));
     }
 
+    /// <summary>Returns the services that have the image of a member, but in which nothing was read.</summary>
+    /// <param name="members">The configurations of one program in one text; at least one.</param>
+    public static IEnumerable<EmbeddedText> FindSkipped(IReadOnlyList<FoundConfiguration> members)
+    {
+        var text = EmbeddedText.Of(members[0].Text.Whole);
+        if (!text.Text.Contains("services:", StringComparison.Ordinal)
+            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(text.Text)) is not { } root)
+        {
+            return [];
+        }
+
+        var services = Services(text, root, out _).ToLookup(service => members.Any(member =>
+            member.Line >= service.PlaceOf(0).Line
+            && member.Line <= service.PlaceOf(Math.Max(0, service.Text.Length - 1)).Line));
+        var images = services[true].Select(ImageOf).Where(image => image.Length > 0).ToHashSet();
+        return services[false].Where(service => images.Contains(ImageOf(service)));
+
+        static string ImageOf(EmbeddedText service) => Image().Match(service.Text).Groups["name"].Value;
+    }
+
     /// <summary>
     /// Returns the command lines of a text; empty if it has only one. A new one begins on a line that does not continue
     /// a list of flags, if it repeats a flag of the one before.
@@ -98,4 +118,7 @@ internal static partial class MemberParts
 
     [GeneratedRegex(@"[:-] +\[?\*\w", RegexOptions.NonBacktracking)]
     private static partial Regex Alias();
+
+    [GeneratedRegex("""\bimage: *["']?(?<name>[^\s"']+)""", RegexOptions.NonBacktracking)]
+    private static partial Regex Image();
 }

@@ -47,6 +47,31 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
     public override string Write(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds} s");
 
+    public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
+    {
+        var entries = members.SelectMany(found => new HoconReader(found.Text.Text).Read()).ToList();
+        var other = this == Akka ? "pekko" : "akka";
+        if (members[0].Choice.Format is null
+            && entries.Exists(entry => IsIn(entry, $"{other}.cluster") || entry.Key == $"{other}.actor.provider"))
+        {
+            return $"The text also sets up a cluster under \"{other}\", and each program ignores the keys of the "
+                + "other. Name the program, or remove the keys that it does not use.";
+        }
+
+        var block = entries.Find(entry => Key.StartsWith($"{entry.Key}.", StringComparison.Ordinal)
+            && entry.Value.Contains("${", StringComparison.Ordinal));
+        if (block is not null)
+        {
+            return $"{block.Key} comes from a substitution, which is not read, and may set another value.";
+        }
+
+        return entries.Exists(entry => IsIn(entry, $"{root}.cluster.multi-data-center.failure-detector"))
+            ? "The detector between data centers has settings of its own, for which this does not hold." : null;
+
+        static bool IsIn(ConfigurationEntry entry, string path) =>
+            entry.Key.StartsWith($"{path}.", StringComparison.Ordinal);
+    }
+
     public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml)
     {
         if (!text.Text.Contains(root, StringComparison.Ordinal))

@@ -51,7 +51,7 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     public override bool QuotesFlags => true;
 
-    public override IReadOnlyList<string> FileFlags => ["config-file", "config-dir"];
+    public override IReadOnlyList<string> FileMarks => ["-config-file", "-config-dir", "/consul/config"];
 
     public override bool IsOnCommandLine(FoundConfiguration found) => base.IsOnCommandLine(found)
         || found.Text.Whole.AsSpan(0, found.Text.SourceOf(0)).TrimEnd("=\"' ").EndsWith("-hcl");

@@ -65,7 +65,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     public override bool SendsOverTcp => true;
 
-    public override IReadOnlyList<string> FileFlags => ["config.file"];
+    public override IReadOnlyList<string> FileMarks => ["-config.file"];
 
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) =>
         new() { Defaults = defaults, Keys = KeysOf(names) };

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
@@ -59,6 +60,17 @@ internal sealed partial class RedisFormat : TimeoutFormat
         return NoFailover().IsMatch(text)
             ? "The time until writes work again does not hold with cluster-replica-no-failover, which is set here: "
                 + "such a replica never takes over by itself." : null;
+    }
+
+    // A flag overrides the file.
+    public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
+    {
+        var commands = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
+            .Select(found => found.Text).Concat(MemberParts.FindSkipped(members))
+            .Select(command => CommentMask.Apply(command.Text));
+        return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
+            ? "A command line names a file or a variable that is not read. If that sets another value, this does not "
+                + "hold: check it instead, before you change anything." : null;
     }
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
@@ -140,6 +152,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^[ \t]*" + Keys + @"[ \t]+" + Value,
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex Line();
+
+    // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
+    [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FileArgument();
 
     // The value is the next word, or the next item of a list.
     [GeneratedRegex("--" + Keys + @"[""']?(,\s*|\s+)(\\\s+|-[ \t]+)?" + Value,

@@ -65,7 +65,7 @@ internal static class SerfLog
         new(Source, "Query queue depth", ActOnIt,
             "Queries are created faster than gossip spreads them. Send fewer."),
         new(Source, "Name conflict for <member>", ActOnIt,
-            "Two running members have the same name. Give each its own."),
+            "One name has two addresses. Unless a member has just moved, two have that name: give each its own."),
         new(Source, "Node name conflicts with another node at <address>", ActOnIt,
             "Another member has the name of this one. The one that the minority knows shuts down."),
         new(Source, "minority in name conflict resolution", ActOnIt,

@@ -78,6 +78,8 @@ public sealed class DeployedConfigurationTests
     [InlineData("data:\n  a.yaml: |\n    memberlist:\n      gossip_nodes: 4\nargs: [-memberlist.gossip-nodes=1]", 5)]
     [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: true\n", 4)]
     [InlineData("ExecStart=/usr/bin/alertmanager --cluster.peer=a:9094 $ARGS", 1)]
+    [InlineData("services:\n  a:\n    image: am\n    command: --cluster.peer=b\n  b:\n    image: am\n", 5)]
+    [InlineData("image: consul\ncommand: agent\nvolumes: [./a.hcl:/consul/config/a.hcl]", 3)]
     [InlineData("consul agent -server -config-dir=/etc/consul.d", 1)]
     [InlineData("consul agent -hcl='gossip_lan { gossip_nodes = 4 }' -config-file=a.hcl", 1)]
     public void A_text_is_not_written_if_members_can_have_other_settings_than_were_read(string text, int line)
@@ -105,4 +107,19 @@ public sealed class DeployedConfigurationTests
     [InlineData("""command: ["redis-server","--cluster-node-timeout","5000"]""", true)]
     public void A_command_line_without_the_timeout_leaves_it_to_its_file(string text, bool isComplete) =>
         Assert.Equal(isComplete, GossipConfiguration.Read(text).Detector?.IsComplete);
+
+    [Theory]
+    [InlineData("akka.cluster.failure-detector = ${fd}\nfd { acceptable-heartbeat-pause = 60s }", "substitution")]
+    [InlineData("akka.loglevel = INFO\npekko.actor.provider = cluster", "Name the program")]
+    [InlineData("akka.cluster.multi-data-center.failure-detector.threshold = 8", "between data centers")]
+    [InlineData("include a.conf\ncluster-enabled yes", "An included file")]
+    [InlineData("services:\n  a:\n    image: redis\n    command: redis-server --cluster-node-timeout 3000\n"
+        + "  b:\n    image: redis\n    command: redis-server /etc/redis.conf\n", "names a file")]
+    public void No_timeout_is_written_while_another_can_be_in_effect(string text, string reason)
+    {
+        var read = GossipConfiguration.Read(text).Detector!;
+
+        Assert.Contains(reason, string.Concat(read.Caveats), StringComparison.Ordinal);
+        Assert.Null(read.Write(read.Timeout.WithNumber!(read.Node, 20_000)));
+    }
 }

@@ -303,4 +303,8 @@ public sealed class RepairAttemptTests
     public void Failed_requests_say_if_the_first_went_to_another_server() => Assert.Contains(
         Of("consul-failed-start-and-a-blocked-client").Interruptions,
         one => one.Text.Contains("The first that failed had gone to another server", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_replica_that_loses_an_election_as_a_cut_ends_tries_again() =>
+        Assert.Contains("votes can get lost", Of("valkey-votes-get-lost-as-a-cut-ends").Summary);
 }
