@@ -336,6 +336,9 @@ public sealed record ClusterDiagnosis
         }
 
         notes.AddRange(ReplicationPeers.DescribeRepairedTimeouts(facts, incidents));
+        notes.AddRange(NewAddresses.Describe(facts, incidents)
+            .Where(note => !told.Contains(note, StringComparison.Ordinal)));
+
         // Without a cause, the summary says so.
         if (incidents.Exists(one => one.Kind != FaultKind.Unknown) && OpenQuestions.Apart(facts) is { } apart)
         {

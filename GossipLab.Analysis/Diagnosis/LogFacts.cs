@@ -85,7 +85,7 @@ internal sealed class LogFacts
     public FailedJoins Joins { get; }
 
     /// <summary>The changes of address after which no line shows that the node is reached there.</summary>
-    public List<LogEvent> UnconfirmedAddresses => field ??= ReplicaCauses.FindUnconfirmedAddresses(this);
+    public List<LogEvent> UnconfirmedAddresses => field ??= NewAddresses.FindUnconfirmed(this);
 
     /// <summary>For each time in which all members were down, the first start of each after it.</summary>
     public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];

@@ -246,6 +246,7 @@ internal static class ReplicaCauses
         var requests = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }
             || IsGrantedRequest(facts, found)).ToList();
         var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !WasMissedAround(facts, one))
+            .Where(start => !NewAddresses.ComesWithUnconfirmed(facts, start))
             .Except(facts.StartsAfterTotalOutages.SelectMany(starts => starts));
         var planned = requests.Where(found => !found.IsForced).Concat(restarts).OrderBy(found => found.At);
         return LogFacts.Split(planned, MaxPauseOfWork)
@@ -267,7 +268,8 @@ internal static class ReplicaCauses
         var requests = steps.FindAll(found => found.Kind != LogEventKind.Started);
         var restarts = steps.FindAll(found => found.Kind == LogEventKind.Started);
         int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
-        var times = steps.ConvertAll(found => found.At);
+        var times = steps.Concat(restarts.Select(facts.Starts.ShutdownBefore).OfType<LogEvent>())
+            .Select(found => found.At).Order().ToList();
 
         // The restarts of members that were missed are left out.
         var near = facts.Restarts.Count(one => !facts.Starts.IsAfterCrash(one)
@@ -349,25 +351,7 @@ internal static class ReplicaCauses
                 + "returned. Look whether that replica runs, and add its log if it is missing.";
         }
 
-        return facts.UnconfirmedAddresses
-            .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
-                + "no known line shows that it is reached there. Check that the other nodes can connect to it.")
-            .FirstOrDefault();
-    }
-
-    /// <summary>Returns the last change of address of each node, unless a replication has used that address.</summary>
-    public static List<LogEvent> FindUnconfirmedAddresses(LogFacts facts)
-    {
-        var events = facts.Log.Events;
-        var connected = events.Where(found => found.Kind is LogEventKind.ReplicaConnected && found.Address >= 0)
-            .Concat(events.Where(found => found.Kind == LogEventKind.Following
-                && facts.Next(found.Author, LogEventKind.Synchronized, found.At)?.At - found.At < Together))
-            .Select(facts.AddressOf).ToHashSet();
-        return
-        [
-            .. events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
-                .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
-        ];
+        return NewAddresses.Describe(facts, told: []).FirstOrDefault();
     }
 
     private static bool MayRunOutside(LogFacts facts, LogEvent request) =>

@@ -117,7 +117,7 @@ internal static class ReplicationPeers
             + "firewalls, and add the log of that primary if it is missing."
         : null;
 
-    /// <summary>Tells of the last such time that is over, and that no incident is near; or null.</summary>
+    /// <summary>Tells of the last such time that is over, and that no incident can explain; or null.</summary>
     public static string? DescribeRepairedBeside(LogFacts facts, List<LikelyCause> incidents)
     {
         var last = FindBreaks(facts).Where(same => IsOver(same[^1]) && !incidents.Exists(one => IsNear(one, same)))
@@ -128,8 +128,11 @@ internal static class ReplicationPeers
         bool IsOver(LogEvent failure) =>
             facts.Next(failure.Author, LogEventKind.Synchronized, failure.At)?.At - failure.At <= 2 * MaxAttempt;
 
-        static bool IsNear(LikelyCause incident, List<LogEvent> failures) =>
-            incident.Period.From <= failures[^1].At + MaxAttempt && !(incident.Period.Until < failures[0].At);
+        bool IsNear(LikelyCause incident, List<LogEvent> failures) => CanCause(incident, failures[^1])
+            && incident.Period.From <= failures[^1].At + MaxAttempt && !(incident.Period.Until < failures[0].At);
+
+        bool CanCause(LikelyCause incident, LogEvent failure) => incident.Members.Count == 0
+            || incident.Members.Any(member => member == failure.Author || CanBeAbout(facts, failure, member));
     }
 
     /// <summary>Tells of the last replications that timed out beside the incidents, and were repaired.</summary>

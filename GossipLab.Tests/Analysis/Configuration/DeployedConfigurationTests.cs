@@ -88,7 +88,7 @@ public sealed class DeployedConfigurationTests
 
         Assert.Equal(line, Assert.Single(read.Unread).Line);
         Assert.Contains(read.Unread[0], read.Notes);
-        Assert.Null(read.Write(read.Options with { GossipNodes = 6 }));
+        Assert.Null(read.Write(read.Options with { GossipInterval = TimeSpan.FromMilliseconds(300) }));
     }
 
     [Theory]

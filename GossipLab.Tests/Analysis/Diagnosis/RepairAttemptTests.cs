@@ -307,4 +307,18 @@ public sealed class RepairAttemptTests
     [Fact]
     public void A_replica_that_loses_an_election_as_a_cut_ends_tries_again() =>
         Assert.Contains("votes can get lost", Of("valkey-votes-get-lost-as-a-cut-ends").Summary);
+
+    [Fact]
+    public void A_restart_with_an_unconfirmed_address_is_not_called_harmless_beside_other_faults()
+    {
+        var diagnosis = Of("redis-replica-announces-a-wrong-address-before-a-failover");
+
+        Assert.DoesNotContain("planned restart", diagnosis.Summary);
+        Assert.Contains("n5 announces a new address, 10.61.0.99:6379", string.Concat(diagnosis.Notes));
+    }
+
+    [Fact]
+    public void The_freeze_of_another_shard_does_not_hide_a_block_that_is_over() => Assert.Contains(
+        "n6 could not connect to its primary between 03:02:58 and 03:03:53",
+        string.Concat(Of("redis-port-is-rejected-beside-a-freeze").Notes));
 }

@@ -25,7 +25,9 @@ public sealed class SequenceOfFaultsTests
         "c3 is down (since 09:14:51; missed already at 09:14:28, and not back since).")]
     [InlineData("redis-cut-off-then-replaced",
         "r1 is back under a new id (since 09:12:44). Data may have been lost, last at 09:12:34.")]
-    [InlineData("consul-frozen-then-shutdown", "c3 has left or was shut down (since 09:23:30).")]
+    [InlineData("consul-frozen-then-shutdown", "c3 has left or was shut down (since 09:23:30). Of 3 servers, that "
+        + "leaves c1 and c2. Writes need a majority of the voters, so bring the others back before you stop a further "
+        + "one.")]
     public void The_last_lines_of_a_member_outrank_what_others_believe(string log, string state)
     {
         var diagnosis = Of(log);

@@ -1,0 +1,37 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds nodes that announce an address at which nobody is known to reach them. A replica with a wrong one replicates
+/// and is not flagged, so only its line about the change shows that. Seen with Redis 8.8.0.
+/// </summary>
+internal static class NewAddresses
+{
+    private const int MaxTold = 3;
+    private static readonly TimeSpan Together = MajorityLosses.Together;
+
+    /// <summary>Returns the last change of address of each node, unless a replication has used that address.</summary>
+    public static List<LogEvent> FindUnconfirmed(LogFacts facts)
+    {
+        var events = facts.Log.Events;
+        var connected = events.Where(found => found.Kind is LogEventKind.ReplicaConnected && found.Address >= 0)
+            .Concat(events.Where(found => found.Kind == LogEventKind.Following
+                && facts.Next(found.Author, LogEventKind.Synchronized, found.At)?.At - found.At < Together))
+            .Select(facts.AddressOf).ToHashSet();
+        return
+        [
+            .. events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
+                .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
+        ];
+    }
+
+    /// <summary>Returns whether a node announces such an address from a start on.</summary>
+    public static bool ComesWithUnconfirmed(LogFacts facts, LogEvent start) => facts.UnconfirmedAddresses
+        .Exists(change => change.Subject == start.Author && (change.At - start.At).Duration() <= Together);
+
+    /// <summary>Returns a warning for each such node, unless one of some incidents that lasts has it.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> told) => facts.UnconfirmedAddresses
+        .Where(change => !told.Exists(one => one.Period.Until is null && one.Members.Contains(change.Subject)))
+        .Take(MaxTold)
+        .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
+            + "no known line shows that it is reached there. Check that the other nodes can connect to it.");
+}
