@@ -131,8 +131,10 @@ internal static class ReplicationPeers
         bool IsNear(LikelyCause incident, List<LogEvent> failures) => CanCause(incident, failures[^1])
             && incident.Period.From <= failures[^1].At + MaxAttempt && !(incident.Period.Until < failures[0].At);
 
+        // An address of no known node can be one that a member of the incident has announced by mistake.
         bool CanCause(LikelyCause incident, LogEvent failure) => incident.Members.Count == 0
-            || incident.Members.Any(member => member == failure.Author || CanBeAbout(facts, failure, member));
+            || AddressIn(facts, failure) is not { } address || facts.NodeAt(address) is not { } primary
+            || incident.Members.Contains(primary) || incident.Members.Contains(failure.Author);
     }
 
     /// <summary>Tells of the last replications that timed out beside the incidents, and were repaired.</summary>

@@ -321,4 +321,8 @@ public sealed class RepairAttemptTests
     public void The_freeze_of_another_shard_does_not_hide_a_block_that_is_over() => Assert.Contains(
         "n6 could not connect to its primary between 03:02:58 and 03:03:53",
         string.Concat(Of("redis-port-is-rejected-beside-a-freeze").Notes));
+
+    [Fact]
+    public void A_wrong_announcement_is_not_also_blamed_on_a_firewall() => Assert.DoesNotContain(
+        "could not connect to its primary", string.Concat(Of("redis-wrong-announcements-in-turn").Notes));
 }
