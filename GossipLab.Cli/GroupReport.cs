@@ -2,19 +2,27 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
 
 namespace GossipLab.Cli;
 
 /// <summary>The answer of <c>tune</c> for the members of a file that have the same settings.</summary>
 /// <param name="Group">Their configuration.</param>
 /// <param name="Text">The answer, as text or as an object in JSON.</param>
-/// <param name="Code">The exit code that it calls for.</param>
-internal sealed record GroupReport(GossipConfiguration Group, string Text, int Code)
+/// <param name="Verdict">The answer in a word.</param>
+internal sealed record GroupReport(GossipConfiguration Group, string Text, TuningVerdict Verdict)
 {
     private static readonly JsonSerializerOptions Indented = new()
     {
         WriteIndented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // It is not embedded in HTML.
+    };
+
+    private int Code => Verdict switch
+    {
+        TuningVerdict.Holds => ExitCode.Done,
+        TuningVerdict.Breaks => ExitCode.BreaksLimit,
+        _ => ExitCode.Undecided,
     };
 
     /// <summary>Prints the answers for all groups and the assumed program, and returns the worst exit code.</summary>

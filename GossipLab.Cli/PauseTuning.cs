@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
+using GossipLab.Operations.Tuning;
 
 namespace GossipLab.Cli;
 
@@ -34,8 +35,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
                 return ExitCode.Interrupted;
             }
 
-            var judged = search.After ?? before;
-            reports.Add(new(group, Report(search, before), judged.Deaths == 0 ? ExitCode.Done : ExitCode.BreaksLimit));
+            reports.Add(new(group, Report(search, before), search.Verdict));
             searches.Add(search);
         }
 
@@ -47,7 +47,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
             terminal.Notes.WriteLine(Write(searches));
         }
 
-        var isUnknown = (IsCheck || Writes) && code == ExitCode.Done && !searches[0].Configuration.IsComplete;
+        var isUnknown = (IsCheck || Writes) && code == ExitCode.Undecided && !searches[0].Configuration.IsComplete;
         return isUnknown ? ExitCode.InvalidInput : code;
     }
 
@@ -72,8 +72,13 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
         {
             return JsonSerializer.Serialize(new
             {
-                answer = search.Answer, key = detector.Key, runs = search.Runs, given = JsonOf(detector, before),
+                verdict = TuningFigures.Verdict(search.Verdict),
+                answer = search.Answer,
+                key = detector.Key,
+                runs = search.Runs,
+                given = JsonOf(detector, before),
                 recommended = JsonOf(detector, best),
+                notes = detector.Notes,
             });
         }
 

@@ -150,7 +150,7 @@ internal static class TuneCommand
 
             var change = ConfigurationChange.Of(group, best.Candidate.Options);
             var text = given.GetValue(Json) ? TuneReport.Json(picture, change) : TuneReport.Text(picture, change, path);
-            reports.Add(new GroupReport(group, text, CodeOf(best.Verdict)));
+            reports.Add(new GroupReport(group, text, change.VerdictOf(best.Verdict)));
             if (change.Settings.Count > 0 && best.Verdict == TuningVerdict.Holds)
             {
                 wanted = change;
@@ -165,13 +165,6 @@ internal static class TuneCommand
 
         return code;
     }
-
-    private static int CodeOf(TuningVerdict verdict) => verdict switch
-    {
-        TuningVerdict.Holds => ExitCode.Done,
-        TuningVerdict.Breaks => ExitCode.BreaksLimit,
-        _ => ExitCode.Undecided,
-    };
 
     private static ProgramDefinition? FindProgram(ParseResult given)
     {

@@ -53,7 +53,7 @@ internal static class TuneReport
         var limits = picture.Plan.Limits;
         return JsonSerializer.Serialize(new
         {
-            verdict = TuningFigures.Verdict(best.Verdict),
+            verdict = TuningFigures.Verdict(change.VerdictOf(best.Verdict)),
             answer = advice.Sentence,
             reason = advice.Reason,
             changes = change.Settings.Select(one => new { key = one.Key, before = one.Before, after = one.After }),
@@ -80,7 +80,7 @@ internal static class TuneReport
 
     private static (TuningAdvice Advice, CandidateResult Given, CandidateResult Best) Read(
         TuningPicture picture, ConfigurationChange change) =>
-        TuningAdvice.Of(picture, change.Settings) is { } advice && picture is { Given: { } given, Best: { } best }
+        TuningAdvice.Of(picture, change) is { } advice && picture is { Given: { } given, Best: { } best }
             ? (advice, given, best) : throw new UnreachableException("A complete search has results.");
 
     private static object Figures(CandidateResult result) => new

@@ -58,19 +58,22 @@ public sealed partial class DetectorConfiguration
     /// <summary>Whether all that can set the timeout was read. Otherwise another value can be in effect.</summary>
     public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude) && _doubt is null;
 
-    /// <summary>Sentences that belong to every answer, because the text can make it false; often none.</summary>
+    /// <summary>Whether the timeout that was read is only the default of a variable of the environment.</summary>
+    public bool IsVariable => VariablesOf(_own).Any();
+
+    /// <summary>Sentences that begin every answer, because the text can make it false; often none.</summary>
     public IEnumerable<string> Caveats
     {
         get
         {
             if (_unreadLine is { } line)
             {
-                yield return $"Line {line} may set another value, for which this does not hold.";
+                yield return $"Line {line} may set another value.";
             }
 
             if (_own.Exists(HasLaterInclude))
             {
-                yield return "An included file may set another value, for which this does not hold: check it too, or "
+                yield return "An included file may set another value: check it too, or "
                     + $"set {Key} after the last include.";
             }
 
@@ -79,19 +82,21 @@ public sealed partial class DetectorConfiguration
                 yield return _doubt;
             }
 
-            foreach (var name in _own.Select(member => VariableOf(member.Timeout)?.Groups["name"].Value)
-                .OfType<string>().Distinct())
+            foreach (var name in IsComplete ? VariablesOf(_own) : [])
             {
-                yield return $"The text has only the default of the variable {name}. Where {name} is set, its value "
-                    + "is in effect, and must be changed there.";
+                yield return $"This is for the default of the variable {name}. Where {name} is set, its value "
+                    + "is in effect, and must be checked and changed there.";
             }
 
-            if (_format.FindCaveat(CommentMask.Apply(Text)) is { } caveat)
+            if (_format.FindFailoverObstacle(CommentMask.Apply(Text)) is { } obstacle)
             {
-                yield return caveat;
+                yield return obstacle;
             }
         }
     }
+
+    /// <summary>Whether nothing in the text keeps a replica from taking over by itself.</summary>
+    public bool AllowsFailover => _format.FindFailoverObstacle(CommentMask.Apply(Text)) is null;
 
     /// <summary>The name of the timeout in the file.</summary>
     public string Key => _format.Key;
@@ -176,13 +181,29 @@ public sealed partial class DetectorConfiguration
     {
         var all = members.ConvertAll(Read);
         var unread = FindUnreadLine(members);
-        var doubt = ((TimeoutFormat)members[0].Format).FindDoubt(members);
+        var doubt = ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all);
         return
         [
             .. all.GroupBy(member => member.Node)
                 .Select(group => new DetectorConfiguration(all, [.. group], unread, doubt))
                 .OrderBy(group => group.NumberOf(group.Node)),
         ];
+    }
+
+    private static IEnumerable<string> VariablesOf(List<Member> members) => members
+        .Select(member => member.Found.Root.Named(((TimeoutFormat)member.Found.Format).Key).LastOrDefault())
+        .OfType<ConfigurationEntry>()
+        .Select(entry => IsOptional(entry) ? entry.Value[3..].TrimEnd('}') : VariableOf(entry)?.Groups["name"].Value)
+        .OfType<string>().Distinct();
+
+    private static string? FindSetVariable(List<Member> members)
+    {
+        var names = VariablesOf(members).ToHashSet();
+        var whole = members[0].Found.Text.Whole;
+        var set = names.Count == 0 ? null
+            : Word().Matches(CommentMask.Apply(whole)).FirstOrDefault(word => names.Contains(word.Value));
+        return set is null ? null : $"Line {EmbeddedText.Of(whole).PlaceOf(set.Index).Line} may set the variable "
+            + $"{set.Value}, of which only the default is read.";
     }
 
     // The last line that sets a value wins.
@@ -320,6 +341,10 @@ public sealed partial class DetectorConfiguration
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Include();
+
+    // The use of a variable is one word with its sign.
+    [GeneratedRegex(@"(\$\{?\??)?\w+", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex Word();
 
     // A variable with a default, as in a shell or a compose file.
     [GeneratedRegex(@"^[""']?\$\{(?<name>\w+):?[-=](?<default>[0-9]+)\}[""']?$",

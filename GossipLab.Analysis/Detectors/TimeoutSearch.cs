@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Nodes;
 using GossipLab.Simulation.Protocols;
 
@@ -13,7 +14,7 @@ namespace GossipLab.Analysis.Detectors;
 public sealed record TimeoutFigures(
     GossipNodeOptions Node, int Deaths, TimeSpan Detection, double BytesPerNodeSecond, DetectorTrial Example)
 {
-    /// <summary>Median time from a kill until a replica has taken over; null without replicas.</summary>
+    /// <summary>Median time from a kill until a replica has taken over; null if none does.</summary>
     public TimeSpan? Failover { get; init; }
 }
 
@@ -74,6 +75,14 @@ public sealed class TimeoutSearch
 
     /// <summary>The figures with the new timeout; null if the present one holds, and during the search.</summary>
     public TimeoutFigures? After { get; private set; }
+
+    /// <summary>The verdict on the best timeout so far. One that members may not run with proves nothing.</summary>
+    public TuningVerdict Verdict => (After ?? Before)?.Deaths switch
+    {
+        > 0 => TuningVerdict.Breaks,
+        0 when Configuration is { IsComplete: true, IsVariable: false } => TuningVerdict.Holds,
+        _ => TuningVerdict.Open,
+    };
 
     /// <summary>The result in a few sentences; null until the search is complete.</summary>
     public string? Answer { get; private set; }
@@ -204,7 +213,8 @@ public sealed class TimeoutSearch
         var detection = DetectorOutcome.MedianOf(kills.Select(kill => kill.FirstDeath)) ?? TimeSpan.MaxValue;
         take(new(node, deaths.Count, detection, first.MeasureIdleBytes(), deaths.FirstOrDefault() ?? first)
         {
-            Failover = DetectorOutcome.MedianOf(kills.Select(kill => kill.Failover)),
+            Failover = Configuration.AllowsFailover
+                ? DetectorOutcome.MedianOf(kills.Select(kill => kill.Failover)) : null,
         });
     }
 
@@ -223,10 +233,11 @@ public sealed class TimeoutSearch
         var size = $" This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}.";
         var time = Seconds(best.Failover ?? best.Detection);
         var oldTime = Seconds(before.Failover ?? before.Detection);
-        var crash = _replicas > 0 ? "When a primary crashes, writes work again" : "A crash is noticed";
-        var laterCrash = _replicas > 0 ? "When a primary crashes, writes then work again" : "A crash is then noticed";
+        var hasFailover = best.Failover is not null;
+        var crash = hasFailover ? "When a primary crashes, writes work again" : "A crash is noticed";
+        var laterCrash = hasFailover ? "When a primary crashes, writes then work again" : "A crash is then noticed";
         var reason = ExplainShortTimeout(best);
-        return (before.Deaths, best.Deaths) switch
+        var advice = (before.Deaths, best.Deaths) switch
         {
             (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death.{reason} "
                 + $"{crash} after {time}.",
@@ -236,7 +247,11 @@ public sealed class TimeoutSearch
                 + $"0.{reason} {laterCrash} after {time} instead of {oldTime}.",
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
-        } + size + string.Concat(Configuration.Caveats.Select(caveat => $" {caveat}"));
+        };
+        var caveats = string.Concat(Configuration.Caveats.Select(caveat => $"{caveat} "));
+        return Configuration.IsComplete ? $"{caveats}{advice}{size}"
+            : $"The timeout in effect is unknown. {caveats}Only if it is {Configuration.ValueOf(before.Node)}: "
+                + $"{advice}{size}";
 
         static string Seconds(TimeSpan span) =>
             string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#} s");

@@ -296,11 +296,12 @@ public sealed record ClusterDiagnosis
         .. FailedRequests.Find(facts, causes).Select(one => one.ToIncident(facts)),
     ];
 
-    // Whoever is missing at the end has an incident.
+    // Whoever is missing at the end has an incident, and so has a replica that was without its primary.
     private static void AddUnnamed(LogFacts facts, List<LikelyCause> causes, EndState state, List<LikelyCause> others)
     {
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
+        others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
     }
 
     // What happened beside the incidents.
@@ -315,6 +316,7 @@ public sealed record ClusterDiagnosis
         .. FailedStores.DescribePastOutage(facts, faults),
         .. StreamCauses.DescribeBeside(facts, faults),
         .. OwnLines.DescribeRestarts(facts, faults),
+        .. UnseenFailures.DescribeReturns(facts, faults),
         .. OwnLines.DescribeAbortedShutdowns(facts),
     ];
 
@@ -328,11 +330,6 @@ public sealed record ClusterDiagnosis
             && !told.Contains(warning[warning.IndexOf('"', StringComparison.Ordinal)..], StringComparison.Ordinal))
         {
             notes.Add(warning);
-        }
-
-        if (ReplicationPeers.DescribeRepairedBeside(facts, incidents) is { } repaired)
-        {
-            notes.Add(repaired);
         }
 
         notes.AddRange(ReplicationPeers.DescribeRepairedTimeouts(facts, incidents));

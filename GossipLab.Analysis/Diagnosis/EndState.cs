@@ -215,8 +215,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             _ when !outage.IsOpen && !isUnanswered => null,
             _ when isUnanswered && shutdown is not null && cause is null => null,
             { Kind: FaultKind.SecondPool } => null,
-            _ when outage.IsOpen && shutdown is { } stop && outage.From >= OwnLines.BeginOf(facts, stop).At
-                && StoppedProcesses.SawLeave(facts, outage, stop) => null,
+            _ when outage.IsOpen && shutdown is { } stop && IsOfLeave(facts, outage, stop) => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when outage.IsOpen && facts.By(outage.Member).LastOrDefault().IsLoadFailure => Absence.Down,
             not { Kind: FaultKind.Partition } when LoneVerdicts.IsOutdated(facts, outage) => Absence.Disputed,
@@ -252,6 +251,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 Removals.HasLeftItself(facts, outage.Member, facts.End) ? null : Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
+    }
+
+    // A server drains its requests for seconds between its leave and its shutdown.
+    private static bool IsOfLeave(LogFacts facts, LogOutage outage, LogEvent stop)
+    {
+        var begin = OwnLines.BeginOf(facts, stop);
+        return outage.From >= begin.At
+            && (StoppedProcesses.SawLeave(facts, outage, begin) || StoppedProcesses.SawLeave(facts, outage, stop));
     }
 
     private static AbsentMember? AbsenceOf(

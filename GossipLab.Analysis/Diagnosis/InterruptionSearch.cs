@@ -176,7 +176,8 @@ internal static class InterruptionSearch
             {
                 gaps[^1] = gaps[^1] with { Last = found.At, IsOngoing = facts.End - found.At <= MaxPause };
             }
-            else if (!(found.At - elected <= SameEnd) && !IsOfWaking(facts, found))
+            else if (!(found.At - elected <= SameEnd) && !IsOfWaking(facts, found)
+                && !OwnLines.IsLeaving(facts, found))
             {
                 var isOngoing = facts.End - found.At <= MaxPause;
                 gaps.Add(new Report(found, found.At, Until: null, isOngoing) { LastFound = elected });

@@ -73,6 +73,10 @@ internal static class OwnLines
         .TakeWhile(one => one.Kind != LogEventKind.Started)
         .LastOrDefault(found => found.Kind == LogEventKind.Left && found.Subject == stop.Author, stop);
 
+    /// <summary>Returns whether the process that wrote a line had just left the cluster.</summary>
+    public static bool IsLeaving(LogFacts facts, LogEvent line) =>
+        facts.HasLeft(line.Author) && BeginOf(facts, line) != line;
+
     /// <summary>Takes the last line of a shutdown for its first, if the log lacks that.</summary>
     /// <remarks>
     /// A filter for warnings keeps that line, but not the next start. So it counts only before a start, or at the end

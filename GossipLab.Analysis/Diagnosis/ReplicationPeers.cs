@@ -117,13 +117,14 @@ internal static class ReplicationPeers
             + "firewalls, and add the log of that primary if it is missing."
         : null;
 
-    /// <summary>Tells of the last such time that is over, and that no incident can explain; or null.</summary>
-    public static string? DescribeRepairedBeside(LogFacts facts, List<LikelyCause> incidents)
+    /// <summary>Returns the last such times that are over, and that no other incident can explain.</summary>
+    public static List<LikelyCause> FindRepaired(LogFacts facts, List<LikelyCause> incidents)
     {
-        var last = FindBreaks(facts).Where(same => IsOver(same[^1]) && !incidents.Exists(one => IsNear(one, same)))
-            .MaxBy(same => same[^1].At);
-        return last is null || incidents.Count == 0 ? null
-            : $"Beside the incidents, {DescribeBreak(facts, last)} Check the firewalls between the two.";
+        return
+        [
+            .. FindBreaks(facts).Where(same => IsOver(same[^1]) && !incidents.Exists(one => IsNear(one, same)))
+                .OrderBy(same => same[^1].At).TakeLast(MaxTold).Select(same => ToIncident(facts, same)),
+        ];
 
         bool IsOver(LogEvent failure) =>
             facts.Next(failure.Author, LogEventKind.Synchronized, failure.At)?.At - failure.At <= 2 * MaxAttempt;
@@ -162,6 +163,25 @@ internal static class ReplicationPeers
             .Where(found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable), MaxAttempt))
         .Where(same => same[^1].At - same[0].At >= MaxAttempt)
         .Where(same => !facts.Within(same[0].At - MaxAttempt, same[^1].At + MaxAttempt).Any(OwnLines.IsStartOrStop));
+
+    private static LikelyCause ToIncident(LogFacts facts, List<LogEvent> failures)
+    {
+        var last = failures[^1];
+        var address = AddressIn(facts, last);
+        var node = address is not null && facts.NodeAt(address) is { } primary ? $" ({facts.NameOf(primary)})" : "";
+        var place = address is null ? "" : $" at {address}{node}";
+        return new LikelyCause(FaultKind.Unknown, [last.Author])
+        {
+            Title = $"{facts.NameOf(last.Author)} could not connect to its primary{place}, and did not replicate "
+                + "meanwhile. Clients may not have reached that port either.",
+            Advice = "Check the firewalls between the two at that time. If the log of the primary is missing, add it: "
+                + "a restart causes the same lines.",
+            From = failures[0].At,
+            To = last.At,
+            Period = new(failures[0].At, facts.Next(last.Author, LogEventKind.Synchronized, last.At)?.At),
+            For = [new("It says so itself.", RaftPort.LinesOf(facts, failures))],
+        };
+    }
 
     private static string DescribeBreak(LogFacts facts, List<LogEvent> failures) =>
         $"{facts.NameOf(failures[0].Author)} could not connect to its primary "

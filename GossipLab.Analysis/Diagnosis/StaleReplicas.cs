@@ -54,6 +54,21 @@ internal static class StaleReplicas
             + $"that if {facts.NameOf(shard.Primary)} is started without its keys: copy and check the data files "
             + "before you restart either.";
 
+    /// <summary>Says which of two missing primaries of one shard has the later writes.</summary>
+    public static IEnumerable<string> DescribeSuccessions(LogFacts facts, EndState state) => (
+        from successor in state.Absent
+        where successor.Kind is Absence.Down or Absence.Left
+        from won in facts.By(successor.Member).Where(found => found.Kind == LogEventKind.Promoted).TakeLast(1)
+        where ReplicaCauses.IsPrimary(facts, successor.Member) && !HasSuccessor(facts, successor)
+        where state.MayLackMembers || LostService.HasNoSequel(facts, successor)
+        let followed = FindPrimary(facts, successor.Member, won.At - Moment)
+        from old in state.Absent
+        where old.Member == followed && old.Kind is Absence.Down or Absence.Left && old.Since.At <= won.At
+        select $"{facts.NameOf(successor.Member)} had replaced {facts.NameOf(old.Member)} at {facts.TimeOf(won.At)}, "
+            + $"so bring it back first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
+            + "replica. Copy the data files of both before, since that replica then gets the keys of its primary, "
+            + "even if there are none.").Take(MaxTold);
+
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent
         where replica.Kind is Absence.Down or Absence.Left

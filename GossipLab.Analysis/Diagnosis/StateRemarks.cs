@@ -61,6 +61,7 @@ internal static class StateRemarks
     public static List<string> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
     [
         .. LastCopies.Describe(facts, causes, state),
+        .. StaleReplicas.DescribeSuccessions(facts, state),
         .. LoneLeaders.FindCautions(facts, causes),
         .. FailedHandovers.DescribeTimeouts(facts),
         .. RestartedPrimaries.DescribeStandalone(facts),

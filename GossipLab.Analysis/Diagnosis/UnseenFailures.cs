@@ -34,6 +34,32 @@ internal static class UnseenFailures
             ? noLine : $"no member is {word}";
     }
 
+    /// <summary>Tells of nodes whose flag is taken back, although no line sets it and no incident has it.</summary>
+    public static IEnumerable<string> DescribeReturns(LogFacts facts, List<LikelyCause> incidents)
+    {
+        // Programs without node ids write the same line for a first join.
+        if (facts.Log.Program.UnknownNode is null || incidents.Count == 0)
+        {
+            yield break;
+        }
+
+        var returns = Enumerable.Range(0, facts.MemberCount)
+            .Select(member => facts.About(member).FirstOf(one => one.IsFailure || one.Kind == LogEventKind.Joined))
+            .OfType<LogEvent>().Where(first => first.Kind == LogEventKind.Joined && !incidents.Exists(Has(first)))
+            .ToList();
+        if (returns.Count > 0)
+        {
+            var when = facts.Between(returns.Min(one => one.At), returns.Max(one => one.At));
+            yield return $"Beside the incidents, {facts.NamesOf(returns.ConvertAll(one => one.Subject))} had been "
+                + $"{facts.Log.Program.FailedWord} earlier, and answered again {when}. These lines do not tell since "
+                + "when, or why.";
+        }
+
+        // A log without an id can be that of the node.
+        Predicate<LikelyCause> Has(LogEvent back) => incident => incident.Period.From <= back.At + MaxSilence
+            && incident.Members.Any(member => member == back.Subject || facts.Log.Members[member].IsAnonymous);
+    }
+
     /// <summary>Returns whether all authors have restarted, so that they know only the members they reach.</summary>
     public static bool HaveAllReturned(LogFacts facts) =>
         facts.Log.Program.ReportsProbes && facts.Authors.All(member => HasReturned(facts, member));

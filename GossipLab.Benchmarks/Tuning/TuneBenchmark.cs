@@ -39,7 +39,7 @@ internal static class TuneBenchmark
             var megabytes = process.PeakWorkingSet64 / 1_000_000;
             var picture = search.Runner.Read(TuningPicture.Of);
             var best = picture.Best ?? throw new UnreachableException();
-            var advice = TuningAdvice.Of(picture, search.ChangeTo(best.Candidate.Options).Settings);
+            var advice = TuningAdvice.Of(picture, search.ChangeTo(best.Candidate.Options));
             await output.WriteLineAsync($"| {nodes:N0} | {seconds:0.0} | {ratio:0.0} | {megabytes} "
                 + $"| {search.Runner.Progress.Done} | {advice?.Sentence} |");
             isGood &= best.Verdict == TuningVerdict.Holds && ratio <= MaxRatio && megabytes <= MaxMegabytes;

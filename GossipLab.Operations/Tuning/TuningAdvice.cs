@@ -18,19 +18,28 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
     /// <summary>Returns the answer; null before the given settings have results.</summary>
     /// <param name="picture">The state of the search.</param>
-    /// <param name="changes">The differences between the given and the best settings.</param>
-    public static TuningAdvice? Of(TuningPicture picture, IReadOnlyList<SettingChange> changes)
+    /// <param name="change">The change from the given to the best settings.</param>
+    public static TuningAdvice? Of(TuningPicture picture, ConfigurationChange change)
     {
         ArgumentNullException.ThrowIfNull(picture);
+        ArgumentNullException.ThrowIfNull(change);
         if (picture is not { Given: { } given, Best: { } best })
         {
             return null;
         }
 
-        var advice = Of(picture.Plan, given, best, changes);
+        var advice = Of(picture.Plan, given, best, change.Settings);
         if (best.Verdict == TuningVerdict.Holds)
         {
             advice = advice.For(new SizeRange(picture.Plan, best), picture.Plan.Cluster.Nodes);
+        }
+
+        if (change.Unread is { } unread)
+        {
+            var sign = $"{unread.Key} {unread.Text}".TrimStart();
+            var sentence = advice.Sentence.Replace("`", "", StringComparison.Ordinal);
+            advice = new("Members may run with other settings than were read.",
+                $"Line {unread.Line}: {sign}. Only if those that were read are in effect: {sentence} {advice.Reason}");
         }
 
         if (picture.Plan.OtherTraffic is { } other)

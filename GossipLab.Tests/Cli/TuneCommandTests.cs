@@ -29,7 +29,8 @@ public sealed class TuneCommandTests : IDisposable
     {
         var draft = new TuneDraft { Text = Agent, Nodes = 20 };
         var picture = TuningPicture.Of(TuningRig.Finish(draft.Plan(draft.Configuration, out _)!));
-        var advice = TuningAdvice.Of(picture, draft.Configuration.ChangesTo(picture.Best!.Candidate.Options))!;
+        var change = ConfigurationChange.Of(draft.Configuration, picture.Best!.Candidate.Options);
+        var advice = TuningAdvice.Of(picture, change)!;
 
         var code = await RunAsync("--nodes", "20", "--json", "--workers", "3");
 
@@ -103,7 +104,7 @@ public sealed class TuneCommandTests : IDisposable
         await RunAsync("--pause", "2");
 
         Assert.Contains("such a replica never takes over", $"{_out}", StringComparison.Ordinal);
-        Assert.Contains("until writes work again does not hold", $"{_out}", StringComparison.Ordinal);
+        Assert.DoesNotContain("work again", $"{_out}", StringComparison.Ordinal);
     }
 
     [Theory]
@@ -260,6 +261,22 @@ public sealed class TuneCommandTests : IDisposable
         await File.WriteAllTextAsync(_file, Flags, TestContext.Current.CancellationToken);
 
         Assert.Equal(ExitCode.Done, await RunAsync("--nodes", "3", "--detect-within", "30"));
+    }
+
+    [Theory]
+    [InlineData("include a.conf\ncluster-enabled yes\n", "--pause", "The timeout in effect is unknown.")]
+    [InlineData("redis-server --cluster-node-timeout ${WAIT:-15000}", "--pause", "This is for the default of")]
+    [InlineData("consul agent -config-dir=/etc/consul.d", "--nodes", "Members may run with other settings")]
+    public async Task A_doubt_about_the_settings_in_effect_comes_before_the_advice_and_leaves_it_undecided(
+        string text, string option, string start)
+    {
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+
+        var code = await RunAsync(option, "5", "--json");
+
+        var json = JsonDocument.Parse($"{_out}").RootElement;
+        Assert.StartsWith(start, json.GetProperty("answer").GetString(), StringComparison.Ordinal);
+        Assert.Equal((ExitCode.Undecided, "undecided"), (code, json.GetProperty("verdict").GetString()));
     }
 
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(

@@ -32,10 +32,10 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>The flags and folders that stand for files which can have gossip settings.</summary>
     public virtual IReadOnlyList<string> FileMarks => [];
 
-    /// <summary>Returns whether a configuration is a command line or a part of one, and no file.</summary>
+    /// <summary>Returns whether a configuration is in a command line or a variable, and no file.</summary>
     public virtual bool IsOnCommandLine(FoundConfiguration found) => found.Syntax == ConfigurationSyntax.Flags;
 
-    /// <summary>Returns a warning for each group of members that a text starts without these configurations.</summary>
+    /// <summary>Returns a warning for each sign of members with other configurations than these.</summary>
     public virtual IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) => [];
 
     /// <summary>Returns the names and defaults of the settings.</summary>

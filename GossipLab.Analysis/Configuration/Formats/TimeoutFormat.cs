@@ -50,9 +50,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <param name="value">The timeout as it is written in the file.</param>
     public virtual string RollOut(string value) => "Restart the members with it, one after the other.";
 
-    /// <summary>Returns a sentence about a setting that makes the simulated times false; null for none.</summary>
+    /// <summary>Returns a sentence about a setting with which no replica takes over; null for none.</summary>
     /// <param name="text">The whole text without its comments.</param>
-    public virtual string? FindCaveat(string text) => null;
+    public virtual string? FindFailoverObstacle(string text) => null;
 
     /// <summary>Says why members may have another timeout than was read; null if nothing suggests that.</summary>
     /// <param name="members">The configurations of one text; at least one.</param>

@@ -97,13 +97,45 @@ internal sealed class EmbeddedText
             : static inserted => string.Join(' ', inserted.Split('\n').Select(line => line.TrimStart()));
         return Part(text, places, at, quote switch
         {
-            '"' => inserted => lines(inserted)
-                .Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal),
+            '"' => inserted => Escape(lines(inserted)),
 
             // Without quotes, a space ends the word in a shell, and one after a colon begins a mapping in YAML.
             '\n' => inserted => lines(inserted).Replace(" ", "", StringComparison.Ordinal),
             _ => lines,
         });
+    }
+
+    /// <summary>Returns the content of a double-quoted string of YAML, which can be folded over many lines.</summary>
+    /// <param name="start">Position after the opening quote.</param>
+    /// <param name="end">Position of the closing quote.</param>
+    public EmbeddedText Folded(int start, int end)
+    {
+        var text = new StringBuilder();
+        var places = new List<int>();
+        for (var at = start; at < end;)
+        {
+            (char? Letter, int Next) read = Text.AsSpan(at..end) switch
+            {
+                ['\\', '\r' or '\n', ..] => (null, SkipBlanks(at + 1)),
+                ['\\', 'n', ..] => ('\n', at + 2),
+                ['\\', 'r', ..] => ('\r', at + 2),
+                ['\\', 't', ..] => ('\t', at + 2),
+                ['\\', var escaped, ..] => (escaped, at + 2),
+                ['\r' or '\n', ..] => (Text.AsSpan(at..SkipBlanks(at)).Count('\n') > 1 ? '\n' : ' ', SkipBlanks(at)),
+                _ => (Text[at], at + 1),
+            };
+            if (read.Letter is { } letter)
+            {
+                text.Append(letter);
+                places.Add(at);
+            }
+
+            at = read.Next;
+        }
+
+        return Part(text, places, end, static inserted => Escape(inserted).ReplaceLineEndings(@"\n"));
+
+        int SkipBlanks(int at) => end - Text.AsSpan(at..end).TrimStart().Length;
     }
 
     /// <summary>Returns the line and the column of a character in the whole text; the first are 1.</summary>
@@ -145,6 +177,9 @@ internal sealed class EmbeddedText
         var start = SourceOf(edit.At);
         return new TextEdit(start, SourceOf(edit.At + edit.Length) - start, _encode(edit.Text));
     }
+
+    private static string Escape(string text) =>
+        text.Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
 
     private EmbeddedText Part(StringBuilder text, List<int> places, int end, Func<string, string> encode) => new(
         Whole, text.ToString(), [.. places.Append(end).Select(SourceOf)], inserted => _encode(encode(inserted)))

@@ -21,7 +21,7 @@ internal static partial class Wrapper
         var strings = from format in formats
                       from part in format.StringsIn(text)
                       select (part, (ConfigurationFormat?)format);
-        var blocks = from block in BlockTexts(text).Concat(HereDocuments(text))
+        var blocks = from block in BlockTexts(text).Concat(QuotedFiles(text)).Concat(HereDocuments(text))
                      select (block.Part, formats.FirstOrDefault(format => format.IsNamedIn(block.Heading)));
         return strings.Concat(blocks).Take(MaxParts);
     }
@@ -45,6 +45,12 @@ internal static partial class Wrapper
             found = BlockText().Match(text.Text, end);
         }
     }
+
+    // kubectl prints a file of a ConfigMap in this form if it has a tab, or a space at the end of a line.
+    private static IEnumerable<(EmbeddedText Part, string Heading)> QuotedFiles(EmbeddedText text) =>
+        from found in QuotedFile().Matches(text.Text)
+        let content = found.Groups["content"]
+        select (text.Folded(content.Index, content.Index + content.Length), found.Groups["name"].Value);
 
     private static IEnumerable<(EmbeddedText Part, string Heading)> HereDocuments(EmbeddedText text)
     {
@@ -84,6 +90,10 @@ internal static partial class Wrapper
     [GeneratedRegex(@"^(?<indent> *(?:- +)*)[^\s#:][^:\n]*:[ \t]*[|>][-+0-9]*[ \t]*(?:#[^\n]*)?\r?\n",
         RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex BlockText();
+
+    [GeneratedRegex(@"^ +(?<name>[\w.-]+\.(?:conf|hcl|json|ya?ml)): +""(?<content>(?:[^""\\]|\\.)+)""",
+        RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.NonBacktracking)]
+    private static partial Regex QuotedFile();
 
     [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_]\w*)[^\n]*\n",
         RegexOptions.Multiline | RegexOptions.NonBacktracking)]

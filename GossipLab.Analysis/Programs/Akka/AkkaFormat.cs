@@ -66,7 +66,7 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
         }
 
         return entries.Exists(entry => IsIn(entry, $"{root}.cluster.multi-data-center.failure-detector"))
-            ? "The detector between data centers has settings of its own, for which this does not hold." : null;
+            ? "The detector between data centers has settings of its own, which are not judged." : null;
 
         static bool IsIn(ConfigurationEntry entry, string path) =>
             entry.Key.StartsWith($"{path}.", StringComparison.Ordinal);

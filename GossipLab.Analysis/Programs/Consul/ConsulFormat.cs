@@ -53,11 +53,17 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     public override IReadOnlyList<string> FileMarks => ["-config-file", "-config-dir", "/consul/config"];
 
+    // The image saves CONSUL_LOCAL_CONFIG as one file among those that are mounted.
     public override bool IsOnCommandLine(FoundConfiguration found) => base.IsOnCommandLine(found)
+        || found.Text.IsJsonOnly
         || found.Text.Whole.AsSpan(0, found.Text.SourceOf(0)).TrimEnd("=\"' ").EndsWith("-hcl");
 
-    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) =>
-        members[0].Pool == GossipPool.Wan ? [] : ConsulChart.FindUnconfigured(members.ConvertAll(one => one.Found));
+    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
+    {
+        var found = members.ConvertAll(one => one.Found);
+        var groups = members[0].Pool == GossipPool.Wan ? [] : ConsulChart.FindUnconfigured(found);
+        return groups.Concat(ConsulContainer.FindUnread(found));
+    }
 
     // Consul's WAN pool has the WAN profile's times, but the number of gossip targets of the LAN pool.
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new()
@@ -77,7 +83,8 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     public override void Read(SettingReading reading)
     {
-        if (Development().IsMatch(CommentMask.Apply(reading.Found.Text.Whole)))
+        var plain = CommentMask.Apply(reading.Found.Text.Whole);
+        if (Development().IsMatch(plain) || ConsulContainer.HasDefaultCommand(plain))
         {
             reading.Imply(InDevelopment);
         }

@@ -49,7 +49,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
         + "the value too.";
 
-    public override string? FindCaveat(string text)
+    public override string? FindFailoverObstacle(string text)
     {
         if (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
         {
@@ -58,8 +58,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         }
 
         return NoFailover().IsMatch(text)
-            ? "The time until writes work again does not hold with cluster-replica-no-failover, which is set here: "
-                + "such a replica never takes over by itself." : null;
+            ? "cluster-replica-no-failover is set here: such a replica never takes over by itself." : null;
     }
 
     // A flag overrides the file.
@@ -69,8 +68,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
             .Select(found => found.Text).Concat(MemberParts.FindSkipped(members))
             .Select(command => CommentMask.Apply(command.Text));
         return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
-            ? "A command line names a file or a variable that is not read. If that sets another value, this does not "
-                + "hold: check it instead, before you change anything." : null;
+            ? "A command line names a file or a variable that is not read, and may set another value: check that "
+                + "instead, before you change anything." : null;
     }
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.

@@ -80,6 +80,9 @@ public sealed class DeployedConfigurationTests
     [InlineData("ExecStart=/usr/bin/alertmanager --cluster.peer=a:9094 $ARGS", 1)]
     [InlineData("services:\n  a:\n    image: am\n    command: --cluster.peer=b\n  b:\n    image: am\n", 5)]
     [InlineData("image: consul\ncommand: agent\nvolumes: [./a.hcl:/consul/config/a.hcl]", 3)]
+    [InlineData("volumes: [./s.json:/consul/config/s.json]\nenvironment:\n  CONSUL_LOCAL_CONFIG: '{}'", 1)]
+    [InlineData("server:\n  extraConfig: |\n    {}\n  extraVolumes:\n    - name: a\n      load: true\n", 6)]
+    [InlineData("image: consul\ncommand: agent\nenv_file: consul.env", 3)]
     [InlineData("consul agent -server -config-dir=/etc/consul.d", 1)]
     [InlineData("consul agent -hcl='gossip_lan { gossip_nodes = 4 }' -config-file=a.hcl", 1)]
     public void A_text_is_not_written_if_members_can_have_other_settings_than_were_read(string text, int line)
@@ -112,6 +115,7 @@ public sealed class DeployedConfigurationTests
     [InlineData("akka.cluster.failure-detector = ${fd}\nfd { acceptable-heartbeat-pause = 60s }", "substitution")]
     [InlineData("akka.loglevel = INFO\npekko.actor.provider = cluster", "Name the program")]
     [InlineData("akka.cluster.multi-data-center.failure-detector.threshold = 8", "between data centers")]
+    [InlineData("WAIT=200\nredis-server --cluster-node-timeout ${WAIT:-15000}", "Line 1 may set the variable")]
     [InlineData("include a.conf\ncluster-enabled yes", "An included file")]
     [InlineData("services:\n  a:\n    image: redis\n    command: redis-server --cluster-node-timeout 3000\n"
         + "  b:\n    image: redis\n    command: redis-server /etc/redis.conf\n", "names a file")]
@@ -121,5 +125,31 @@ public sealed class DeployedConfigurationTests
 
         Assert.Contains(reason, string.Concat(read.Caveats), StringComparison.Ordinal);
         Assert.Null(read.Write(read.Timeout.WithNumber!(read.Node, 20_000)));
+    }
+
+    [Fact]
+    public void A_file_that_kubectl_prints_as_one_folded_string_is_read_and_changed()
+    {
+        const string Map = """
+            data:
+              redis.conf: "cluster-enabled yes \nappendonly yes\ncluster-node-timeout
+                5000\nport\
+                \ 6379\n"
+            kind: ConfigMap
+            """;
+
+        var read = GossipConfiguration.Read(Map).Detector!;
+
+        var written = read.Write(read.Timeout.WithNumber!(read.Node, 9_000));
+        Assert.Equal(Map.Replace("5000", "9000", StringComparison.Ordinal), written);
+    }
+
+    [Fact]
+    public void The_image_of_Consul_runs_in_development_mode_without_a_command()
+    {
+        var read = GossipConfiguration.Read(
+            "services:\n  a:\n    image: hashicorp/consul:1.15\n    environment:\n      CONSUL_LOCAL_CONFIG: '{}'\n");
+
+        Assert.Equal(TimeSpan.FromMilliseconds(100), read.Options.ProbeInterval);
     }
 }

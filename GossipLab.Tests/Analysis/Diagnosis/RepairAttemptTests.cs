@@ -318,11 +318,33 @@ public sealed class RepairAttemptTests
     }
 
     [Fact]
-    public void The_freeze_of_another_shard_does_not_hide_a_block_that_is_over() => Assert.Contains(
-        "n6 could not connect to its primary between 03:02:58 and 03:03:53",
-        string.Concat(Of("redis-port-is-rejected-beside-a-freeze").Notes));
+    public void The_freeze_of_another_shard_does_not_hide_a_block_that_is_over()
+    {
+        var block = Of("redis-port-is-rejected-beside-a-freeze").Incidents[0];
+
+        Assert.StartsWith("n6 could not connect to its primary at 10.61.0.12:6379 (n2)", block.Title);
+        Assert.Equal("noticed at 03:02:58, until 03:03:54, now over", $"{block.Period}");
+    }
 
     [Fact]
     public void A_wrong_announcement_is_not_also_blamed_on_a_firewall() => Assert.DoesNotContain(
-        "could not connect to its primary", string.Concat(Of("redis-wrong-announcements-in-turn").Notes));
+        Of("redis-wrong-announcements-in-turn").Incidents, one => one.Title.Contains("could not connect to its"));
+
+    [Fact]
+    public void A_server_that_drains_after_its_leave_has_left_although_one_member_lists_it_as_failed() =>
+        Assert.Contains("n1 has left", Of("consul-leave-then-freeze").State!.Headline);
+
+    [Fact]
+    public void A_time_without_a_leader_does_not_begin_with_the_line_of_a_server_that_has_left() => Assert.Contains(
+        "between 03:03:21 and 03:04:14", Of("consul-leave-freeze-and-restart").Interruptions[0].Text);
+
+    [Fact]
+    public void Of_two_former_primaries_of_a_shard_the_later_one_is_to_come_back_first() => Assert.Contains(
+        "n7 had replaced n1 at 02:38:57, so bring it back first",
+        string.Concat(Of("valkey-primary-and-its-successor-are-down").Cautions));
+
+    [Fact]
+    public void A_return_is_told_although_the_failure_was_before_the_rotation() => Assert.Contains(
+        "had been flagged as failed earlier, and answered again at 03:03:49",
+        string.Concat(Of("valkey-rotated-just-before-two-returns").Notes));
 }

@@ -114,8 +114,8 @@ public sealed class SecondFaultTests
 
     [Fact]
     public void A_break_of_a_replication_stays_in_the_answer_after_its_repair() => Assert.Contains(
-        Of("redis-frozen-beside-a-refusing-primary").Notes,
-        note => note.StartsWith("Beside the incidents, n4 could not connect to its primary between 02:29:59"));
+        Of("redis-frozen-beside-a-refusing-primary").Incidents,
+        one => one.Title.StartsWith("n4 could not connect to its primary") && $"{one.Period}".Contains("02:29:59"));
 
     [Fact]
     public void The_verdicts_of_a_side_that_was_cut_off_do_not_count_after_its_shutdown() => Assert.DoesNotContain(

@@ -19,7 +19,7 @@ public sealed class SizeRangeTests
         Assert.Equal((99, SizeFigure.FalseDeaths), (edge.Nodes, edge.Figure));
         Assert.InRange(measured.FalseDeaths.PerDay.Value, edge.Expected.Low, edge.Expected.High);
         Assert.NotEqual(TuningVerdict.Holds, measured.Verdict);
-        Assert.EndsWith("This holds only for at least 100 nodes.", TuningAdvice.Of(picture, [])!.Sentence,
+        Assert.EndsWith("This holds only for at least 100 nodes.", AdviceOf(picture).Sentence,
             StringComparison.Ordinal);
     }
 
@@ -28,7 +28,7 @@ public sealed class SizeRangeTests
     {
         var picture = TuningPicture.Of(TuningRig.Finish(Check(20, "gossip_lan { retransmit_mult = 7 }")));
 
-        Assert.Contains("holds for 18 to 22 nodes", TuningAdvice.Of(picture, [])!.Reason, StringComparison.Ordinal);
+        Assert.Contains("holds for 18 to 22 nodes", AdviceOf(picture).Reason, StringComparison.Ordinal);
     }
 
     // From 1,000 members on, a suspicion lasts 4 x log10(n) = 12 s; 0.1 s more is reached at 1,060.
@@ -45,6 +45,9 @@ public sealed class SizeRangeTests
         Assert.Equal(SizeFigure.Detection, Assert.Single(range.Edges).Figure);
         Assert.InRange(range.Edges[0].Nodes, 1_058, 1_062);
     }
+
+    private static TuningAdvice AdviceOf(TuningPicture picture) =>
+        TuningAdvice.Of(picture, new ConfigurationChange(picture.Plan.Options, [], null, []))!;
 
     private static TuningPlan Check(int nodes, string text) =>
         TuningPlan.For(GossipConfiguration.Read(text), TuningCluster.Default with { Nodes = nodes })

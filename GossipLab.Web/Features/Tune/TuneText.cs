@@ -175,9 +175,6 @@ internal static class TuneText
     public static string Confirmed(TuningPlan plan, CandidateResult best) => best.FullSize is { Agrees: true }
         ? $"Runs with all {TuningFigures.Number(plan.Cluster.Nodes)} nodes confirm detection and bandwidth." : "";
 
-    public static string Unread(ConfigurationNote note) =>
-        $"Members may run with other settings than were judged. Line {note.Line}: {note.Key} {note.Text}.";
-
     public static IEnumerable<string> Notes(CandidateResult given, CandidateResult best)
     {
         string?[] notes =
