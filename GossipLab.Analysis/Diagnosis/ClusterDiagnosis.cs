@@ -337,7 +337,7 @@ public sealed record ClusterDiagnosis
             .Where(note => !told.Contains(note, StringComparison.Ordinal)));
 
         // Without a cause, the summary says so.
-        if (incidents.Exists(one => one.Kind != FaultKind.Unknown) && OpenQuestions.Apart(facts) is { } apart)
+        if (incidents.Exists(one => one.Kind != FaultKind.Unknown) && LogCoverage.DescribeGap(facts) is { } apart)
         {
             notes.Add(apart.TrimEnd());
         }

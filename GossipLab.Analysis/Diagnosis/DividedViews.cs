@@ -13,13 +13,13 @@ internal static class DividedViews
     /// <summary>Returns words such as " by n1 and n2" if the verdicts are those of one side; otherwise empty.</summary>
     public static string ByWhom(LogFacts facts, IReadOnlyList<LogOutage> outages)
     {
-        if (!facts.Log.Program.ReportsProbes || facts.MemberCount > MaxMembers || outages is not [var first, ..])
+        if (!facts.Log.Program.ReportsProbes || facts.Size > MaxMembers || outages is not [var first, ..])
         {
             return "";
         }
 
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
-        var isShared = 2 * listers.Length > facts.MemberCount
+        var isShared = 2 * listers.Length > facts.Sizes.At(first.From)
             || !facts.Authors.Except(listers).Except([first.Member]).Any();
         var isOfOneSide = outages.Any(outage => RanOn(facts, outage) || AccusedMeanwhile(facts, outage).Any()
             || outage.Listers.All(lister => WasMissed(facts, lister, outage)));

@@ -422,7 +422,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
 
         // Members that have left together can find only each other.
-        var isApart = 2 * OwnSideReturns.FindUnconvinced(facts, member, at).Length >= facts.MemberCount;
+        var isApart = 2 * OwnSideReturns.FindUnconvinced(facts, member, at).Length >= facts.Sizes.At(at);
         return hasCompany && !isApart ? null : new AbsentMember(member, Absence.NotRejoined, new(at, TimeBasis.Exact));
     }
 

@@ -69,7 +69,7 @@ internal static class EndedLogs
         }
 
         var listed = facts.AllOutages.Where(other => other.IsOpen && other.Listers.Overlaps(outage.Listers));
-        return 2 * listed.DistinctBy(other => other.Member).Count() > facts.MemberCount;
+        return 2 * listed.DistinctBy(other => other.Member).Count() > facts.Size;
     }
 
     // Those who also list a member that writes on are on one side of a cut.
@@ -113,7 +113,7 @@ internal static class EndedLogs
     // In a small cluster, each member that runs probes all others within seconds, and so misses one that has ended.
     private static bool IsUnmissedByOthers(LogFacts facts, LogOutage outage)
     {
-        if (!facts.Log.Program.ReportsProbes || outage.IsWithinSide || facts.MemberCount > MaxProbed
+        if (!facts.Log.Program.ReportsProbes || outage.IsWithinSide || facts.Size > MaxProbed
             || !(outage.FirstFailure?.At - outage.From > MaxProbed * facts.ProbeInterval))
         {
             return false;

@@ -45,7 +45,7 @@ internal static class GossipTrouble
     public static string? FindDoubtOfAuthors(LogFacts facts, int member)
     {
         if (!facts.Log.Program.ReportsProbes || facts.Log.Members[member].HasFile
-            || 2 * facts.Authors.Count > facts.MemberCount)
+            || 2 * facts.Authors.Count > facts.Size)
         {
             return null;
         }

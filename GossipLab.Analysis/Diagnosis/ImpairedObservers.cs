@@ -84,7 +84,7 @@ internal static class ImpairedObservers
     // Returns the lines of that member; none if no member, or more than one, has them about nearly all others.
     private static List<LogEvent> FindOnlyObserver(LogFacts facts, IEnumerable<LogEvent> symptoms)
     {
-        var needed = Math.Clamp(Most * (facts.MemberCount - 1), MinPeers, ManyPeers);
+        var needed = Math.Clamp(Most * (facts.Size - 1), MinPeers, ManyPeers);
         var observers = symptoms.Where(found => !found.IsSecondPool).GroupBy(found => found.Author)
             .Where(own => own.CountBy(found => found.Subject).ToList() is var peers && peers.Count >= needed
                 && 2 * peers.Max(peer => peer.Value) <= own.Count());

@@ -95,7 +95,8 @@ internal static class LastLines
         int[] gone =
         [
             .. absent.Where(one => one.Kind is Absence.Left or Absence.LeftOrRemoved or Absence.Down)
-                .Where(one => facts.End - one.Since.At > Ending).Select(one => one.Member).Except(inferred),
+                .Where(one => facts.End - one.Since.At > Ending).OrderBy(one => one.Kind != Absence.Down)
+                .Select(one => one.Member).Except(inferred),
         ];
         if (mayBeDivided && gone.Length > 0)
         {

@@ -40,11 +40,34 @@ internal static class LogCoverage
                 + "covered by all. Give whole logs, or cut all at the same time, well before the problem.";
     }
 
+    /// <summary>Returns a sentence and a space if two logs are apart, and no third spans the gap; or null.</summary>
+    public static string? DescribeGap(LogFacts facts)
+    {
+        var logs = facts.Authors.Select(member => facts.Log.Members[member]).ToList();
+        if (logs.MinBy(log => log.Last) is not { } early || logs.MaxBy(log => log.First) is not { } late
+            || !LogClocks.AreApart(early, late)
+            || logs.Exists(log => log.First <= early.Last && log.Last >= late.First))
+        {
+            return null;
+        }
+
+        // Without probes, the others write no line when a node is added.
+        var mayBeNew = !facts.Log.Program.ReportsProbes
+            && JoinsAfter(facts, facts.Authors[logs.IndexOf(late)], TimeSpan.MinValue);
+        var unless = mayBeNew ? $", unless {late.Name} was added later" : "";
+        return $"The logs of {early.Name} and {late.Name} do not overlap in time: check their time zones{unless}. ";
+    }
+
     /// <summary>Returns whether a member has a log that begins after a time. An empty one does not.</summary>
     public static bool BeginsAfter(LogMember member, TimeSpan at) => member.First > at;
 
     /// <summary>Returns whether a log begins after a time. An empty one does not.</summary>
     public static bool BeginsAfter(LogSource log, TimeSpan at) => log.HasTimes && log.First > at;
+
+    /// <summary>Returns whether a member first starts after a time, so that it has no part in what went on.</summary>
+    public static bool JoinsAfter(LogFacts facts, int member, TimeSpan at) =>
+        facts.Log.Members[member].First is { } first && first > at && HasStart(facts, member)
+        && !facts.About(member, TimeSpan.MinValue, first - Detection).Any();
 
     /// <summary>Returns whether the logs cover the times in which a cause rests on missing lines.</summary>
     public static bool Supports(LogFacts facts, LikelyCause cause) => cause.Kind switch
@@ -179,7 +202,8 @@ internal static class LogCoverage
         placed.ExceptWith(facts.Within(across[0].At - Detection, across[^1].At)
             .Where(found => found.Kind == LogEventKind.Suspicion && IsWithin(found) && !IsOfLaterFault(found))
             .SelectMany(BothOf));
-        return !facts.Authors.Except(placed).Any(member => BeginsAfter(facts.Log.Members[member], across[0].At));
+        return !facts.Authors.Except(placed).Any(member =>
+            BeginsAfter(facts.Log.Members[member], across[0].At) && !JoinsAfter(facts, member, across[^1].At));
 
         bool IsWithin(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject);
 

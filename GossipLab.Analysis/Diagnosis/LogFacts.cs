@@ -114,6 +114,12 @@ internal sealed class LogFacts
     /// <summary>Number of members. Addresses without a member have the indexes from here on.</summary>
     public int MemberCount { get; }
 
+    /// <summary>The numbers of members over time.</summary>
+    public ClusterSizes Sizes => field ??= new ClusterSizes(this);
+
+    /// <summary>Number of members in the middle of the problems that are left, or else at the end.</summary>
+    public int Size => Sizes.At(Problems.Count > 0 ? Problems[Problems.Count / 2].At : End);
+
     /// <summary>The members whose logs were read.</summary>
     public IReadOnlyList<int> Authors { get; }
 

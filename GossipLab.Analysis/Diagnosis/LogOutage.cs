@@ -17,6 +17,7 @@ public sealed class LogOutage
     private readonly HashSet<int> _accusers = [];
     private readonly HashSet<int> _listers = [];
     private TimeSpan? _failedAt;
+    private bool _hasNewId;
     private bool _hasRunOn;
     private LogOutage? _earlier; // An outage that one side reported, and that had not ended at the start of this one.
 
@@ -95,6 +96,7 @@ public sealed class LogOutage
         var connections = new LogEvent?[latest.Length];
         var wakings = new LogSilence?[log.Members.Count];
         var refusals = new TimeSpan?[log.Members.Count];
+        var services = new TimeSpan?[log.Members.Count];
         var outages = new List<LogOutage>();
         var freshStarts = new FreshStarts(log);
         var verdicts = new Lazy<EventIndex>(() => new EventIndex(log, one => one.Subject, one => one.IsFailure));
@@ -109,7 +111,8 @@ public sealed class LogOutage
                     if (current is null || current.IsOver(found.At)
                         || (current.IsOfOtherSide(found, authors, wakings[found.Author])
                             && !current.SharesVerdict(verdicts, found))
-                        || current.TryEndByStart(freshStarts, found.At))
+                        || current.TryEndByStart(freshStarts, found.At)
+                        || current.TryEndByNewId(log, services[found.Subject], found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
                         current = new LogOutage(found) { _earlier = earlier ?? current?._earlier };
@@ -131,6 +134,9 @@ public sealed class LogOutage
                     break; // A process that starts lists itself, also if it reaches nobody.
                 case LogEventKind.Joined or LogEventKind.OnlyTcpAnswered:
                     latest[place]?.Return(found.At);
+                    break;
+                case LogEventKind.Available:
+                    services[found.Author] = found.At;
                     break;
                 case LogEventKind.SendRefused:
                     refusals[found.Author] = found.At;
@@ -161,7 +167,8 @@ public sealed class LogOutage
     // A member can restart or wake up within its side of a partition. That is no return to the other side.
     private static void WaitForListers(ClusterLog log, List<LogOutage> outages)
     {
-        var returned = outages.FindAll(one => one is { IsListed: true, IsOpen: false, _listers.Count: <= MaxComplete });
+        var returned = outages.FindAll(one =>
+            one is { IsListed: true, IsOpen: false, _hasNewId: false, _listers.Count: <= MaxComplete });
         if (returned.Count == 0)
         {
             return;
@@ -265,6 +272,20 @@ public sealed class LogOutage
 
         ReturnedAt = start > To ? start : To;
         return true;
+    }
+
+    // No line takes back the verdict on an old id. If its node has served again and is now silent, it failed anew.
+    private bool TryEndByNewId(ClusterLog log, TimeSpan? served, TimeSpan now)
+    {
+        var member = log.Members[Member];
+        var isAnew = IsOpen && member.IsRenamed && served > To && now - member.Last > NewFault;
+        if (isAnew)
+        {
+            ReturnedAt = served;
+            _hasNewId = true;
+        }
+
+        return isAnew;
     }
 
     private TimeSpan ListedUntil(ClusterLog log) => _listers.Max(lister => log.Members[lister].Last) ?? To;

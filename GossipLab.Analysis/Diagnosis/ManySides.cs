@@ -13,7 +13,7 @@ internal static class ManySides
     /// <summary>Returns the first such partition.</summary>
     public static Explanation? Find(LogFacts facts)
     {
-        if (!facts.Log.Program.ReportsProbes || facts.MemberCount > MaxMembers)
+        if (!facts.Log.Program.ReportsProbes || facts.Size > MaxMembers)
         {
             return null;
         }
@@ -36,7 +36,7 @@ internal static class ManySides
         var isAgreed = members.All(member => sides[member].All(other => sides[other].SequenceEqual(sides[member])));
         var distinct = sides.Values.DistinctBy(side => side[0]).ToList();
         if (!isAgreed || distinct.Count < MinSides || distinct.TrueForAll(side => side.Length == 1)
-            || distinct.Exists(side => 2 * side.Length > facts.MemberCount))
+            || distinct.Exists(side => 2 * side.Length > facts.Size))
         {
             return null;
         }

@@ -230,7 +230,7 @@ internal sealed partial class MemberLinks(
         var member = _aliases.GetValueOrDefault(own) ?? shortName ?? MemberOf(own);
         if (LogName.IsNodeId(own) && isLabeled && label?.Contains(member, StringComparison.Ordinal) == false)
         {
-            _moves.Add($"\"{label}\" for {member}");
+            _moves.Add($"\"{label}\" is also {member}");
         }
 
         foreach (var name in log.OwnNames)

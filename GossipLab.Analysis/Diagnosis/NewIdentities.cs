@@ -87,7 +87,9 @@ internal static class NewIdentities
         int[] old = [.. pairs.Select(pair => pair.Old).Distinct().Order()];
         var since = old.Length == state.Absent.Count ? "since" : $"after {facts.NamesOf(old)} had failed";
         int[] added = [.. pairs.Select(pair => pair.New).Distinct()];
-        return $"{facts.NamesOf(added)} joined as {(added.Length == 1 ? "a new node" : "new nodes")} {since}. If that "
+        var nodes = added.Length == 1 ? "a new node" : "new nodes";
+        var what = HasSpare(facts, pairs) ? "got a place in a shard" : $"joined as {nodes}";
+        return $"{facts.NamesOf(added)} {what} {since}. If that "
             + "was a replacement and the failed id was forgotten, no line shows it, and that failure is over.";
     }
 
@@ -102,9 +104,10 @@ internal static class NewIdentities
             return incident;
         }
 
+        var what = HasSpare(facts, pairs) ? "got a place in a shard" : "joined";
         return incident with
         {
-            Title = $"{incident.Title} {facts.NamesOf(added)} joined later, perhaps as a replacement.",
+            Title = $"{incident.Title} {facts.NamesOf(added)} {what} later, perhaps as a replacement.",
             Advice = $"If CLUSTER NODES lists no failed node, this is over. {incident.Advice}",
             Period = incident.Period with { LastSeen = incident.To },
         };
@@ -161,12 +164,22 @@ internal static class NewIdentities
            from failed in state.Absent
            let old = facts.Log.Members[failed.Member]
            where !WasMember(facts, start) || !(old.HasFile || facts.Log.Members[start.Author].IsRenamed)
-           where failed.Kind <= Absence.ListedAsFailed && FindJoin(facts, start) > failed.Since.At
-               && !(old.Last > start.At)
-               && facts.Log.ForgetRequests.All(request => request.Subject != failed.Member)
-               && facts.By(start.Author).All(found => found.Subject != failed.Member)
+           where failed.Kind <= Absence.ListedAsFailed
+           where facts.Log.ForgetRequests.All(one => one.Subject != failed.Member)
+           where IsSpareFor(facts, start, failed) || (FindJoin(facts, start) > failed.Since.At
+               && !(old.Last > start.At) && facts.By(start.Author).All(found => found.Subject != failed.Member))
            select (start.Author, failed.Member),
     ];
+
+    private static bool HasSpare(LogFacts facts, List<(int New, int Old)> pairs) => pairs.Exists(pair =>
+        facts.Log.Members[pair.New].First < facts.OutagesOf(pair.Old).LastOrDefault()?.From
+        && facts.By(pair.New).Any(found => found.Subject == pair.Old));
+
+    // A spare node can join first, and get the place of a failed replica later.
+    private static bool IsSpareFor(LogFacts facts, LogEvent start, AbsentMember failed) =>
+        facts.Next(start.Author, LogEventKind.Following, start.At)?.At > failed.Since.At
+        && StaleReplicas.FindPrimary(facts, failed.Member, facts.End) is { } primary
+        && StaleReplicas.FindPrimary(facts, start.Author, facts.End) == primary;
 
     // A failover can be that of another shard. But nodes serve again only when no flagged id has slots.
     private static bool MayOwnSlots(LogFacts facts, LogEvent start)

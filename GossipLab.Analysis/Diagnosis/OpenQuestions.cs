@@ -79,7 +79,7 @@ internal static class OpenQuestions
             }
         }
 
-        if (Apart(facts) is null && DescribePossibleWork(facts, accused) is { } work)
+        if (LogCoverage.DescribeGap(facts) is null && DescribePossibleWork(facts, accused) is { } work)
         {
             return work;
         }
@@ -90,13 +90,13 @@ internal static class OpenQuestions
         }
 
         var hasDoubt = accused is [var most, ..] && GossipTrouble.FindDoubtOfAuthors(facts, most) is not null;
-        if (Apart(facts) is null && !hasDoubt && !ScatteredLosses.IsEverywhere(facts)
+        if (LogCoverage.DescribeGap(facts) is null && !hasDoubt && !ScatteredLosses.IsEverywhere(facts)
             && ImpairedObservers.Describe(facts) is { } observer)
         {
             return $"The logs report problems, but no cause was found. {observer}";
         }
 
-        var signs = Apart(facts) ?? accused switch
+        var signs = LogCoverage.DescribeGap(facts) ?? accused switch
         {
             _ when ScatteredLosses.IsEverywhere(facts) => ScatteredLosses.Description,
             [var member, ..] when GossipTrouble.FindDoubtOfAuthors(facts, member) is not null => "",
@@ -205,15 +205,6 @@ internal static class OpenQuestions
     private static bool IsAccusationIn(LogEvent found, LogOutage outage) => found.Subject == outage.Member
         && outage.Contains(found.At)
         && (found.IsFailure || found.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing);
-
-    /// <summary>Returns a sentence and a space if two logs are apart, and no third spans the gap; or null.</summary>
-    public static string? Apart(LogFacts facts)
-    {
-        var logs = facts.Authors.Select(member => facts.Log.Members[member]).ToList();
-        return logs.MinBy(log => log.Last) is { } early && logs.MaxBy(log => log.First) is { } late
-            && LogClocks.AreApart(early, late) && !logs.Exists(log => log.First <= early.Last && log.Last >= late.First)
-                ? $"The logs of {early.Name} and {late.Name} do not overlap in time: check their time zones. " : null;
-    }
 
     private static string OfFormerMember(LogFacts facts) =>
         facts.Log.Events.Where(found => found.IsReconnect).Reverse().DistinctBy(found => found.Subject).Reverse()

@@ -28,7 +28,7 @@ internal static class OverloadedMembers
                     && silent[member] >= MinSilent && silent[member] >= Most * received[member]
                     && (silent[member] >= MinSilentWithoutLog || IsHeard(facts, member))
                     && unsteady.Contains(member))
-                .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
+                .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.Size / 4)),
         ];
         var added = CountAddedProblems(facts, slow);
         var suspicions = 0;

@@ -14,8 +14,8 @@ internal static class PacketLosses
             found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.Suspicion);
 
         // If an indirect ping is answered, it was chance. A fault that lasts leaves nearly all without an answer.
-        var helpers = Math.Clamp(facts.MemberCount - 2, 1, 3);
-        if (pings < MinSample || unanswered > (1 - (1 - Most) * helpers / 3) * pings || facts.MemberCount < 3)
+        var helpers = Math.Clamp(facts.Size - 2, 1, 3);
+        if (pings < MinSample || unanswered > (1 - (1 - Most) * helpers / 3) * pings || facts.Size < 3)
         {
             return null;
         }
@@ -47,7 +47,7 @@ internal static class PacketLosses
     {
         var pings = facts.Problems.Count(found => found.Kind == LogEventKind.FailedPing);
         var subjects = facts.Problems.Select(found => found.Subject).Distinct().Count();
-        return 2 * subjects < facts.MemberCount ? null : new Explanation(new LikelyCause(FaultKind.PacketLoss, [])
+        return 2 * subjects < facts.Size ? null : new Explanation(new LikelyCause(FaultKind.PacketLoss, [])
         {
             Loss = loss,
             Title = $"The network loses packets between many members, about {100 * loss:0} % of them.",

@@ -161,7 +161,7 @@ internal static class Partitions
             !Enumerable.Range(0, SecondsToRefute).Any(later => joins.Contains(KeyOf(found, later))));
 
         (int, int, long) KeyOf(LogEvent found, int later) =>
-            (facts.MemberCount > MaxComplete ? -1 : found.Author, found.Subject, (long)found.At.TotalSeconds + later);
+            (facts.Size > MaxComplete ? -1 : found.Author, found.Subject, (long)found.At.TotalSeconds + later);
     }
 
     // A member that one side had missed before is cut off from all only since its own side misses it too.
@@ -210,7 +210,7 @@ internal static class Partitions
     // Members of the smaller side that miss each other too are each cut off. Returns the first of them.
     private static int? FindIsolated(LogFacts facts, HashSet<int> side, List<LogEvent> suspicions)
     {
-        if (facts.MemberCount > MaxIncidents)
+        if (facts.Size > MaxIncidents)
         {
             return null;
         }
@@ -218,8 +218,8 @@ internal static class Partitions
         var pairs = suspicions.Select(found => (found.Author, found.Subject)).ToHashSet();
         var isSplit = pairs.Any(pair => side.Contains(pair.Author) == side.Contains(pair.Subject));
         return !isSplit ? null : suspicions.Select(found => found.Subject).Distinct().Cast<int?>()
-            .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > facts.MemberCount / 2
-                && pairs.Count(pair => pair.Subject == member) >= facts.MemberCount / 2
+            .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > facts.Size / 2
+                && pairs.Count(pair => pair.Subject == member) >= facts.Size / 2
                 && IsMissedAtOnce(member!.Value, suspicions) && IsMissedByAll(facts, member.Value, suspicions)
                 && MissesAll(facts, member.Value, suspicions));
     }
@@ -433,7 +433,10 @@ internal static class Partitions
         var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
             .Except(MembersOf(problems)).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
-        var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
+        var repair = facts.Outages.Where(outage => outage.From >= from && outage.From <= to)
+            .Select(outage => outage.IsOpen ? facts.End : outage.End).Append(to).Max();
+        var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down)
+            .Where(member => !LogCoverage.JoinsAfter(facts, member, repair)).ToArray();
         var isSmaller = PartitionSides.IsSmaller(facts, side, others);
         var (smaller, larger) = isSmaller
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);

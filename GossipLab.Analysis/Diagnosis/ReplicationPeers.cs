@@ -43,7 +43,7 @@ internal static class ReplicationPeers
 
         if (facts.AddressOfNode(member) is { } own)
         {
-            return own == address;
+            return own == address || address == RefusingPrimaries.FindAddress(facts, member, line.At);
         }
 
         return facts.NodeAt(address) is null && !HasOtherHost(facts.Log, facts.By(member), address);

@@ -36,7 +36,7 @@ internal static class SendErrors
             .Select(found => facts.MembersAtHostOf(found).ToList()).ToList();
         int[] targets = [.. owners.SelectMany(same => same).Distinct().Order()];
         var isSide = authors.Count > 1 && targets.Length > 0 && !authors.Overlaps(targets)
-            && owners.TrueForAll(same => same.Count == 1) && refusals.Count >= MinLinesPerMember * facts.MemberCount;
+            && owners.TrueForAll(same => same.Count == 1) && refusals.Count >= MinLinesPerMember * facts.Size;
         return isSide ? $" The known lines are only about packets to {facts.NamesOf(targets)}." : "";
     }
 }

@@ -21,7 +21,8 @@ internal static class TotalOutages
         {
             var starts = restarts.Where(start => start.At >= first.At).DistinctBy(start => start.Author)
                 .Where(start => !HasRun(facts, start, first.At)).ToList();
-            var others = facts.Authors.Except(starts.Select(start => start.Author));
+            var others = facts.Authors.Except(starts.Select(start => start.Author))
+                .Where(member => !LogCoverage.JoinsAfter(facts, member, first.At + MaxUnnoticed));
             if (starts.Count >= MinMembers && others.All(member => facts.Log.Members[member].Last < first.At))
             {
                 told.UnionWith(starts);

@@ -72,6 +72,15 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>A sentence that says why this member may not work; null if nothing suggests that.</summary>
     public string? Doubt { get; init; }
 
+    /// <summary>The name of the other member that the doubt is about; null if it is about this one.</summary>
+    public string? DoubtedMember { get; init; }
+
+    /// <summary>Whether the doubt is that this member, a primary, refuses writes.</summary>
+    public bool MayRefuseWrites { get; init; }
+
+    /// <summary>Whether it is a primary without a working replica, in a cluster that has replicas.</summary>
+    public bool LacksReplica { get; init; }
+
     /// <summary>Whether it knows no other node and serves nothing, as a new or wiped node of Redis.</summary>
     public bool IsInNoCluster { get; init; }
 

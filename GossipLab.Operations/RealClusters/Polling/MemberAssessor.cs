@@ -33,7 +33,14 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
         var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
         failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
-        var tallies = Array.ConvertAll(all, member => Count(member, observers, failed, now));
+        var witnesses = FindWitnesses(observers);
+        var tallies = Array.ConvertAll(all, member => Count(member, witnesses, failed, now));
+        foreach (var lone in observers.Except(witnesses))
+        {
+            tallies[lone].Answers = true;
+            tallies[lone].HasOtherRole = true;
+        }
+
         Array.ForEach(all, member => Update(_memories[member], tallies[member], answers));
         Replace(tallies, answers.Exists(answer => answer.RemembersFailures));
         var members = Array.ConvertAll(all, member => ReadingOf(member, tallies[member], now));
@@ -57,24 +64,50 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 ? [.. members.Where((one, member) => one.Condition == MemberCondition.Down && !tallies[member].IsListed)
                     .Select(one => one.Name)]
                 : [],
+            Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
             Doubt = FindDoubt(answers, tallies),
+            MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
+            AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
+                && answers.Sum(answer => answer.OwnShare) is 1,
             Outsider = IsContactForgotten(observers) ? Contact : null,
             StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)
-                ? [.. all.Where(member => IsStale(member, tallies[member])).Select(member => members[member].Name)]
+                ? [.. all.Where(member => IsStale(member, tallies)).Select(member => members[member].Name)]
                 : [],
-            Unlinked =
-            [
-                .. observers.Where(member => cluster.AnswerOf(member) is { IsLinkDown: true })
-                    .Select(member => cluster.Member(member).Name),
-            ],
+            Unlinked = NamesOf(answer => answer.IsLinkDown),
+            Unprotected = NamesOf(answer => answer.LacksReplica),
+            Lone = witnesses.Length < observers.Length ? NamesOf(answer => answer.IsInNoCluster) : [],
         });
+
+        string[] NamesOf(Func<PollAnswer, bool> which) =>
+        [
+            .. observers.Where(member => cluster.AnswerOf(member) is { } answer && which(answer))
+                .Select(member => members[member].Name),
+        ];
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
 
+    // A node that has forgotten all others tells nothing about them.
+    private int[] FindWitnesses(int[] observers)
+    {
+        var members = Array.FindAll(observers, member => cluster.AnswerOf(member) is not { IsInNoCluster: true });
+        return members.Length > 0 ? members : observers;
+    }
+
     // Redis drops the address of an id when another id answers there. Slots must get a new owner first.
-    private bool IsStale(int member, Tally tally) => tally is { Answers: false, Alive: 0, Dead: > 0 }
-        && cluster.Member(member) is { HasSlots: false, Address: var address } && !AddressBook.IsAddress(address);
+    private bool IsStale(int member, Tally[] tallies) => tallies[member] is { Answers: false, Alive: 0, Dead: > 0 }
+        && cluster.Member(member) is { HasSlots: false, Address: var address } && (!AddressBook.IsAddress(address)
+            || Answering(tallies).Any(other => other.Address == address));
+
+    // Its successor can have joined before it was stopped, which looks like a failure after a growth of the cluster.
+    private bool MayBeRetired(int member, Tally[] tallies, List<PollAnswer> answers) =>
+        _memories[member].Fate == Fate.Failed && IsRemoved(tallies[member])
+        && answers.Exists(answer => answer.LeftNames.Contains(_memories[member].Name))
+        && (cluster.Member(member).Servers is not { } group
+            || Answering(tallies).Count(other => other.Servers?.Name == group.Name) >= group.Expected);
+
+    private IEnumerable<PolledMember> Answering(Tally[] tallies) =>
+        Enumerable.Range(0, tallies.Length).Where(member => tallies[member].Answers).Select(cluster.Member);
 
     private List<string[]> FindSides(int[] observers)
     {
@@ -216,16 +249,19 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 continue;
             }
 
-            var heir = answering.FindIndex(other => cluster.Member(other).Address == cluster.Member(member).Address);
+            // A client does not replace a server, nor a server a client.
+            var old = cluster.Member(member);
+            var peers = answering.FindAll(other => cluster.Member(other).Servers?.Name == old.Servers?.Name);
+            var heir = peers.FindIndex(other => cluster.Member(other).Address == old.Address);
             if (heir < 0 && IsRemoved(tally) && memory.Fate == Fate.Failed)
             {
-                heir = answering.FindIndex(
+                heir = peers.FindIndex(
                     other => !_memories[other].IsHeir && _memories[other].FailuresBefore >= memory.FailureNumber);
             }
 
             if (heir >= 0)
             {
-                _memories[answering[heir]].IsHeir = true;
+                _memories[peers[heir]].IsHeir = true;
             }
 
             var isComplete = IsRemoved(tally) && Expected > 0 && answering.Count >= Expected;
@@ -303,7 +339,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 + "Unless the key is being changed, it cannot take part.";
         }
 
-        if (answers.Find(answer => answer.Doubt is not null) is { } doubtful)
+        // That a member is silent or flagged says more than a ping to it that waits.
+        var telling = answers.Where(answer => answer.Doubt is not null && (cluster.Find(answer.DoubtedMember)
+            is not { } other || tallies[other] is { Answers: true, Suspect: 0, Dead: 0 }));
+        if (telling.MaxBy(answer => answer.MayRefuseWrites) is { } doubtful)
         {
             return doubtful.Doubt;
         }

@@ -79,23 +79,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Expected = known + missing,
             Addresses = members.ToLookup(member => member.Name, member => member.Address),
             Down = [.. NamesOf(MemberCondition.Down), .. facts.Failed],
-            Forgotten = facts.Forgotten,
+            Forgotten = [.. facts.Forgotten, .. facts.Removed],
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
-            Notes =
-            [
-                .. new[]
-                {
-                    RivalNote(members, facts), facts.Doubt, CutOffNote(members) ?? SidesNote(facts),
-                    MissingNote(facts, missing), OutageNote(members, facts),
-                    Sentence("If the cluster is complete without these forgotten ids, start the watch again:",
-                        facts.Forgotten),
-                    facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
-                    Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
-                    Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:",
-                        facts.StaleIds),
-                }.OfType<string>(),
-            ],
+            Notes = [.. NotesOf(members, facts, missing).OfType<string>()],
         };
         var down = verdict.Down.Count + missing;
         var all = verdict.Expected;
@@ -109,6 +96,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
                 + $"{(missing == 1 ? "is" : "are")} missing."),
+            { Disputed.Count: > 0, Silent.Count: 0 } when down > 0 && facts.IsOutageUnanimous =>
+                (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or cut off. Requests fail."),
             { Disputed.Count: > 0 } or { Silent.Count: > 0, Down.Count: 0 } when down > 0 =>
                 (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or cut off."),
             _ when down > 0 && facts.IsOutageUnanimous =>
@@ -125,6 +114,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts is { Outage: not null, IsOutageUnanimous: false } && members.Count(one => one.Answers) > 1 =>
                 (VerdictKind.Down, "Some members cannot serve all requests."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
+            _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary seems to refuse writes."),
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
@@ -143,6 +133,25 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private string[] WithAddresses(IReadOnlyList<string> names) =>
         [.. names.Select(name => Addresses?[name].FirstOrDefault() is { } address ? $"{name} ({address})" : name)];
+
+    private static string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
+    [
+        RivalNote(members, facts),
+        Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
+        facts.Doubt,
+        CutOffNote(members) ?? SidesNote(facts),
+        MissingNote(facts, missing),
+        OutageNote(members, facts),
+        Sentence("If the cluster is complete without these forgotten ids, start the watch again:", facts.Forgotten),
+        Sentence("Removed after a failure; if the cluster is complete without them, start the watch again:",
+            facts.Removed),
+        facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
+        facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
+            ? "Every slot has a primary that answers." : null,
+        Sentence("Primaries without a working replica:", facts.AreAllSlotsServed ? facts.Unprotected : []),
+        Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
+        Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
+    ];
 
     private static IEnumerable<string> LimitsOf(string[] gone) => new[]
     {

@@ -85,6 +85,21 @@ public sealed record ClusterFacts
     /// <summary>The names of the failed members that were removed by a command since.</summary>
     public IReadOnlyList<string> Forgotten { get; init; } = [];
 
+    /// <summary>The names of the failed members that count as left since, and that no server setting needs.</summary>
+    public IReadOnlyList<string> Removed { get; init; } = [];
+
+    /// <summary>The names of the members that know no other node, while the others form a cluster.</summary>
+    public IReadOnlyList<string> Lone { get; init; } = [];
+
+    /// <summary>The names of the primaries without a working replica, in a cluster that has replicas.</summary>
+    public IReadOnlyList<string> Unprotected { get; init; } = [];
+
+    /// <summary>Whether the primaries that answer own all slots, and no member reports an outage.</summary>
+    public bool AreAllSlotsServed { get; init; }
+
+    /// <summary>Whether a primary reports a state in which it refuses writes with the default settings.</summary>
+    public bool MayRefuseWrites { get; init; }
+
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 

@@ -47,7 +47,7 @@ public sealed class NodeReplacementTests
         var diagnosis = Of("redis-node-moves-and-is-killed");
 
         Assert.Equal("n7 stopped.", diagnosis.OngoingFirst[0].Title);
-        Assert.Contains(diagnosis.Notes, note => note.Contains("\"n1\" for n7"));
+        Assert.Contains(diagnosis.Notes, note => note.Contains("\"n1\" is also n7"));
     }
 
     [Fact]

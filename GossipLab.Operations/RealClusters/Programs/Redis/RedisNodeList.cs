@@ -59,6 +59,8 @@ internal sealed class RedisNodeList(string address)
         var members = nodes.Select(node =>
             MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null, IsNamedById = true });
         var isAlone = nodes is [{ Slots: 0 }];
+        var refusal = DescribeRefusedWrites(self);
+        var unanswered = refusal is null ? FindUnanswered(nodes) : null;
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
         {
             Program = $"{program} Cluster",
@@ -69,8 +71,12 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = DescribeRefusedWrites(self) ?? DescribeUnanswered(nodes, self) ?? DescribeMove(self)
+            Doubt = refusal ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
                 ?? DescribeLostReplica(nodes, self),
+            DoubtedMember = unanswered?.Id[..NameLetters],
+            MayRefuseWrites = refusal is not null && self.Slots > 0,
+            LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !nodes.Exists(node =>
+                node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive),
             OwnShare = (double)self.Slots / Slots,
         };
     }
@@ -137,15 +143,13 @@ internal sealed class RedisNodeList(string address)
     };
 
     // A node whose own pings arrive is never flagged, also if no connection to it can be made.
-    private string? DescribeUnanswered(List<NodeLine> nodes, NodeLine self)
-    {
-        var unanswered = nodes.Find(node => StateOf(node.Flags) == MemberState.Alive && node.Address != ":0"
-            && node.Ping is > 0 and < MinTicks && Now - node.Ping > MaxPingMs);
-        return unanswered is null ? null : $"{self.Id[..NameLetters]} gets no answer from "
-            + $"{unanswered.Id[..NameLetters]} on the cluster bus, but has not flagged it. It may just have failed. If "
-            + $"it runs, check the bus port of {unanswered.Address}, and that this address is right: a failover can "
-            + "need that connection.";
-    }
+    private NodeLine? FindUnanswered(List<NodeLine> nodes) => nodes.Find(node => node.Address != ":0"
+        && StateOf(node.Flags) == MemberState.Alive && node.Ping is > 0 and < MinTicks && Now - node.Ping > MaxPingMs);
+
+    private static string? DescribeUnanswered(NodeLine self, NodeLine? unanswered) => unanswered is null ? null
+        : $"{self.Id[..NameLetters]} gets no answer from {unanswered.Id[..NameLetters]} on the cluster bus, but has "
+            + $"not flagged it. Check the bus port of {unanswered.Address}, and that this address is right: a failover "
+            + "can need that connection.";
 
     private long Number(string name) =>
         long.TryParse(Fact(name), CultureInfo.InvariantCulture, out var number) ? number : 0;

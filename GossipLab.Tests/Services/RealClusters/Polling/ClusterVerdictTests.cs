@@ -372,6 +372,60 @@ public sealed class ClusterVerdictTests
         "counts as missing: n2.",
         ClusterVerdict.Of([], new ClusterFacts { MissingServers = 1, LeftServers = ["n2"] }).Text);
 
+    [Fact]
+    public void A_new_client_does_not_replace_a_failed_server()
+    {
+        Round([Dead with { Servers = new ServerGroup("dc1", 1) }]);
+
+        Assert.Equal(["n2"], Round([Alive(3)], answering: Alive(3)).Verdict.Down);
+    }
+
+    [Fact]
+    public void A_member_that_was_removed_after_its_failure_gets_the_way_to_clear_the_verdict()
+    {
+        Round([Dead]);
+        _answer = _answer with { LeftNames = new HashSet<string> { "n2" } };
+
+        Assert.Equal("Down: 1 of 3 members is down or cut off. Removed after a failure; if the cluster is complete "
+            + "without them, start the watch again: n2.", TextOf(Round([])));
+    }
+
+    [Fact]
+    public void A_node_that_has_forgotten_all_others_is_disputed_and_they_are_not()
+    {
+        Round([Third]);
+        _cluster.OnAnswered(2, _answer with { Members = [Third], IsInNoCluster = true }, _now);
+
+        Assert.Equal(["n2"], Read().Verdict.Disputed);
+        Assert.Contains("as after CLUSTER RESET: n2.", Read().Verdict.Text);
+    }
+
+    [Fact]
+    public void A_ping_that_waits_is_told_only_if_its_target_answers_us()
+    {
+        _answer = _answer with { Doubt = "Check the bus port.", DoubtedMember = "n2" };
+
+        Assert.Empty(Round([Third]).Verdict.Notes);
+        Assert.Equal(["Check the bus port."], Round([Third], answering: Third).Verdict.Notes);
+    }
+
+    [Fact]
+    public void After_a_failover_the_verdict_says_that_all_slots_are_served_and_who_has_no_replica()
+    {
+        _answer = _answer with { OwnShare = 0.5, LacksReplica = true };
+
+        Assert.EndsWith("Every slot has a primary that answers. Primaries without a working replica: n0, n1.",
+            Round([Dead]).Verdict.Text);
+    }
+
+    [Fact]
+    public void Refused_writes_are_in_the_headline()
+    {
+        _answer = _answer with { Doubt = "n0 has reached maxmemory.", MayRefuseWrites = true };
+
+        Assert.Equal("A primary seems to refuse writes.", Round([]).Verdict.Headline);
+    }
+
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
 
     private static string TextOf(WatchReport report) => $"{report.Verdict.Kind}: {report.Verdict.Text}";

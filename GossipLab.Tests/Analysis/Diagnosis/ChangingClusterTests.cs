@@ -1,0 +1,49 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Members come, go and move between the faults, on Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class ChangingClusterTests
+{
+    [Fact]
+    public void A_member_that_joins_later_does_not_take_the_cause_from_an_earlier_cut()
+    {
+        var diagnosis = Of("consul-client-joins-after-a-cut");
+
+        Assert.Contains(diagnosis.Causes, cause => cause.Title == "n1 was cut off from all others.");
+        Assert.Empty(diagnosis.Others);
+    }
+
+    [Fact]
+    public void Members_that_had_left_before_a_fault_do_not_change_its_cause()
+    {
+        const string Recording = "consul-two-members-are-cut-off-separately";
+        const string Prefix = "    2026-12-31T21:40:52.917Z [INFO]  agent.server.serf.lan: serf: EventMember";
+        var churn = Enumerable.Range(100, 30)
+            .Select(host => $"{Prefix}Join: web{host} 10.61.0.{host}\n{Prefix}Leave: web{host} 10.61.0.{host}\n");
+        var text = Read($"sequences/{Recording}");
+
+        var diagnosis = Diagnose(text.Insert(text.IndexOf(Prefix, StringComparison.Ordinal), string.Concat(churn)));
+
+        Assert.Equal(36, diagnosis.Log.MemberCount);
+        Assert.Equal(Of(Recording).Summary, diagnosis.Summary);
+    }
+
+    [Fact]
+    public void The_failure_of_a_new_id_is_not_dated_by_that_of_the_old_one() =>
+        Assert.Contains("n6 seems to be down (noticed at 05:39:06).", Of("valkey-new-id-fails-too").State!.Headline);
+
+    [Fact]
+    public void Refusals_at_the_old_address_date_the_end_of_a_node_that_has_moved()
+    {
+        var crash = Assert.Single(Of("valkey-primary-is-killed-and-moved").Incidents);
+
+        Assert.StartsWith("since 05:36:39", $"{crash.Period}");
+        Assert.Empty(crash.Against);
+    }
+
+    [Fact]
+    public void A_spare_node_that_joined_before_a_failure_can_be_the_replacement() => Assert.Equal(
+        IncidentStatus.Unknown, Assert.Single(Of("redis-spare-replaces-a-replica").Incidents).Period.Status);
+}
