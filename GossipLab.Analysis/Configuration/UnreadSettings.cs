@@ -17,6 +17,11 @@ internal static partial class UnreadSettings
     /// <param name="others">The further files of the text.</param>
     public static List<ConfigurationNote> Find(List<SettingReading> members, List<SettingReading> others)
     {
+        if (members[0].Found is { IsAssumed: true, Choice.IsOwnFile: false })
+        {
+            return [Warn(1, "", "the text has no setting of this program. Give the file that its members read")];
+        }
+
         var rules = members[0].Rules;
         var plain = CommentMask.Apply(members[0].Found.Text.Whole);
         var lines = plain.Split('\n');

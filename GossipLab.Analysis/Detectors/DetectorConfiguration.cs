@@ -29,10 +29,11 @@ public sealed partial class DetectorConfiguration
         _own = own;
         _unreadLine = unreadLine;
         _doubt = doubt;
-        Error = all.Select(member => member.Error).FirstOrDefault(error => error is not null);
+        Error = _format.FindOtherProgram(own[0].Found)
+            ?? all.Select(member => member.Error).FirstOrDefault(error => error is not null);
         if (unreadLine is { } line && all.TrueForAll(member => member.Timeout is null))
         {
-            Error ??= $"Line {line} is not understood. Write it like this: {LineOf(Node)}";
+            Error ??= $"Line {line} is not understood. Give it as a line of {_format.FileName}: {LineOf(Node)}";
         }
     }
 
@@ -49,7 +50,7 @@ public sealed partial class DetectorConfiguration
     /// <summary>The protocol with the settings of the file, and defaults for the others.</summary>
     public GossipNodeOptions Node => _own[0].Node;
 
-    /// <summary>Names the first setting with an invalid value, and its range; null if there is none.</summary>
+    /// <summary>Why the text cannot be judged, such as a value and its range; null if it can.</summary>
     public string? Error { get; }
 
     /// <summary>What can make the real cluster differ from a simulation with <see cref="Node"/>.</summary>
@@ -181,7 +182,8 @@ public sealed partial class DetectorConfiguration
     {
         var all = members.ConvertAll(Read);
         var unread = FindUnreadLine(members);
-        var doubt = ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all);
+        var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
+            : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -277,7 +279,8 @@ public sealed partial class DetectorConfiguration
             var changed = With(format, node, setting, value);
             if (changed is null)
             {
-                error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}.";
+                error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}. "
+                    + "Other values are not simulated.";
             }
 
             node = changed ?? node;

@@ -212,7 +212,8 @@ public sealed record ClusterDiagnosis
     };
 
     // A shutdown after which service is lost, or a start fails, has other advice.
-    private static bool MayBePlanned(LikelyCause incident) => incident.Advice == StoppedProcesses.ShutdownAdvice;
+    private static bool MayBePlanned(LikelyCause incident) =>
+        incident.Advice is StoppedProcesses.ShutdownAdvice or Removals.RetirementAdvice;
 
     // Limits the start and the end of an incident to what its lines show.
     private static LikelyCause Date(LogFacts facts, LikelyCause incident, EndState state)

@@ -54,8 +54,8 @@ internal static class LogCoverage
         // Without probes, the others write no line when a node is added.
         var mayBeNew = !facts.Log.Program.ReportsProbes
             && JoinsAfter(facts, facts.Authors[logs.IndexOf(late)], TimeSpan.MinValue);
-        var unless = mayBeNew ? $", unless {late.Name} was added later" : "";
-        return $"The logs of {early.Name} and {late.Name} do not overlap in time: check their time zones{unless}. ";
+        var start = mayBeNew ? $"If {late.Name} was not added later, it is odd that the" : "The";
+        return $"{start} logs of {early.Name} and {late.Name} do not overlap in time: check their time zones. ";
     }
 
     /// <summary>Returns whether a member has a log that begins after a time. An empty one does not.</summary>

@@ -106,6 +106,13 @@ internal static class LostService
 
         var unheard = ends.FindLast(cause =>
             cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
+        if (unheard is null && facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            .All(member => LoneRefusals.FindLasting(facts, member) is not null))
+        {
+            return causes; // What only single nodes have lost does not come back with those that are down.
+        }
+
         var blocking = unheard ?? ends[^1];
         var repair = unheard is null ? Restart : Repair;
         var isEnded = blocking.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown;

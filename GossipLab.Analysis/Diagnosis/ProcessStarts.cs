@@ -24,12 +24,18 @@ internal sealed class ProcessStarts
         var knownSince = new TimeSpan?[log.Members.Count];
         var started = new TimeSpan[log.Members.Count];
         var stops = new LogEvent?[log.Members.Count];
+        var lateLines = new TimeSpan?[log.Members.Count];
         TimeSpan? lastLoss = null;
         foreach (var found in log.Events)
         {
             // A server can be started again as a client, which writes only the late line.
             var isRepetition = found.IsLateStart && withEarlyStart.Contains(found.Author)
-                && stops[found.Author] is null;
+                && stops[found.Author] is null && !(lateLines[found.Author] < found.At - StartDuration);
+            if (found.Kind == LogEventKind.Started)
+            {
+                lateLines[found.Author] = found.IsLateStart ? found.At : null;
+            }
+
             if (found.Kind == LogEventKind.Started && !isRepetition)
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration

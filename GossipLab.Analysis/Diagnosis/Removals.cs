@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class Removals
 {
+    public const string RetirementAdvice =
+        "If you have retired it, nothing is left to do. Otherwise find out why it ended, and start it again.";
+
     private static readonly TimeSpan Waking = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxLeave = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(90);
@@ -108,7 +111,15 @@ internal static class Removals
         }
 
         var told = facts.Cite(Describe(facts, removal), found => found == removal);
-        return cause with { For = [.. cause.For, told] };
+        var amended = cause with { For = [.. cause.For, told] };
+
+        // A leader removes only servers by itself.
+        var isRetired = Consistency.IsEnd(cause) && facts.AreAllServersKnown && !facts.AllServers.Contains(member);
+        return !isRetired ? amended : amended with
+        {
+            Title = $"{cause.Title} It was removed with force-leave at {facts.TimeOf(removal.At)}.",
+            Advice = RetirementAdvice,
+        };
     }
 
     /// <summary>Ends the incident of an id without a log when it was forgotten, unless nodes refuse commands.</summary>

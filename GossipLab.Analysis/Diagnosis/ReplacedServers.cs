@@ -31,11 +31,14 @@ internal static class ReplacedServers
         var replacements = new List<Replacement>();
         foreach (var leave in newcomers.Count == 0 ? [] : leaves.OrderBy(found => found.At).ToList())
         {
-            var removal = removed.FirstOf(found => (found.At - leave.At).Duration() <= Moment);
+            // Without a leader, the removal waits for the next one.
+            var removal = removed.FirstOf(found => found.At >= leave.At - Moment);
             var newcomer = newcomers.FirstOf(found => found.Subject != leave.Subject && found.At > leave.At - MaxLead);
-            if (newcomer is { } successor
-                && changes.FirstOf(found => found.At >= successor.At && found.At >= removal?.At)
-                    is { Number: >= RaftServers.UsualMinimum } change && change.Number % 2 == 1)
+
+            // While several servers are replaced, the number is even in between.
+            if (newcomer is { } successor && changes.FirstOf(found => found.At >= successor.At
+                && found.At >= removal?.At && found.Number >= RaftServers.UsualMinimum && found.Number % 2 == 1)
+                is { } change)
             {
                 newcomers.Remove(successor);
                 replacements.Add(new Replacement(leave.Subject, successor.Subject, change.At));

@@ -279,6 +279,20 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal((ExitCode.Undecided, "undecided"), (code, json.GetProperty("verdict").GetString()));
     }
 
+    [Theory]
+    [InlineData("", "redis", "--pause")]
+    [InlineData("", "consul", "--nodes")]
+    [InlineData("services:\n  a:\n    image: own/redis\n", "redis", "--pause")]
+    [InlineData("services:\n  a:\n    command: -config.file=/etc/loki.yaml\n", "loki", "--nodes")]
+    [InlineData("sentinel down-after-milliseconds main 5000\n", "redis", "--pause")]
+    public async Task Naming_the_program_does_not_let_a_text_without_its_settings_pass(
+        string text, string program, string option)
+    {
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync(option, "5", "--program", program, "--check"));
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

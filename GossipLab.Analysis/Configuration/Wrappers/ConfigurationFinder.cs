@@ -88,7 +88,8 @@ internal sealed class ConfigurationFinder
         _found.AddRange(own);
         if (own.Count == 0)
         {
-            TryAdd(text, () => format.ReadWhole(text));
+            TryAdd(text, () => format.ReadWhole(text) is { } whole
+                ? whole with { IsAssumed = format.CountKeys(whole.Root) == 0 && !HasSettings(whole) } : null);
         }
     }
 
@@ -322,6 +323,9 @@ internal sealed record FoundConfiguration(
 
     /// <summary>Whether it is known to be that of one member among several, and not one of its files.</summary>
     public bool IsMember { get; init; } = Text.IsJsonOnly;
+
+    /// <summary>Whether only the caller has named the program, and the text has none of its keys.</summary>
+    public bool IsAssumed { get; init; }
 
     /// <summary>Name of its service in a compose file; null if it is not one of several services.</summary>
     public string? Service { get; init; }

@@ -65,7 +65,7 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
             return $"{block.Key} comes from a substitution, which is not read, and may set another value.";
         }
 
-        return entries.Exists(entry => IsIn(entry, $"{root}.cluster.multi-data-center.failure-detector"))
+        return entries.Exists(entry => IsIn(entry, $"{root}.cluster.multi-data-center"))
             ? "The detector between data centers has settings of its own, which are not judged." : null;
 
         static bool IsIn(ConfigurationEntry entry, string path) =>

@@ -29,6 +29,11 @@ internal sealed partial class CassandraFormat : TimeoutFormat
 
     public override string Limits => "The simulation was checked against Cassandra 3.11 with 6 nodes.";
 
+    // ScyllaDB's pull request 8036 replaced the accrual detector.
+    public override string? FindOtherProgram(FoundConfiguration found) => Scylla().IsMatch(found.Text.Text)
+        ? "This is for ScyllaDB, which is not simulated. Since 2021, its timeout is failure_detector_timeout_in_ms."
+        : null;
+
     public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml) =>
         Mark().IsMatch(text.Text) ? Found(text, ConfigurationSyntax.Lines, Match(Setting(), text.Text)) : null;
 
@@ -39,4 +44,8 @@ internal sealed partial class CassandraFormat : TimeoutFormat
     [GeneratedRegex(@"^(phi_convict_threshold|seed_provider|endpoint_snitch|num_tokens):",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Mark();
+
+    [GeneratedRegex(@"^(api_port|api_address|failure_detector_timeout_in_ms|murmur3_partitioner_ignore_msb_bits):",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex Scylla();
 }

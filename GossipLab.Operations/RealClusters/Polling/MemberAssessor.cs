@@ -53,6 +53,12 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 .. all.Where(member => _memories[member].Fate == Fate.Left)
                     .Select(cluster.Member).Where(one => one.Servers is not null).Select(one => one.Name),
             ],
+            FormerServers =
+            [
+                .. observers.Where(member => _memories[member].WasServer && cluster.Member(member).Servers is null)
+                    .Select(member => members[member].Name),
+            ],
+            Shortage = FindShortage(members),
             HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
@@ -129,6 +135,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             _memories[member] = new Memory(cluster.Member(member).Name, _failures);
         }
+
+        _memories[member].WasServer |= cluster.Member(member).Servers is not null;
     }
 
     // Where failed members are kept, one that nobody lists was removed on purpose.
@@ -324,6 +332,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         .OfType<ServerGroup>().GroupBy(servers => servers.Name)
         .Sum(group => Math.Max(0, group.Max(servers => servers.Expected) - group.Count()));
 
+    private ServerShortage? FindShortage(MemberReading[] members) => members.Index()
+        .Select(one => (one.Item.Answers, cluster.Member(one.Index).Servers)).GroupBy(one => one.Servers?.Name)
+        .Select(same => new ServerShortage(same.Count(one => one.Answers), same.Max(one => one.Servers?.Expected ?? 0)))
+        .Where(count => count.Answering < count.Expected).MinBy(count => (double)count.Answering / count.Expected);
+
     private string? FindDoubt(List<PollAnswer> answers, Tally[] tallies)
     {
         var unclear = _memories.Where((memory, member) => memory.Fate == Fate.Unseen && tallies[member].Removed > 0);
@@ -395,6 +408,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         public Fate Fate { get; set; }
 
         public int FailureNumber { get; set; }
+
+        public bool WasServer { get; set; }
 
         public bool IsHeir { get; set; }
     }

@@ -93,6 +93,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts is { MissingServers: > 0, Failed.Count: > 0 } => (VerdictKind.Down,
                 $"At least {Servers(facts.MissingServers)} missing, and at least {Share(down, all, "is", "are")} "
                 + "down or cut off."),
+
+            // A server can also be missing because it runs as a client now.
+            { Down.Count: 0, Silent.Count: 0 } when facts.MissingServers > 0 =>
+                (VerdictKind.Down, $"{Servers(facts.MissingServers)} missing."),
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
                 + $"{(missing == 1 ? "is" : "are")} missing."),
@@ -140,7 +144,11 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         facts.Doubt,
         CutOffNote(members) ?? SidesNote(facts),
+        missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts.Shortage) : null,
         MissingNote(facts, missing),
+        Sentence("No longer a server:", facts.FormerServers),
+        Sentence("Servers that have left:",
+            facts is { MissingServers: 0, Shortage: not null } ? facts.LeftServers : []),
         OutageNote(members, facts),
         Sentence("If the cluster is complete without these forgotten ids, start the watch again:", facts.Forgotten),
         Sentence("Removed after a failure; if the cluster is complete without them, start the watch again:",
@@ -195,6 +203,18 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         && members.Any(member => member.Condition is MemberCondition.Down or MemberCondition.Disputed)
             ? $"{facts.Outage} No member that answers can serve all requests." : facts.Outage;
 
+    // Raft can have fewer voters than were configured, so gossip proves no loss of the quorum.
+    private static string? ShortageNote(ServerShortage? servers)
+    {
+        if (servers is null)
+        {
+            return null;
+        }
+
+        var count = $"Servers that answer: {servers.Answering:N0} of {servers.Expected:N0}.";
+        return 2 * servers.Answering > servers.Expected ? count : $"{count} That is no majority, so writes may fail.";
+    }
+
     private static string? MissingNote(ClusterFacts facts, int missing)
     {
         if (facts.MissingServers > 0)
@@ -203,7 +223,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             {
                 { Failed.Count: > 0 } =>
                     " Members that are down can be among them. If not, the cluster has more members than counted here.",
-                _ when facts.LeftServers.Count >= facts.MissingServers =>
+                _ when facts.FormerServers.Count >= facts.MissingServers => "",
+                _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
                     $" A server that has left or was removed counts as missing: {Join(facts.LeftServers)}.",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs.",

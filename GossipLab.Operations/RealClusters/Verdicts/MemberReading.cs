@@ -52,6 +52,11 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     public string? Role { get; init; }
 }
 
+/// <summary>Too few servers of one datacenter or region.</summary>
+/// <param name="Answering">Number of those that answer.</param>
+/// <param name="Expected">Their bootstrap_expect, which is higher.</param>
+public sealed record ServerShortage(int Answering, int Expected);
+
 /// <summary>What is known of a watched cluster beyond the members that it lists.</summary>
 public sealed record ClusterFacts
 {
@@ -63,6 +68,12 @@ public sealed record ClusterFacts
 
     /// <summary>The names of the servers that are listed as left, or were while they were watched.</summary>
     public IReadOnlyList<string> LeftServers { get; init; } = [];
+
+    /// <summary>The names of the members that were servers while they were watched, and are none now.</summary>
+    public IReadOnlyList<string> FormerServers { get; init; } = [];
+
+    /// <summary>The group in which fewest of the configured servers answer; null if none lacks any.</summary>
+    public ServerShortage? Shortage { get; init; }
 
     /// <summary>Whether a member is a server of Consul or Nomad.</summary>
     public bool HasServers { get; init; }

@@ -116,6 +116,7 @@ public sealed class DeployedConfigurationTests
     [InlineData("akka.loglevel = INFO\npekko.actor.provider = cluster", "Name the program")]
     [InlineData("akka.cluster.multi-data-center.failure-detector.threshold = 8", "between data centers")]
     [InlineData("WAIT=200\nredis-server --cluster-node-timeout ${WAIT:-15000}", "Line 1 may set the variable")]
+    [InlineData("akka.cluster.multi-data-center.self-data-center = west", "between data centers")]
     [InlineData("include a.conf\ncluster-enabled yes", "An included file")]
     [InlineData("services:\n  a:\n    image: redis\n    command: redis-server --cluster-node-timeout 3000\n"
         + "  b:\n    image: redis\n    command: redis-server /etc/redis.conf\n", "names a file")]
@@ -152,4 +153,8 @@ public sealed class DeployedConfigurationTests
 
         Assert.Equal(TimeSpan.FromMilliseconds(100), read.Options.ProbeInterval);
     }
+
+    [Fact]
+    public void ScyllaDB_gets_no_advice_for_the_detector_of_Cassandra() => Assert.StartsWith(
+        "This is for ScyllaDB", GossipConfiguration.Read("num_tokens: 256\napi_port: 10000\n").Detector!.Error);
 }

@@ -76,7 +76,7 @@ public sealed class TimeoutSearchTests
     [InlineData("cluster-node-timeout 5s", "cluster-node-timeout is \"5s\". It must be a whole number from 500 to")]
     [InlineData("phi_convict_threshold: 20", "threshold is \"20\". It must be a whole number from 5 to 16.")]
     [InlineData("akka.cluster.failure-detector.threshold = ${PHI}", "threshold is \"${PHI}\"")]
-    [InlineData("cluster-enabled yes\ncluster-node-timeout=5000", "Line 2 is not understood. Write it like this")]
+    [InlineData("cluster-enabled yes\ncluster-node-timeout=5000", "Line 2 is not understood. Give it as a line of")]
     [InlineData("cluster-node-timeout: 5000", "Line 1 is not understood")]
     [InlineData("num_tokens: 16\n  phi_convict_threshold: 12", "Line 2 is not understood")]
     public void An_invalid_value_is_an_error_with_its_range(string text, string error) =>

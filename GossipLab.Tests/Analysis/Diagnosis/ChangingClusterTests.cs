@@ -46,4 +46,25 @@ public sealed class ChangingClusterTests
     [Fact]
     public void A_spare_node_that_joined_before_a_failure_can_be_the_replacement() => Assert.Equal(
         IncidentStatus.Unknown, Assert.Single(Of("redis-spare-replaces-a-replica").Incidents).Period.Status);
+
+    [Fact]
+    public void Two_servers_that_were_replaced_together_need_not_be_started() => Assert.DoesNotContain(
+        Of("consul-two-of-five-servers-are-replaced").State!.Absent, one => one.Kind == Absence.Down);
+
+    [Fact]
+    public void The_refusal_of_one_reset_replica_calls_for_no_forced_failover() => Assert.DoesNotContain(
+        Of("redis-replica-is-reset-beside-two-kills").Incidents, one => one.Advice.Contains("FAILOVER FORCE"));
+
+    [Fact]
+    public void A_client_that_was_forced_out_comes_after_the_faults_that_need_work()
+    {
+        var incidents = Of("consul-server-is-rebuilt-as-a-client").OngoingFirst;
+
+        Assert.Equal(FaultKind.DemotedServer, incidents[0].Kind);
+        Assert.Contains("It was removed with force-leave at 06:09:47.", incidents[1].Title);
+    }
+
+    [Fact]
+    public void The_start_of_a_former_server_as_a_client_shows_that_it_had_crashed() => Assert.Contains(
+        Of("consul-server-is-rebuilt-as-a-client").Causes, cause => cause.Title.StartsWith("n5 restarted"));
 }

@@ -113,7 +113,8 @@ public sealed class ClusterVerdictTests
     {
         var server = Third with { Servers = new ServerGroup("dc1", 3) };
 
-        Assert.Equal("Down: 2 of 5 members are down or cut off. The cluster lists 2 fewer servers than its "
+        Assert.Equal("Down: 2 servers are missing. Servers that answer: 1 of 3. That is no majority, so writes may "
+            + "fail. The cluster lists 2 fewer servers than its "
             + "bootstrap_expect. A server that has left counts as missing. One that was removed leaves no name in the "
             + "list: look for it in the logs.",
             TextOf(Round([server], answering: server)));
@@ -127,7 +128,8 @@ public sealed class ClusterVerdictTests
 
         Assert.Equal(
             "Down: At least 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take "
-                + "for failed: old. The cluster lists 2 fewer servers than its bootstrap_expect. "
+                + "for failed: old. Servers that answer: 1 of 3. That is no majority, so writes may fail. "
+                + "The cluster lists 2 fewer servers than its bootstrap_expect. "
                 + "Members that are down can be among them. If not, the cluster has more members than counted here.",
             TextOf(Round([server], answering: server)));
     }
@@ -424,6 +426,15 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { Doubt = "n0 has reached maxmemory.", MayRefuseWrites = true };
 
         Assert.Equal("A primary seems to refuse writes.", Round([]).Verdict.Headline);
+    }
+
+    [Fact]
+    public void A_server_that_returns_as_a_client_is_named()
+    {
+        var server = Third with { Servers = new ServerGroup("dc1", 1) };
+        Round([server], answering: server);
+
+        Assert.Contains("No longer a server: n2.", Round([Third], answering: Third).Verdict.Notes);
     }
 
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
