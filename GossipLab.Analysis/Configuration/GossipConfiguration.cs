@@ -217,6 +217,7 @@ public sealed class GossipConfiguration
         var groups = members.GroupBy(member => member.Options).ToList();
         DeploymentRisk[] risks = [.. DeploymentRisk.Find(text, members[0].Rules.SendsOverTcp)];
         var unread = UnreadSettings.Find(members, others);
+        unread.AddRange(UnreadSettings.FindOtherPrograms(all));
         List<ConfigurationNote> notes =
         [
             .. members.SelectMany(member => member.Notes), .. risks.Select(risk => risk.Note), .. unread,

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Configuration;
 
@@ -48,8 +49,22 @@ internal static partial class UnreadSettings
             where !WordsOf([service.Text]).Any(word => word.Text is "command" or "entrypoint")
             select Warn(service.PlaceOf(0).Line, "", "this service has the image of a member, but no command, so it "
                 + "would keep the default settings. Give it a command like that of the others");
-        return [.. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. rules.FindUnconfigured(members)];
+        var templates =
+            from line in lines.Index()
+            where Insertion().IsMatch(line.Item)
+            select Warn(line.Index + 1, "", "a template inserts flags or settings here. Render it first");
+        return
+        [
+            .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
+            .. rules.FindUnconfigured(members),
+        ];
     }
+
+    /// <summary>Returns a warning if a text configures a second program, and nobody has said which is meant.</summary>
+    /// <param name="all">All configurations in the order of preference; at least one.</param>
+    public static IEnumerable<ConfigurationNote> FindOtherPrograms(IReadOnlyList<FoundConfiguration> all) =>
+        all.Where(found => !all[0].Format.Reads(found.Format)).Take(1).Select(found => Warn(found.Line, "",
+            $"this configures {ProgramCatalog.Of(found.Format).Title}, which is not judged. Name the program"));
 
     /// <summary>Returns the name of a variable for further flags that a text uses but does not set; or null.</summary>
     public static string? FindFlagVariable(string plain) => FlagVariable().Matches(plain).Take(MaxLines)
@@ -64,6 +79,10 @@ internal static partial class UnreadSettings
 
     [GeneratedRegex(@"\w[\w.-]*", RegexOptions.NonBacktracking)]
     private static partial Regex Word();
+
+    // The name of a flag, a list of flags, or a whole line.
+    [GeneratedRegex(@"[\s""']--?\{\{|\{\{[^}]*\.extraArgs|^\s*\$\{\w*config\w*\}\s*$", RegexOptions.NonBacktracking)]
+    private static partial Regex Insertion();
 
     [GeneratedRegex(@"\s\$\{?(?<name>\w*(?:ARGS|OPTS|OPTIONS|FLAGS))\b", RegexOptions.NonBacktracking)]
     private static partial Regex FlagVariable();

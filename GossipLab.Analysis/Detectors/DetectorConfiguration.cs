@@ -33,7 +33,8 @@ public sealed partial class DetectorConfiguration
             ?? all.Select(member => member.Error).FirstOrDefault(error => error is not null);
         if (unreadLine is { } line && all.TrueForAll(member => member.Timeout is null))
         {
-            Error ??= $"Line {line} is not understood. Give it as a line of {_format.FileName}: {LineOf(Node)}";
+            Error ??= $"Line {line} is not understood. Give it as a line of {_format.FileName}: "
+                + $"{Key}{_format.Separator}<value>";
         }
     }
 

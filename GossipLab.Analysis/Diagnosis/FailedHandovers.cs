@@ -40,6 +40,14 @@ internal static class FailedHandovers
             + "recover. It tries again four times cluster-node-timeout after its first attempt." : "";
     }
 
+    /// <summary>Returns whether an attempt that has expired is that of an earlier failover, won by another.</summary>
+    /// <remarks>Redis 8.8.0 keeps the time of the attempt when the replica begins to follow the winner.</remarks>
+    public static bool IsOfEarlierFailover(LogFacts facts, LogEvent expiry) =>
+        expiry.Kind == LogEventKind.ElectionLost && !facts.Log.IsFiltered
+        && facts.By(expiry.Author, expiry.At - ProblemPeriod.Pause, expiry.At)
+            .LastOf(found => found.Kind == LogEventKind.Mentioned) is { } change
+        && !facts.Log.Candidacies.Any(one => one.Author == expiry.Author && one.At > change.At && one.At <= expiry.At);
+
     /// <summary>Returns the line in which the primary of a new one had found it behind at its shutdown.</summary>
     public static LogEvent? FindLag(LogFacts facts, LogEvent won) => facts.Log.Side.Of(LogEventKind.ReplicaLagging)
         .LastOf(lag => lag.At <= won.At && lag.Author != won.Author && IsAbout(facts, lag, won)

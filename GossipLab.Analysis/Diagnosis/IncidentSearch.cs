@@ -224,7 +224,7 @@ internal sealed class IncidentSearch(LogFacts facts)
             _ when ReplicaCauses.IsShutdownOfReplicas(facts, cause) => ReplicaCauses.ShutdownAdvice,
             _ => facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice),
         };
-        return cause with { Advice = ReplicaCauses.AdviseOnVotes(cause, advice) ?? advice };
+        return cause with { Advice = ReplicaCauses.AdviseOnVotes(facts, cause, advice) ?? advice };
     }
 
     // A process that ends takes its verdicts with it. Other processes show the return, but not how long those lasted.

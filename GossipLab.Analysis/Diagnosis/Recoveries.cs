@@ -233,7 +233,8 @@ internal static class Recoveries
             return false;
         }
 
-        return facts.Within(facts.End - RejoinDelay, facts.End)
+        // What it alone has lost, as by a reset, does not come back with the return of another node.
+        return !loss.IsUnconfirmed && facts.Within(facts.End - RejoinDelay, facts.End)
             .Any(found => found.At > loss.At + Moment && IsReturn(found));
 
         bool IsReturn(LogEvent found) => found.Kind switch

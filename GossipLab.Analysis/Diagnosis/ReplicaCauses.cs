@@ -113,6 +113,8 @@ internal static class ReplicaCauses
         var own = lines.FindAll(found => found.Author == member && !(found.At > recovery?.At));
         var reason = (own[0].Kind, own[^1].Kind) switch
         {
+            _ when FailedHandovers.IsOfEarlierFailover(facts, own[^1]) =>
+                "it had to wait after its attempt in an earlier failover, which another replica had won",
             (_, LogEventKind.ElectionLost) => "it got too few votes",
             (LogEventKind.ElectionLost, _) => "it got too few votes, until it had been without a connection to its "
                 + "primary for too long to try again",
@@ -152,9 +154,11 @@ internal static class ReplicaCauses
     }
 
     /// <summary>Returns the advice for a replica that has lost elections; null for another incident.</summary>
-    public static string? AdviseOnVotes(LikelyCause cause, string usual) => cause switch
+    public static string? AdviseOnVotes(LogFacts facts, LikelyCause cause, string usual) => cause switch
     {
         { Kind: not FaultKind.FailoverBlocked } or { Problems: not [{ Kind: LogEventKind.ElectionLost }, ..] } => null,
+        _ when FailedHandovers.IsOfEarlierFailover(facts, cause.Problems[^1]) =>
+            "A replica tries again by itself four times cluster-node-timeout after its last attempt.",
         { Period.Until: null } => $"{VoteAdvice} FORCE needs the same votes. {usual}",
         _ => $"That is over, so force no failover now. {VoteAdvice}",
     };

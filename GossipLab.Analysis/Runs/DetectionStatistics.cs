@@ -77,10 +77,12 @@ internal sealed class CrashDetectionTimes(BeliefCensus beliefs, NodeId crashed, 
     public void Update(Instant now, int observers)
     {
         // A node that believed the member dead before the crash counts from the crash on.
-        if (ToAll is null && now >= at && beliefs.BelievingDead(crashed) is > 0 and var burying)
+        // The first nodes can forget a dead member before the last one learns of its death.
+        var knowing = beliefs.BelievingDead(crashed) + beliefs.Forgetting(crashed);
+        if (ToAll is null && now >= at && knowing > 0)
         {
             ToFirst ??= now - at;
-            ToAll = burying >= observers ? now - at : null;
+            ToAll = knowing >= observers ? now - at : null;
         }
     }
 }

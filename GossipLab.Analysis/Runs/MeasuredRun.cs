@@ -12,7 +12,7 @@ public sealed class MeasuredRun
     /// Version of the metrics. It increases when a metric changes its meaning; stored results with another version are
     /// measured again.
     /// </summary>
-    public const int Version = 2;
+    public const int Version = 3;
 
     // At this interval, a cancellation takes effect within one or two milliseconds.
     private const int EventsBetweenLooks = 256;

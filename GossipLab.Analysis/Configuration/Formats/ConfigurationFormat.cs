@@ -12,6 +12,9 @@ internal abstract class ConfigurationFormat
     /// <summary>Returns how many top-level keys of a text in JSON or HCL the program knows.</summary>
     public virtual int CountKeys(ConfigurationEntry root) => 0;
 
+    /// <summary>Returns whether the program knows a top-level key of a text in its own language.</summary>
+    public virtual bool HasOwnKey(ConfigurationEntry root) => CountKeys(root) > 0;
+
     /// <summary>Returns whether a file of the program in JSON or HCL can begin with a key.</summary>
     public virtual bool KnowsKey(string key) => false;
 

@@ -89,7 +89,7 @@ internal sealed class ConfigurationFinder
         if (own.Count == 0)
         {
             TryAdd(text, () => format.ReadWhole(text) is { } whole
-                ? whole with { IsAssumed = format.CountKeys(whole.Root) == 0 && !HasSettings(whole) } : null);
+                ? whole with { IsAssumed = !format.HasOwnKey(whole.Root) && !HasSettings(whole) } : null);
         }
     }
 

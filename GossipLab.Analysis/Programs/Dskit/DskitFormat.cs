@@ -84,6 +84,20 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         }
     }
 
+    public override bool HasOwnKey(ConfigurationEntry root) => root.Entries.Any(entry => Blocks.Contains(entry.Key));
+
+    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
+    {
+        var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
+        var plain = CommentMask.Apply(whole.Text);
+        var store = OtherStore().Match(plain);
+        if (store.Success && !plain.Contains("memberlist", StringComparison.OrdinalIgnoreCase))
+        {
+            yield return new(whole.PlaceOf(store.Index).Line, 1, ConfigurationNoteKind.Warning, store.Value,
+                "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
+        }
+    }
+
     public override bool Reads(ConfigurationFormat other) => other is DskitFormat;
 
     public override bool HasSettings(FoundConfiguration found) =>
@@ -185,4 +199,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
     private static partial Regex Jsonnet();
+
+    [GeneratedRegex(@"\bstore: +(?:inmemory|consul|etcd)\b", RegexOptions.NonBacktracking)]
+    private static partial Regex OtherStore();
 }

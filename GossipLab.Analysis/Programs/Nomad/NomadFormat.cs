@@ -43,6 +43,19 @@ internal sealed class NomadFormat : GossipFormat
         }
     }
 
+    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
+    {
+        if (!members.Exists(member => Enables(member, "server"))
+            && members.Find(member => Enables(member, "client")) is { } client)
+        {
+            yield return new(client.Found.Line, 1, ConfigurationNoteKind.Warning, "", "this is a client, and only the "
+                + "servers of Nomad gossip. They judge a client by its heartbeats (heartbeat_grace)");
+        }
+
+        static bool Enables(SettingReading member, string role) =>
+            member.Root.Named(role).Any(block => block.Named("enabled").Any(flag => flag.Value != "false"));
+    }
+
     // Consul has a key "server" too, but as a word.
     public override int CountKeys(ConfigurationEntry root) => root.Entries.Count(entry => Keys.Contains(entry.Key)
         && (entry.Kind == ConfigurationKind.Block || entry.Key.ToUpperInvariant() is not ("SERVER" or "CLIENT")));

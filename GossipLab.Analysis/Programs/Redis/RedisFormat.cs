@@ -70,7 +70,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
     {
         var commands = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
             .Select(found => found.Text).Concat(MemberParts.FindSkipped(members))
-            .Select(command => CommentMask.Apply(command.Text));
+            .Select(command => CommentMask.Apply(command.Text))
+            .Where(command => !command.Contains("--sentinel", StringComparison.Ordinal));
         return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
             ? "A command line names a file or a variable that is not read, and may set another value: check that "
                 + "instead, before you change anything." : null;

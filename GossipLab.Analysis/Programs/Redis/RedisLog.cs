@@ -161,6 +161,7 @@ internal static class RedisLog
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),
             OfAuthor("unable to failover: Failover attempt expired", LogEventKind.ElectionLost),
+            OfAuthor("Starting a failover election", LogEventKind.VotesAwaited),
             OfAuthor("unable to failover: Waiting for votes", LogEventKind.VotesAwaited),
             .. Primary.Select(word => OfAuthor($"Connection with {word} lost", LogEventKind.PrimaryLost)),
             .. Primary.Select(word =>
@@ -241,7 +242,8 @@ internal static class RedisLog
             "This replica has had no connection to its primary for too long, or never had one, so it does not take "
             + "over. See cluster-replica-validity-factor."),
         new(Source, "Currently unable to failover: Failover attempt expired", ActOnIt,
-            "This replica got too few votes. It needs those of a majority of all primaries, and tries again."),
+            "This replica got too few votes, or another one was faster. It needs those of a majority of all primaries, "
+            + "and tries again."),
         new(Source, "Unable to AUTH to <primary>", ActOnIt,
             "The primary refuses the password of this replica, which therefore gets no data. Check masterauth."),
         new(Source, "Unexpected reply to PSYNC from <primary>", ActOnIt,

@@ -81,6 +81,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Whether it is a primary without a working replica, in a cluster that has replicas.</summary>
     public bool LacksReplica { get; init; }
 
+    /// <summary>Whether it is a primary without slots that knows other nodes.</summary>
+    public bool IsIdle { get; init; }
+
     /// <summary>Whether it knows no other node and serves nothing, as a new or wiped node of Redis.</summary>
     public bool IsInNoCluster { get; init; }
 

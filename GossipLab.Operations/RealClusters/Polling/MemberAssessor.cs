@@ -81,6 +81,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 : [],
             Unlinked = NamesOf(answer => answer.IsLinkDown),
             Unprotected = NamesOf(answer => answer.LacksReplica),
+            Idle = NamesOf(answer => answer.IsIdle),
             Lone = witnesses.Length < observers.Length ? NamesOf(answer => answer.IsInNoCluster) : [],
         });
 
@@ -108,7 +109,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     // Its successor can have joined before it was stopped, which looks like a failure after a growth of the cluster.
     private bool MayBeRetired(int member, Tally[] tallies, List<PollAnswer> answers) =>
         _memories[member].Fate == Fate.Failed && IsRemoved(tallies[member])
-        && answers.Exists(answer => answer.LeftNames.Contains(_memories[member].Name))
+        && answers.Exists(answer => answer is { RemembersFailures: true, RemovesOnlyByCommand: false }
+            || answer.LeftNames.Contains(_memories[member].Name))
         && (cluster.Member(member).Servers is not { } group
             || Answering(tallies).Count(other => other.Servers?.Name == group.Name) >= group.Expected);
 

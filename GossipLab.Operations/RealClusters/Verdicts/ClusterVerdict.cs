@@ -157,6 +157,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
             ? "Every slot has a primary that answers." : null,
         Sentence("Primaries without a working replica:", facts.AreAllSlotsServed ? facts.Unprotected : []),
+        Sentence("Primaries without slots:", facts.AreAllSlotsServed ? facts.Idle : []),
         Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
     ];
@@ -212,7 +213,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         }
 
         var count = $"Servers that answer: {servers.Answering:N0} of {servers.Expected:N0}.";
-        return 2 * servers.Answering > servers.Expected ? count : $"{count} That is no majority, so writes may fail.";
+        return 2 * servers.Answering > servers.Expected ? count
+            : $"{count} Unless Raft has removed missing ones, that is no majority: ask for the leader.";
     }
 
     private static string? MissingNote(ClusterFacts facts, int missing)

@@ -96,7 +96,7 @@ public sealed record ClusterFacts
     /// <summary>The names of the failed members that were removed by a command since.</summary>
     public IReadOnlyList<string> Forgotten { get; init; } = [];
 
-    /// <summary>The names of the failed members that count as left since, and that no server setting needs.</summary>
+    /// <summary>The names of the failed members that were removed since, unless servers are too few.</summary>
     public IReadOnlyList<string> Removed { get; init; } = [];
 
     /// <summary>The names of the members that know no other node, while the others form a cluster.</summary>
@@ -104,6 +104,9 @@ public sealed record ClusterFacts
 
     /// <summary>The names of the primaries without a working replica, in a cluster that has replicas.</summary>
     public IReadOnlyList<string> Unprotected { get; init; } = [];
+
+    /// <summary>The names of the primaries that answer and have no slots.</summary>
+    public IReadOnlyList<string> Idle { get; init; } = [];
 
     /// <summary>Whether the primaries that answer own all slots, and no member reports an outage.</summary>
     public bool AreAllSlotsServed { get; init; }

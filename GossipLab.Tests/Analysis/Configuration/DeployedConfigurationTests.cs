@@ -83,6 +83,8 @@ public sealed class DeployedConfigurationTests
     [InlineData("volumes: [./s.json:/consul/config/s.json]\nenvironment:\n  CONSUL_LOCAL_CONFIG: '{}'", 1)]
     [InlineData("server:\n  extraConfig: |\n    {}\n  extraVolumes:\n    - name: a\n      load: true\n", 6)]
     [InlineData("image: consul\ncommand: agent\nenv_file: consul.env", 3)]
+    [InlineData("args:\n  - --cluster.peer=a\n  - --{{ $key }}={{ $value }}\n", 3)]
+    [InlineData("auth_enabled: false\ningester:\n  kvstore:\n    store: inmemory\n", 4)]
     [InlineData("consul agent -server -config-dir=/etc/consul.d", 1)]
     [InlineData("consul agent -hcl='gossip_lan { gossip_nodes = 4 }' -config-file=a.hcl", 1)]
     public void A_text_is_not_written_if_members_can_have_other_settings_than_were_read(string text, int line)
@@ -157,4 +159,10 @@ public sealed class DeployedConfigurationTests
     [Fact]
     public void ScyllaDB_gets_no_advice_for_the_detector_of_Cassandra() => Assert.StartsWith(
         "This is for ScyllaDB", GossipConfiguration.Read("num_tokens: 256\napi_port: 10000\n").Detector!.Error);
+
+    [Theory]
+    [InlineData("client {\n  enabled = true\n}\n", "only the servers of Nomad gossip")]
+    [InlineData("cat > nomad.hcl <<E\nserver {\n}\nE\ncat > consul.hcl <<E\nserver = true\nE\n", "configures Consul")]
+    public void A_text_does_not_pass_for_members_that_were_not_judged(string text, string reason) =>
+        Assert.Contains(reason, Assert.Single(GossipConfiguration.Read(text).Unread).Text, StringComparison.Ordinal);
 }

@@ -67,4 +67,13 @@ public sealed class ChangingClusterTests
     [Fact]
     public void The_start_of_a_former_server_as_a_client_shows_that_it_had_crashed() => Assert.Contains(
         Of("consul-server-is-rebuilt-as-a-client").Causes, cause => cause.Title.StartsWith("n5 restarted"));
+
+    [Fact]
+    public void A_second_replica_that_waits_after_an_earlier_failover_has_lost_no_vote() => Assert.Contains(
+        "it had to wait after its attempt in an earlier failover",
+        Of("redis-two-failovers-of-one-shard").Causes.Single(one => one.Kind == FaultKind.FailoverBlocked).Title);
+
+    [Fact]
+    public void A_removed_node_does_not_wait_to_rejoin_because_another_one_returns() =>
+        Assert.Contains("may have been removed or reset", Of("redis-removal-before-a-cut").State!.Text);
 }

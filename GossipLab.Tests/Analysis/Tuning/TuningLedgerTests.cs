@@ -210,4 +210,18 @@ public sealed class TuningLedgerTests
     {
         Assert.Null(new TuningLedger(TuningRig.Plan(seconds: 6)).Measure(new(0, 0), () => true));
     }
+
+    // With Tempo's defaults, one node in seven misses a rumor, and can learn of a death after others have forgotten it.
+    [Fact]
+    public void A_node_that_has_forgotten_a_crashed_member_has_detected_the_crash()
+    {
+        var tempo = GossipConfiguration.Read("metrics_generator: {}\nmemberlist:\n  cluster_label: a\n").Options;
+        var simulation = new TuningSimulation(TuningCluster.Default with { Nodes = 9 }, Seed: 1);
+
+        var runs = Enumerable.Range(0, 40)
+            .Select(run => simulation.Measure(new TuningTrial(tempo, TrialKind.Crash), run, () => false));
+
+        Assert.Equal(2, tempo.GossipNodes);
+        Assert.All(runs, run => Assert.NotNull(run?.ToAll));
+    }
 }

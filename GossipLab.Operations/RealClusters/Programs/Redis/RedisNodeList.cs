@@ -69,6 +69,7 @@ internal sealed class RedisNodeList(string address)
             RemembersFailures = true,
             FailingIds = [.. nodes.Where(node => StateOf(node.Flags) != MemberState.Alive).Select(node => node.Id)],
             IsInNoCluster = isAlone,
+            IsIdle = !isAlone && self is { IsPrimary: true, Slots: 0 },
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
             Doubt = refusal ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
@@ -91,7 +92,7 @@ internal sealed class RedisNodeList(string address)
     });
 
     private static string? DescribeMove(NodeLine self) => !self.HasOpenSlot ? null
-        : $"{self.Id[..NameLetters]} is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
+        : "A primary is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
             + "and requests to that slot can fail: see redis-cli --cluster check.";
 
     // A replica that was reset or wiped returns as a primary without slots.

@@ -113,8 +113,8 @@ public sealed class ClusterVerdictTests
     {
         var server = Third with { Servers = new ServerGroup("dc1", 3) };
 
-        Assert.Equal("Down: 2 servers are missing. Servers that answer: 1 of 3. That is no majority, so writes may "
-            + "fail. The cluster lists 2 fewer servers than its "
+        Assert.Equal("Down: 2 servers are missing. Servers that answer: 1 of 3. Unless Raft has removed missing "
+            + "ones, that is no majority: ask for the leader. The cluster lists 2 fewer servers than its "
             + "bootstrap_expect. A server that has left counts as missing. One that was removed leaves no name in the "
             + "list: look for it in the logs.",
             TextOf(Round([server], answering: server)));
@@ -128,8 +128,8 @@ public sealed class ClusterVerdictTests
 
         Assert.Equal(
             "Down: At least 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take "
-                + "for failed: old. Servers that answer: 1 of 3. That is no majority, so writes may fail. "
-                + "The cluster lists 2 fewer servers than its bootstrap_expect. "
+                + "for failed: old. Servers that answer: 1 of 3. Unless Raft has removed missing ones, that is no "
+                + "majority: ask for the leader. The cluster lists 2 fewer servers than its bootstrap_expect. "
                 + "Members that are down can be among them. If not, the cluster has more members than counted here.",
             TextOf(Round([server], answering: server)));
     }
@@ -436,6 +436,20 @@ public sealed class ClusterVerdictTests
 
         Assert.Contains("No longer a server: n2.", Round([Third], answering: Third).Verdict.Notes);
     }
+
+    [Fact]
+    public void Nobody_takes_a_member_for_failed_that_was_pruned()
+    {
+        _answer = _answer with { RemembersFailures = true };
+        Round([Dead]);
+
+        Assert.DoesNotContain("take for failed", TextOf(Round([])));
+    }
+
+    [Fact]
+    public void A_node_that_was_added_but_got_neither_slots_nor_a_primary_is_named() => Assert.Contains(
+        "Primaries without slots: n2.",
+        ClusterVerdict.Of([], new ClusterFacts { AreAllSlotsServed = true, Idle = ["n2"] }).Notes);
 
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
 
