@@ -41,7 +41,8 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
 
         var code = GroupReport.Print(reports, IsJson, terminal.Out);
         var notes = searches.SelectMany(search => search.Configuration.Notes).Distinct();
-        terminal.Notes.WriteLine($"note: {string.Join(' ', notes)}");
+        terminal.Notes.WriteLine($"note: {string.Join(' ', notes)} The runs have a calm network, and can miss a rare "
+            + "false death: give a longer --pause than the longest that you have seen.");
         if (Writes)
         {
             terminal.Notes.WriteLine(Write(searches));

@@ -29,7 +29,7 @@ public sealed partial class DetectorConfiguration
         _own = own;
         _unreadLine = unreadLine;
         _doubt = doubt;
-        Error = _format.FindOtherProgram(own[0].Found)
+        Error = _format.FindUnsimulated(own[0].Found)
             ?? all.Select(member => member.Error).FirstOrDefault(error => error is not null);
         if (unreadLine is { } line && all.TrueForAll(member => member.Timeout is null))
         {

@@ -98,7 +98,7 @@ internal static class Consequences
         var first = facts.By(won.Author, TimeSpan.MinValue, flagged).LatestFirst()
             .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
             .LastOf(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
-        if (first is not { } loss)
+        if (first is not { } loss || ShardChanges.FindUnfinished(facts, won) is not null)
         {
             // Valkey flags an id at once if another one answers at its address.
             return facts.Within(flagged - Reload, flagged).Any(found => found.Kind == LogEventKind.Identified)

@@ -145,10 +145,12 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     private static string? DescribeTimeouts(LogFacts facts, int[] running)
     {
         var timeouts = facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= 2 * MaxElection
-            && running.Contains(found.Author) && running.Contains(found.Subject));
+            && running.Contains(found.Author) && running.Contains(found.Subject)).ToList();
+        var origin = timeouts.DistinctBy(found => found.Author).ToList() is [var only]
+            ? $" Only {facts.NameOf(only.Author)} reports them, so the fault can be on its side." : "";
         int[] unreached = [.. timeouts.Select(found => found.Subject).Distinct().Order()];
         return unreached.Length == 0 ? null
-            : $" Connections to {facts.NamesOf(unreached)} time out at the port of Raft: repair that first.";
+            : $" Connections to {facts.NamesOf(unreached)} time out at the port of Raft: repair that first.{origin}";
     }
 
     private static string ConditionOf(LogFacts facts) =>

@@ -33,7 +33,7 @@ internal static class ReplacedServers
         {
             // Without a leader, the removal waits for the next one.
             var removal = removed.FirstOf(found => found.At >= leave.At - Moment);
-            var newcomer = newcomers.FirstOf(found => found.Subject != leave.Subject && found.At > leave.At - MaxLead);
+            var newcomer = newcomers.FirstOf(found => CanReplace(facts, found, leave));
 
             // While several servers are replaced, the number is even in between.
             if (newcomer is { } successor && changes.FirstOf(found => found.At >= successor.At
@@ -73,6 +73,18 @@ internal static class ReplacedServers
             Advice = "A server that was replaced need not be started again.",
             Period = incident.Period with { Until = own.Max(one => one.At), MayEndEarlier = false },
         };
+    }
+
+    // A server that came with the old one, or before its crash, was meant to run beside it.
+    private static bool CanReplace(LogFacts facts, LogEvent added, LogEvent leave)
+    {
+        var old = leave.Subject;
+        var hasCrashed = facts.Log.Members[old].HasLog && OwnLines.FindFinalShutdown(facts, old) is null;
+        var failure = facts.OutagesOf(old).LastOrDefault(one => one is { IsOpen: true, First.IsSecondPool: false });
+        var arrival = facts.About(added.Subject).FirstOrDefault(added).At;
+        var isPeer = LogCoverage.JoinsAfter(facts, old, arrival - Forming);
+        return added.Subject != old && added.At > leave.At - MaxLead && !isPeer
+            && !(hasCrashed && added.At < failure?.From);
     }
 
     // The first of the reports after which it has neither joined nor run on.

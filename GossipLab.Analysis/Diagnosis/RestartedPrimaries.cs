@@ -127,14 +127,23 @@ internal static class RestartedPrimaries
         var turn = run.FirstOf(found => found.Kind == LogEventKind.Following)?.At;
         return run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } copy
             ? !(turn <= copy.At + Settling)
-            : turn is null && !MayBeReplaced(facts, serving);
+            : (turn is null || IsDrained(facts, serving, turn.Value)) && !MayBeReplaced(facts, serving);
     }
+
+    // A primary also becomes a replica when it gives away its last slot.
+    private static bool IsDrained(LogFacts facts, LogEvent serving, TimeSpan turn) => turn - serving.At > MaxCopy
+        && facts.OnlyAuthor < 0 && !HasSuccessor(facts, serving, turn + Settling);
+
+    private static bool HasSuccessor(LogFacts facts, LogEvent serving, TimeSpan until) => facts
+        .Within(serving.At - MaxCopy, until)
+        .Where(found => found.Kind == LogEventKind.Promoted && found.Author != serving.Author)
+        .Any(won => StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) is not { } followed
+            || followed == serving.Author);
 
     // A primary that is cut off or ends again does not learn that it was replaced.
     private static bool MayBeReplaced(LogFacts facts, LogEvent serving) =>
         facts.OutagesOf(serving.Author).Any(outage => outage.IsOpen || outage.From > serving.At)
-        && facts.Within(serving.At - MaxCopy, serving.At + ProblemPeriod.Pause)
-            .Any(found => found.Kind == LogEventKind.Promoted && found.Author != serving.Author);
+        && HasSuccessor(facts, serving, serving.At + ProblemPeriod.Pause);
 
     // Such a process does not learn of a failover that comes before the copy.
     private static bool WasCopied(LogFacts facts, List<LogEvent> run) => facts.Within(run[0].At, run[0].At + MaxCopy)

@@ -20,7 +20,8 @@ internal static class StaleReplicas
 
     /// <summary>Returns a warning for each of the last such takeovers.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
-        : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted).Select(won => Describe(facts, won))
+        : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted)
+            .Select(won => ShardChanges.Describe(facts, won) ?? Describe(facts, won))
             .OfType<DataWarning>().TakeLast(MaxTold);
 
     /// <summary>Returns a warning for each replica that was lost before its primary, and would replace it.</summary>
@@ -66,8 +67,8 @@ internal static class StaleReplicas
         where old.Member == followed && old.Kind is Absence.Down or Absence.Left && old.Since.At <= won.At
         select $"{facts.NameOf(successor.Member)} had replaced {facts.NameOf(old.Member)} at {facts.TimeOf(won.At)}, "
             + $"so bring it back first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
-            + "replica. Copy the data files of both before, since that replica then gets the keys of its primary, "
-            + "even if there are none.").Take(MaxTold);
+            + "replica. It then drops its own keys, even if its primary has none. So copy the data files of both "
+            + "before, and if one only hangs, wake it and run SAVE there before you start the other.").Take(MaxTold);
 
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent

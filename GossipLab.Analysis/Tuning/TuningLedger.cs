@@ -183,6 +183,12 @@ public sealed class TuningLedger : RunLedger<TuningRun>
     // The first round is needed even if the best candidate is within the limits: a smaller change may be, too.
     private void Vary(CandidateResult best)
     {
+        if (best.SlowDeathsVerdict == TuningVerdict.Breaks)
+        {
+            // Small steps change little for an overloaded node, but enough to use up all rounds.
+            TuningGrid.SlowerThan(Plan, best).ForEach(options => AddCandidate(options, false));
+        }
+
         if (best.Candidate.Index != _center && (_rounds == 1 || best.Excess > 0))
         {
             _center = best.Candidate.Index;

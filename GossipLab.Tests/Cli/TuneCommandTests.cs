@@ -293,6 +293,16 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal(ExitCode.InvalidInput, await RunAsync(option, "5", "--program", program, "--check"));
     }
 
+    [Fact]
+    public async Task A_limit_for_overloaded_nodes_is_met_with_much_slower_probes_if_detection_may_take_that_long()
+    {
+        await File.WriteAllTextAsync(_file, "gossip_lan {\n}\n", TestContext.Current.CancellationToken);
+
+        var code = await RunAsync("--nodes", "15", "--max-overloaded-deaths", "100", "--detect-within", "300");
+
+        Assert.Equal(ExitCode.Done, code);
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

@@ -54,8 +54,8 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <param name="text">The whole text without its comments.</param>
     public virtual string? FindFailoverObstacle(string text) => null;
 
-    /// <summary>Says that a text is for a similar program with another failure detector; otherwise null.</summary>
-    public virtual string? FindOtherProgram(FoundConfiguration found) => null;
+    /// <summary>Says that a text has another failure detector than the simulated one; otherwise null.</summary>
+    public virtual string? FindUnsimulated(FoundConfiguration found) => null;
 
     /// <summary>Says why members may have another timeout than was read; null if nothing suggests that.</summary>
     /// <param name="members">The configurations of one text; at least one.</param>

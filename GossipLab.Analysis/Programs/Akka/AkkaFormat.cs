@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
@@ -46,6 +47,23 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
 
     public override string Write(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds} s");
+
+    // The simulated detector has the defaults of these.
+    public override string? FindUnsimulated(FoundConfiguration found)
+    {
+        (string Key, string Default)[] constants =
+        [
+            ("failure-detector.min-std-deviation", @"^(100 *(ms|milli\w*)?|0?\.1 *s\w*)$"),
+            ("unreachable-nodes-reaper-interval", @"^(1000 *(ms|milli\w*)?|1 *s\w*)$"),
+            ("failure-detector.implementation-class", @"\.PhiAccrualFailureDetector\b"),
+        ];
+        var changed =
+            from constant in constants
+            from entry in found.Root.Named($"{root}.cluster.{constant.Key}").TakeLast(1)
+            where !Regex.IsMatch(entry.Value.Trim('"'), constant.Default, RegexOptions.NonBacktracking)
+            select $"{entry.Key} changes when a member counts as unreachable, and only its default is simulated.";
+        return changed.FirstOrDefault();
+    }
 
     public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
     {

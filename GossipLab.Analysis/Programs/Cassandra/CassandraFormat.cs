@@ -30,7 +30,7 @@ internal sealed partial class CassandraFormat : TimeoutFormat
     public override string Limits => "The simulation was checked against Cassandra 3.11 with 6 nodes.";
 
     // ScyllaDB's pull request 8036 replaced the accrual detector.
-    public override string? FindOtherProgram(FoundConfiguration found) => Scylla().IsMatch(found.Text.Text)
+    public override string? FindUnsimulated(FoundConfiguration found) => Scylla().IsMatch(found.Text.Text)
         ? "This is for ScyllaDB, which is not simulated. Since 2021, its timeout is failure_detector_timeout_in_ms."
         : null;
 

@@ -49,7 +49,7 @@ internal sealed class NomadFormat : GossipFormat
             && members.Find(member => Enables(member, "client")) is { } client)
         {
             yield return new(client.Found.Line, 1, ConfigurationNoteKind.Warning, "", "this is a client, and only the "
-                + "servers of Nomad gossip. They judge a client by its heartbeats (heartbeat_grace)");
+                + "servers of Nomad gossip. They judge a client by its regular reports");
         }
 
         static bool Enables(SettingReading member, string role) =>

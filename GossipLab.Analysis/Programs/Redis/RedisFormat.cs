@@ -61,7 +61,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
             ? "cluster-replica-no-failover is set here: such a replica never takes over by itself." : null;
     }
 
-    public override string? FindOtherProgram(FoundConfiguration found) =>
+    public override string? FindUnsimulated(FoundConfiguration found) =>
         found.IsAssumed && found.Text.Text.Contains("down-after-milliseconds", StringComparison.Ordinal)
             ? "This is for Sentinel, which is not simulated. Its timeout is down-after-milliseconds." : null;
 

@@ -161,6 +161,7 @@ internal static class RedisLog
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),
             OfAuthor("unable to failover: Failover attempt expired", LogEventKind.ElectionLost),
+            OfAuthor("Migrating to orphaned", LogEventKind.ReplicaMigrated),
             OfAuthor("Starting a failover election", LogEventKind.VotesAwaited),
             OfAuthor("unable to failover: Waiting for votes", LogEventKind.VotesAwaited),
             .. Primary.Select(word => OfAuthor($"Connection with {word} lost", LogEventKind.PrimaryLost)),

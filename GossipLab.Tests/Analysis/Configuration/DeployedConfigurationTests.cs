@@ -165,4 +165,12 @@ public sealed class DeployedConfigurationTests
     [InlineData("cat > nomad.hcl <<E\nserver {\n}\nE\ncat > consul.hcl <<E\nserver = true\nE\n", "configures Consul")]
     public void A_text_does_not_pass_for_members_that_were_not_judged(string text, string reason) =>
         Assert.Contains(reason, Assert.Single(GossipConfiguration.Read(text).Unread).Text, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("failure-detector.min-std-deviation = 2s", false)]
+    [InlineData("failure-detector.min-std-deviation = 100 ms", true)]
+    [InlineData("failure-detector.implementation-class = akka.remote.DeadlineFailureDetector", false)]
+    [InlineData("unreachable-nodes-reaper-interval = 20s", false)]
+    public void Akka_is_judged_only_with_the_detector_that_is_simulated(string line, bool isJudged) =>
+        Assert.Equal(isJudged, GossipConfiguration.Read($"akka.cluster.{line}").Detector!.Error is null);
 }

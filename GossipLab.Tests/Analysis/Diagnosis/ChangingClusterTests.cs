@@ -76,4 +76,18 @@ public sealed class ChangingClusterTests
     [Fact]
     public void A_removed_node_does_not_wait_to_rejoin_because_another_one_returns() =>
         Assert.Contains("may have been removed or reset", Of("redis-removal-before-a-cut").State!.Text);
+
+    [Fact]
+    public void A_replica_that_wins_in_its_new_shard_before_its_first_copy_has_none_of_the_keys() => Assert.Contains(
+        "n2 took over at 06:48:21 without the keys of that shard",
+        Assert.Single(Of("valkey-migrated-replica-wins-without-keys").DataWarnings));
+
+    [Fact]
+    public void Servers_that_crash_after_the_cluster_has_grown_were_not_replaced() => Assert.Equal(
+        [Absence.Down, Absence.Down], Of("consul-grows-and-two-servers-crash").State!.Absent.Select(one => one.Kind));
+
+    [Fact]
+    public void A_loss_of_data_stays_in_the_answer_when_its_primary_is_drained_and_removed() => Assert.Contains(
+        "n7 at 06:46:18 restarted without saved keys",
+        Assert.Single(Of("valkey-emptied-primary-is-drained").DataWarnings));
 }

@@ -1,0 +1,53 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds replicas that were moved to another shard, and elected there before they had copied its keys.
+/// Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+internal static class ShardChanges
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns the first attempt of a winner to reach such a new primary; null if there is none.</summary>
+    public static LogEvent? FindUnfinished(LogFacts facts, LogEvent won)
+    {
+        var run = facts.By(won.Author, TimeSpan.MinValue, won.At).LatestFirst().SkipWhile(found => found != won).Skip(1)
+            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Promoted)).ToList();
+        var since = run.TakeWhile(found => found.Kind != LogEventKind.Synchronized).ToList();
+        var old = run.Skip(since.Count).FirstOf(IsAttempt)?.Address;
+        if (since.FirstOf(IsAttempt) is not { } last || last.Address == old || facts.Log.IsFiltered)
+        {
+            return null;
+        }
+
+        // After a failover, or a move of its primary, the other address has the same keys.
+        var first = since.Last(found => IsAttempt(found) && found.Address == last.Address);
+        var isSameShard = facts.By(won.Author, first.At - Moment, first.At + Moment)
+            .Any(found => found.Kind is LogEventKind.Mentioned or LogEventKind.AddressChanged);
+        var isShown = old is not null || facts.Log.Side.Of(LogEventKind.ReplicaMigrated)
+            .Any(move => move.Author == won.Author && (move.At - first.At).Duration() <= Moment);
+        return isShown && !isSameShard ? first : null;
+    }
+
+    /// <summary>Returns the warning for such a winner; null for another.</summary>
+    public static DataWarning? Describe(LogFacts facts, LogEvent won)
+    {
+        if (FindUnfinished(facts, won) is not { } change)
+        {
+            return null;
+        }
+
+        var name = facts.NameOf(won.Author);
+        var primary = facts.NodeAt(facts.AddressOf(change)) is { } node ? facts.NameOf(node) : facts.AddressOf(change);
+        var fate = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) is { } copy
+            ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check DBSIZE, and keep "
+                + "backups from being overwritten."
+            : $"{primary} may have them only in memory, and drops them when it returns. Before you wake or start it, "
+                + $"copy its files, and block its way to the client port of {name}; then run SAVE there.";
+        return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)} without the keys "
+            + $"of that shard. It had followed {primary} only since {facts.TimeOf(change.At)}, and had not finished "
+            + $"its copy. {fate}");
+    }
+
+    private static bool IsAttempt(LogEvent found) => found is { Kind: LogEventKind.Following, Address: >= 0 };
+}
