@@ -458,6 +458,6 @@ public enum LogEventKind
     /// <summary>The author, a leader, has removed a server from Raft; the number has the voters left.</summary>
     VoterRemoved,
 
-    /// <summary>The author, a replica, changes by itself to a primary that has none.</summary>
-    ReplicaMigrated,
+    /// <summary>The author, a replica, has nothing to continue from, or changes its shard by itself.</summary>
+    CopyNeeded,
 }

@@ -31,7 +31,9 @@ internal sealed class LoneRefusals(ClusterLog log)
     {
         var name = facts.NameOf(loss.Author);
         var at = facts.TimeOf(loss.At);
-        if (LastEvidence.HasRefusingAddress(facts, []))
+        var mayBeEarlier = facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryRefused
+            && (found.At <= loss.At || facts.Log.Members[found.Author].First > loss.At));
+        if (mayBeEarlier && LastEvidence.HasRefusingAddress(facts, []))
         {
             return $"The nodes that refuse connections can have taken the majority from {name} at {at}. It may also "
                 + "have been removed or cut off.";

@@ -106,7 +106,9 @@ internal static class LostService
 
         var unheard = ends.FindLast(cause =>
             cause.Outages.Any(outage => outage is { IsOpen: true, First.Kind: LogEventKind.Unheard }));
-        if (unheard is null && facts.Authors.Except(state.Absent.Select(one => one.Member))
+        var hasMajority = unheard is null
+            || facts.Within(unheard.To, facts.End).Any(found => found.Kind == LogEventKind.Available);
+        if (hasMajority && facts.Authors.Except(state.Absent.Select(one => one.Member))
             .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
             .All(member => LoneRefusals.FindLasting(facts, member) is not null))
         {

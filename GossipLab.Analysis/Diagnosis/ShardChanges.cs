@@ -24,9 +24,7 @@ internal static class ShardChanges
         var first = since.Last(found => IsAttempt(found) && found.Address == last.Address);
         var isSameShard = facts.By(won.Author, first.At - Moment, first.At + Moment)
             .Any(found => found.Kind is LogEventKind.Mentioned or LogEventKind.AddressChanged);
-        var isShown = old is not null || facts.Log.Side.Of(LogEventKind.ReplicaMigrated)
-            .Any(move => move.Author == won.Author && (move.At - first.At).Duration() <= Moment);
-        return isShown && !isSameShard ? first : null;
+        return !isSameShard && (old is not null || DropsItsCopy(facts, first)) ? first : null;
     }
 
     /// <summary>Returns the warning for such a winner; null for another.</summary>
@@ -48,6 +46,12 @@ internal static class ShardChanges
             + $"of that shard. It had followed {primary} only since {facts.TimeOf(change.At)}, and had not finished "
             + $"its copy. {fate}");
     }
+
+    // After a rotation, no line has the old primary. But a replica that only reconnects continues where it was.
+    private static bool DropsItsCopy(LogFacts facts, LogEvent attempt) =>
+        facts.By(attempt.Author, attempt.At - Moment, attempt.At).Any(found => found.Kind == LogEventKind.PrimaryLost)
+        && facts.Log.Side.Of(LogEventKind.CopyNeeded)
+            .Any(line => line.Author == attempt.Author && (line.At - attempt.At).Duration() <= Moment);
 
     private static bool IsAttempt(LogEvent found) => found is { Kind: LogEventKind.Following, Address: >= 0 };
 }

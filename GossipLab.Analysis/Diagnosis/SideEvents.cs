@@ -19,7 +19,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.Saved, LogEventKind.ServerFound, LogEventKind.ServerMissing, LogEventKind.ServerRemoved,
         LogEventKind.ShutdownAborted, LogEventKind.SlotsUnserved, LogEventKind.SnapshotLoaded, LogEventKind.Standalone,
         LogEventKind.StoreFailed, LogEventKind.TlsFailed, LogEventKind.Updated, LogEventKind.VoterAdded,
-        LogEventKind.VoterRemoved, LogEventKind.VotesAwaited, LogEventKind.NameRefused, LogEventKind.ReplicaMigrated,
+        LogEventKind.VoterRemoved, LogEventKind.VotesAwaited, LogEventKind.NameRefused, LogEventKind.CopyNeeded,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -49,7 +49,7 @@ internal static class UnnamedLogs
 
             // Of those that stay failed, only a primary is replaced.
             var isLasting = group.TrueForAll(id => id.ReturnedAt == TimeSpan.MaxValue);
-            var replaced = isLasting ? group.FindAll(id => WasReplaced(events, id.FailedAt)) : [];
+            var replaced = isLasting ? FindReplaced(events, group) : [];
             var ordered = replaced.Union(group.OrderBy(id => id.ReturnedAt));
             var owners = taken.OrderBy(log => replaced.Count > 0 && EndsAsReplica(log));
             matches.AddRange(ordered.Select(id => id.Name).Zip(owners));
@@ -77,7 +77,7 @@ internal static class UnnamedLogs
             }
 
             // A primary that returns after a failover writes that it becomes a replica.
-            if (node.ReturnedAt < TimeSpan.MaxValue && WasReplaced(events, node.FailedAt))
+            if (node.ReturnedAt < TimeSpan.MaxValue && WasReplaced(events, node.FailedAt, Moment))
             {
                 node.Candidates.RemoveWhere(log => !log.HasTimes);
             }
@@ -109,9 +109,13 @@ internal static class UnnamedLogs
         };
     }
 
-    // An election follows the verdict within moments.
-    private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt) => events
-        .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + Moment);
+    // An election follows the verdict within moments. A replica that is behind waits longer.
+    private static List<FailedNode> FindReplaced(List<LogEvent> events, List<FailedNode> nodes) =>
+        nodes.FindAll(node => WasReplaced(events, node.FailedAt, Moment)) is [_, ..] prompt
+            ? prompt : nodes.FindAll(node => WasReplaced(events, node.FailedAt, 2 * Moment));
+
+    private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt, TimeSpan within) => events
+        .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + within);
 
     private static bool EndsWithShutdown(List<LogEvent> events, LogSource log) =>
         events.FindLast(found => found.Author == log.Index).Kind is LogEventKind.Stopped or LogEventKind.Exited;

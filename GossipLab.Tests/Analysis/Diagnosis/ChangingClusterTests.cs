@@ -90,4 +90,21 @@ public sealed class ChangingClusterTests
     public void A_loss_of_data_stays_in_the_answer_when_its_primary_is_drained_and_removed() => Assert.Contains(
         "n7 at 06:46:18 restarted without saved keys",
         Assert.Single(Of("valkey-emptied-primary-is-drained").DataWarnings));
+
+    [Fact]
+    public void A_takeover_without_keys_after_a_move_on_request_is_found_in_rotated_logs() => Assert.Contains(
+        "n3 took over at 07:08:52 without the keys", Assert.Single(Of("valkey-moved-replica-wins").DataWarnings));
+
+    [Fact]
+    public void A_kill_does_not_explain_the_earlier_refusal_of_a_removed_node() =>
+        Assert.DoesNotContain("can have taken the majority", Of("redis-kill-after-a-shard-is-retired").State!.Text);
+
+    [Fact]
+    public void No_takeover_is_advised_once_only_a_removed_node_refuses_commands() => Assert.DoesNotContain(
+        Of("redis-takeover-after-a-shard-is-retired").Incidents, one => one.Advice.Contains("TAKEOVER"));
+
+    [Fact]
+    public void A_late_election_still_tells_which_of_two_silent_nodes_was_the_primary() => Assert.Contains(
+        Of("valkey-moved-replica-wins").Causes.Single(cause => cause.Title.StartsWith("n2 ")).For,
+        evidence => evidence.Text.StartsWith("Failover: the replica n3"));
 }
