@@ -6,7 +6,9 @@ namespace GossipLab.Operations.Tuning;
 
 /// <summary>The answer of a search in words, for page and command.</summary>
 /// <param name="Sentence">What to do and what it brings. Names of settings stand between backticks.</param>
-/// <param name="Reason">How the settings relate to the limits, and what to do if none are within them.</param>
+/// <param name="Reason">
+/// How the settings relate to the limits, and what to do if none are within them. Each line is a paragraph.
+/// </param>
 public sealed record TuningAdvice(string Sentence, string Reason)
 {
     // Smaller differences between two settings can be chance.
@@ -39,7 +41,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             var sign = $"{unread.Key} {unread.Text}".TrimStart();
             var sentence = advice.Sentence.Replace("`", "", StringComparison.Ordinal);
             advice = new("Members may run with other settings than were read.",
-                $"Line {unread.Line}: {sign}. Only if those that were read are in effect: {sentence} {advice.Reason}");
+                $"Line {unread.Line}: {sign}.\nOnly if those that were read are in effect: {sentence} {advice.Reason}");
         }
 
         if (picture.Plan.OtherTraffic is { } other)

@@ -9,7 +9,8 @@ public sealed class FirewallTests
     [Fact]
     public void Servers_that_elect_nobody_are_sent_to_the_port_that_times_out() => Assert.Equal(
         "s1 and s2 run, but each has found no leader from 14:24:28 on. Connections to s1 time out at the port of Raft: "
-        + "repair that first.", Of("consul-leader-killed-beside-a-firewall").State!.Details);
+        + "repair that first. Only s2 reports them, so the fault can be on its side.",
+        Of("consul-leader-killed-beside-a-firewall").State!.Details);
 
     [Fact]
     public void A_block_does_not_seem_to_end_when_its_server_is_elected()
