@@ -146,7 +146,7 @@ public sealed class TuneCommandTests : IDisposable
     {
         await File.WriteAllTextAsync(_file, "memberlist:\n  bind_port: 7946\n", TestContext.Current.CancellationToken);
 
-        Assert.Equal(code, await RunAsync("--nodes", "6", "--check", "--program", program));
+        Assert.Equal(code, await RunAsync("--nodes", "6", "--check", "--detect-within", "50", "--program", program));
         Assert.Contains($"Read as a configuration of {title}.", $"{_out}", StringComparison.Ordinal);
         Assert.Contains("B/s (membership only)", $"{_out}", StringComparison.Ordinal);
     }
