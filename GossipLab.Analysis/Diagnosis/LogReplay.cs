@@ -32,10 +32,11 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
         ArgumentNullException.ThrowIfNull(cause);
-        var count = diagnosis.Log.MemberCount;
+        var present = FindPresent(diagnosis, cause);
+        var count = present.Count;
         var share = (int)Math.Ceiling((double)maxNodes * cause.Members.Count / Math.Max(maxNodes, count));
-        var named = AuthorsFirst(cause.Members.Where(member => member < count)).Take(Math.Max(share, EndsOfLink));
-        var others = AuthorsFirst(Enumerable.Range(0, count).Except(cause.Members));
+        var named = AuthorsFirst(cause.Members.Where(present.Contains)).Take(Math.Max(share, EndsOfLink));
+        var others = AuthorsFirst(present.Except(cause.Members));
         int[] members = [.. named.Concat(others).Take(maxNodes).Order()];
         var nodes = new NodeId?[diagnosis.Log.Members.Count];
         foreach (var (node, member) in members.Index())
@@ -64,6 +65,15 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
 
         IEnumerable<int> AuthorsFirst(IEnumerable<int> all) =>
             all.OrderByDescending(member => diagnosis.Log.Members[member].HasLog);
+    }
+
+    /// <summary>Returns the members, except those that had left for good before a cause began.</summary>
+    internal static SortedSet<int> FindPresent(ClusterDiagnosis diagnosis, LikelyCause cause)
+    {
+        var gone = (diagnosis.State?.Absent ?? [])
+            .Where(one => one.Kind is Absence.Left or Absence.Retired && one.Since.At < cause.From)
+            .Select(one => one.Member).Except(cause.Members);
+        return [.. Enumerable.Range(0, diagnosis.Log.MemberCount).Except(gone)];
     }
 
     private static IEnumerable<TimedCommand> Ends(LikelyCause cause, NodeId?[] nodes)

@@ -52,8 +52,14 @@ internal static class LostService
 
     /// <summary>Returns sentences for the primaries that are down, with neither a failover nor a refusal.</summary>
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
-        .Where(one => one is { Kind: Absence.Down, AsOf: null } && ReplicaCauses.IsPrimary(facts, one.Member))
-        .Where(one => HasNoSequel(facts, one)).Take(MaxListed).Select(one => DescribeSlots(facts, one.Member));
+        .Where(one => ReplicaCauses.IsPrimary(facts, one.Member)).Select(one => one switch
+        {
+            { Kind: Absence.Down, AsOf: null } when HasNoSequel(facts, one) => DescribeSlots(facts, one.Member),
+            { Kind: Absence.Left } when IsYetToBeFlagged(facts, state, one) => $"{facts.NameOf(one.Member)} was a "
+                + "primary when it was shut down, and no known line shows a failover yet. If it still had slots, "
+                + "requests to them fail.",
+            _ => null,
+        }).OfType<string>().Take(MaxListed);
 
     /// <summary>Says which primaries are left without a replica by the nodes that are gone.</summary>
     public static IEnumerable<string> DescribeUnprotected(LogFacts facts, EndState state)
@@ -80,6 +86,16 @@ internal static class LostService
         TimeSpan LastRoleAt(int member) => facts.By(member)
             .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.At ?? facts.End;
     }
+
+    // A node that is removed becomes a primary without slots: it drops its own primary, or refuses commands.
+    private static bool IsYetToBeFlagged(LogFacts facts, EndState state, AbsentMember primary) =>
+        facts.End - primary.Since.At <= MaxDetection && !state.MayLackMembers
+        && facts.Authors.Except(state.Absent.Select(one => one.Member)).Any()
+        && !facts.By(primary.Member).LatestFirst().TakeWhile(found => found.Kind != LogEventKind.Promoted)
+            .Any(found => found.Kind is LogEventKind.Reset or LogEventKind.PrimaryLost or LogEventKind.Following)
+        && !MajorityLosses.WasUnavailable(facts.By(primary.Member), TimeSpan.MaxValue)
+        && !facts.Within(primary.Since.At, facts.End)
+            .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned);
 
     // Those that have connected since it became a primary; null if its log shows neither.
     private static int? CountReplicas(LogFacts facts, int primary)

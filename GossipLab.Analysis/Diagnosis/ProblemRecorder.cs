@@ -18,14 +18,13 @@ internal sealed class ProblemRecorder : IClusterObserver
     private readonly Stratum _ofOthers;
     private readonly Dictionary<(LogEventKind, Stratum Author, Stratum Subject), double> _remainders = [];
 
-    public ProblemRecorder(LogReplay replay, ClusterLog log, LikelyCause cause)
+    public ProblemRecorder(LogReplay replay, ClusterLog log, LikelyCause cause, SortedSet<int> all)
     {
         _log = log;
         _members = [.. replay.Nodes.Index().Where(one => one.Item is not null).Select(one => one.Index)];
         _named = [.. cause.Members];
-        var all = Enumerable.Range(0, log.MemberCount);
-        _ofNamed = Weigh([.. all.Where(_named.Contains)], replay);
-        _ofOthers = Weigh([.. all.Except(_named)], replay);
+        _ofNamed = Weigh([.. all.Where(_named.Contains)], replay, all.Count);
+        _ofOthers = Weigh([.. all.Except(_named)], replay, all.Count);
     }
 
     public bool UsesEventNumbers => false;
@@ -73,12 +72,12 @@ internal sealed class ProblemRecorder : IClusterObserver
 
     private Stratum StratumOf(int member) => _named.Contains(member) ? _ofNamed : _ofOthers;
 
-    private Stratum Weigh(int[] members, LogReplay replay)
+    private Stratum Weigh(int[] members, LogReplay replay, int clusterSize)
     {
         int[] sampled = [.. members.Where(member => replay.Nodes[member] is not null)];
         var authors = members.Count(member => _log.Members[member].HasLog);
         var sampledAuthors = sampled.Count(member => _log.Members[member].HasLog);
-        var share = (double)members.Length / _log.MemberCount;
+        var share = (double)members.Length / clusterSize;
         var sampledShare = (double)Math.Max(1, sampled.Length) / _members.Length;
         return new Stratum((double)authors / Math.Max(1, sampledAuthors), share / sampledShare);
     }

@@ -23,6 +23,28 @@ internal static class RaftServers
                 + "usually takes up to 30 s."
         select $"{facts.NameOf(last.Subject)} {change} Check that it is a voter before you stop another server.";
 
+    /// <summary>Names the servers that run again after their removal, and still miss the leader; or null.</summary>
+    public static string? DescribeOutsiders(LogFacts facts, EndState state)
+    {
+        if (facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired) is not { } won
+            || !Leads(facts, won.Author) || state.Absent.Any(one => one.Member == won.Author))
+        {
+            return null;
+        }
+
+        var outside = facts.Servers.Except(state.Absent.Select(one => one.Member))
+            .Where(server => server != won.Author && IsOutside(facts, server, won.At)).ToList();
+        return outside.Count == 0 ? null : $"No known line adds {facts.NamesOf(outside)} to Raft again after a "
+            + "removal: check the voters before you stop a server.";
+    }
+
+    private static bool IsOutside(LogFacts facts, int server, TimeSpan election) =>
+        facts.About(server).LastOf(found => found.Kind == LogEventKind.Left) is { } leave
+        && facts.Log.Side.Of(LogEventKind.VoterRemoved).Any(found => (found.At - leave.At).Duration() <= MaxRetry)
+        && !facts.Log.VoteChanges.Any(found => found.Subject == server && found.At > leave.At)
+        && facts.Log.Elections.LastOf(found => found.Author == server) is { Kind: LogEventKind.LeaderMissing } miss
+        && miss.At > election + MaxLease && facts.End - miss.At <= MaxRetry;
+
     /// <summary>Returns the members that the lines show as servers. Logs without their start can lack some.</summary>
     /// <remarks>Only servers are in the second pool. Those of other data centers are not in the first.</remarks>
     public static List<int> Find(LogFacts facts)

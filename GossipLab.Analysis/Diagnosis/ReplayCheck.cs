@@ -137,7 +137,7 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         return check with
         {
             Replay = shown with { Scenario = shown.Scenario with { Seed = 1 } },
-            MemberCount = diagnosis.Log.MemberCount,
+            MemberCount = LogReplay.FindPresent(diagnosis, cause).Count,
             Rivals = trial.IsMixed ? Array.FindAll(rivals, rival => rival.IsMatch) : rivals,
             IsMixed = trial.IsMixed,
             IsStated = cause.IsStated,
@@ -223,13 +223,14 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         {
             var scenario = replay.Scenario with { Seed = (ulong)seed };
             var log = _diagnosis.Log;
-            if (scenario.Nodes < log.MemberCount)
+            var present = LogReplay.FindPresent(_diagnosis, cause);
+            if (scenario.Nodes < present.Count)
             {
-                var membership = log.Program.Options with { AssumedMembers = log.MemberCount };
+                var membership = log.Program.Options with { AssumedMembers = present.Count };
                 scenario = scenario with { Node = scenario.Node with { Membership = membership } };
             }
 
-            var problems = new ProblemRecorder(replay, log, cause);
+            var problems = new ProblemRecorder(replay, log, cause, present);
             new SimulatedCluster(scenario, problems).RunUntil(LogReplay.FaultAt + _duration);
             return problems.Events;
         }

@@ -28,6 +28,18 @@ internal static class ReplicationPeers
     public static bool NamedThen(LogFacts facts, LogEvent line, int member) => Names(facts, line, member)
         || (AddressIn(facts, line) is { } address && address == RefusingPrimaries.FindAddress(facts, member, line.At));
 
+    /// <summary>Returns the node to which a replica connects in a line with an address; null if unknown.</summary>
+    /// <remarks>A node that has restarted writes no address. It has kept its old one if it gets that request.</remarks>
+    public static int? FindAsked(LogFacts facts, LogEvent request)
+    {
+        var address = facts.AddressOf(request);
+        return facts.NodeAt(address) ?? facts.Within(request.At - Moment, request.At + Moment)
+            .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author;
+
+        bool HadAddress(int member) => facts.Log.OwnHosts.LastOf(found => found.Author == member) is { } own
+            && RefusingPrimaries.FindAddress(facts, member, own.At) == address;
+    }
+
     /// <summary>Returns whether a line can show the end of a member: it has no other reason or address.</summary>
     public static bool CanBeAbout(LogFacts facts, LogEvent line, int member)
     {

@@ -48,10 +48,12 @@ internal static class ShardChanges
     }
 
     // After a rotation, no line has the old primary. But a replica that only reconnects continues where it was.
-    private static bool DropsItsCopy(LogFacts facts, LogEvent attempt) =>
-        facts.By(attempt.Author, attempt.At - Moment, attempt.At).Any(found => found.Kind == LogEventKind.PrimaryLost)
-        && facts.Log.Side.Of(LogEventKind.CopyNeeded)
-            .Any(line => line.Author == attempt.Author && (line.At - attempt.At).Duration() <= Moment);
+    // One that closes the connection for another primary has none at that moment, and writes the line as a primary.
+    private static bool DropsItsCopy(LogFacts facts, LogEvent attempt) => facts
+        .By(attempt.Author, attempt.At - Moment, attempt.At)
+        .LastOf(found => found.Kind == LogEventKind.PrimaryLost) is { } loss
+        && (StaleReplicas.IsOfPrimary(facts, loss) || facts.Log.Side.Of(LogEventKind.CopyNeeded)
+            .Any(line => line.Author == attempt.Author && (line.At - attempt.At).Duration() <= Moment));
 
     private static bool IsAttempt(LogEvent found) => found is { Kind: LogEventKind.Following, Address: >= 0 };
 }

@@ -56,6 +56,7 @@ internal static class StaleReplicas
             + "before you restart either.";
 
     /// <summary>Says which of two missing primaries of one shard has the later writes.</summary>
+    /// <remarks>With Redis 8.8.0 and Valkey 9.1.0, the old primary alone did not end the outage.</remarks>
     public static IEnumerable<string> DescribeSuccessions(LogFacts facts, EndState state) => (
         from successor in state.Absent
         where successor.Kind is Absence.Down or Absence.Left
@@ -65,8 +66,9 @@ internal static class StaleReplicas
         let followed = FindPrimary(facts, successor.Member, won.At - Moment)
         from old in state.Absent
         where old.Member == followed && old.Kind is Absence.Down or Absence.Left && old.Since.At <= won.At
-        select $"{facts.NameOf(successor.Member)} had replaced {facts.NameOf(old.Member)} at {facts.TimeOf(won.At)}, "
-            + $"so bring it back first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
+        let name = facts.NameOf(successor.Member)
+        select $"{name} had replaced {facts.NameOf(old.Member)} at {facts.TimeOf(won.At)}, so bring {name} back "
+            + $"first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
             + "replica. It then drops its own keys, even if its primary has none. So copy the data files of both "
             + "before, and if one only hangs, wake it and run SAVE there before you start the other.").Take(MaxTold);
 
@@ -94,7 +96,7 @@ internal static class StaleReplicas
         .By(replica, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified
             or LogEventKind.Reset)
-        is { Kind: LogEventKind.Following, Address: >= 0 } request ? facts.NodeAt(facts.AddressOf(request)) : null;
+        is { Kind: LogEventKind.Following, Address: >= 0 } request ? ReplicationPeers.FindAsked(facts, request) : null;
 
     // A replica is missed only a timeout after it got its last write. One that has seen the end of its primary has all.
     private static bool MayHaveRunWithout(LogFacts facts, AbsentMember primary, AbsentMember replica) =>

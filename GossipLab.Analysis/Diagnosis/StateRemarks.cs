@@ -130,7 +130,8 @@ internal static class StateRemarks
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))
-            .Append(StalledFollowers.Describe(facts, state)).OfType<string>()
+            .Append(StalledFollowers.Describe(facts, state))
+            .Append(RaftServers.DescribeOutsiders(facts, state)).OfType<string>()
             .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state)))
         {
             yield return sentence;

@@ -107,4 +107,36 @@ public sealed class ChangingClusterTests
     public void A_late_election_still_tells_which_of_two_silent_nodes_was_the_primary() => Assert.Contains(
         Of("valkey-moved-replica-wins").Causes.Single(cause => cause.Title.StartsWith("n2 ")).For,
         evidence => evidence.Text.StartsWith("Failover: the replica n3"));
+
+    [Fact]
+    public void Redis_shows_a_move_on_request_only_by_the_role_in_one_line() => Assert.Contains(
+        "n5 took over at 07:34:29 without the keys", Assert.Single(Of("redis-moved-replica-wins").DataWarnings));
+
+    [Fact]
+    public void The_replica_of_a_primary_that_had_restarted_can_have_the_only_copy() => Assert.Contains(
+        Of("redis-freeze-beside-a-shutdown-without-its-log").Cautions,
+        note => note.StartsWith("n5 and n6 may have the only copy"));
+
+    [Fact]
+    public void A_removed_server_that_is_back_in_the_gossip_need_not_be_back_in_Raft() =>
+        Assert.Contains("No known line adds srv3 to Raft again", Of("consul-server-killed-then-moved").State!.Text);
+
+    [Fact]
+    public void The_slots_of_a_primary_that_is_shut_down_fail_before_it_is_flagged()
+    {
+        var state = Of("valkey-primary-is-retired-with-slots").State!.Text;
+
+        Assert.Contains("n4 was a primary when it was shut down", state);
+        Assert.DoesNotContain("n8 was a primary", state);
+    }
+
+    [Fact]
+    public void The_simulation_of_a_cause_leaves_out_members_that_had_left_before()
+    {
+        var diagnosis = Of("consul-shrinks-before-a-cut");
+        var cut = diagnosis.Causes.Single(cause => cause.Kind == FaultKind.Partition);
+
+        Assert.Equal(9, diagnosis.Log.MemberCount);
+        Assert.Equal(6, LogReplay.Build(diagnosis, cut, TimeSpan.Zero)!.Scenario.Nodes);
+    }
 }

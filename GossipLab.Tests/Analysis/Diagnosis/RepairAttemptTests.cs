@@ -340,7 +340,7 @@ public sealed class RepairAttemptTests
 
     [Fact]
     public void Of_two_former_primaries_of_a_shard_the_later_one_is_to_come_back_first() => Assert.Contains(
-        "n7 had replaced n1 at 02:38:57, so bring it back first",
+        "n7 had replaced n1 at 02:38:57, so bring n7 back first",
         string.Concat(Of("valkey-primary-and-its-successor-are-down").Cautions));
 
     [Fact]
