@@ -44,6 +44,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         Array.ForEach(all, member => Update(_memories[member], tallies[member], answers));
         Replace(tallies, answers.Exists(answer => answer.RemembersFailures));
         var members = Array.ConvertAll(all, member => ReadingOf(member, tallies[member], now));
+        var outage = answers.Where(answer => answer.Outage is not null).MinBy(answer => answer.IsIdle);
+
+        // No client is sent to a primary without slots, and each new node is one that has yet to learn the slots.
+        var isOnlyIdle = outage is { IsIdle: true } && answers.Sum(answer => answer.OwnShare) is 1;
         return (members, new ClusterFacts
         {
             Expected = Expected,
@@ -61,7 +65,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Shortage = FindShortage(members),
             HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
-            Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
+            Outage = isOnlyIdle ? null : outage?.Outage,
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
             HasRivalPrimaries = answers.Where(answer => answer.Outage is null).Sum(answer => answer.OwnShare) > 1,
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
@@ -71,7 +75,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                     .Select(one => one.Name)]
                 : [],
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
-            Doubt = FindDoubt(answers, tallies),
+            Doubt = FindDoubt(answers, tallies)
+                ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
                 && answers.Sum(answer => answer.OwnShare) is 1,

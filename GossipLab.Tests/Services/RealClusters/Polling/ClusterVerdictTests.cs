@@ -451,6 +451,17 @@ public sealed class ClusterVerdictTests
         "Primaries without slots: n2.",
         ClusterVerdict.Of([], new ClusterFacts { AreAllSlotsServed = true, Idle = ["n2"] }).Notes);
 
+    [Fact]
+    public void A_new_node_that_has_yet_to_learn_the_slots_is_no_outage()
+    {
+        _answer = _answer with { OwnShare = 1 };
+        Round([]);
+        var joining = _answer with { Outage = "No slots.", IsIdle = true, OwnShare = 0 };
+        _cluster.OnAnswered(0, joining with { Members = [Alive(0), Alive(1)] }, _now);
+
+        Assert.Equal(VerdictKind.Unknown, Read().Verdict.Kind);
+    }
+
     private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
 
     private static string TextOf(WatchReport report) => $"{report.Verdict.Kind}: {report.Verdict.Text}";
