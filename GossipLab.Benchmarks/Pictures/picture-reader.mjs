@@ -126,10 +126,10 @@ async ([summaryId, count]) => {
     const own = textsIn(place);
     const isText = (x, y) => own.some((text) =>
       Math.abs(x - text.x) < text.width / 2 + 2 && Math.abs(y - text.y) < text.height / 2 + 2);
-    const faults = faultBadgesOf(place);
-    const isFault = (x, y) => faults.some((badge) => Math.hypot(x - badge.x, y - badge.y) < badge.r + 2.5 * scale);
+    const signs = [...faultBadgesOf(place), ...eyeOf(place)];
+    const isSign = (x, y) => signs.some((badge) => Math.hypot(x - badge.x, y - badge.y) < badge.r + 2.5 * scale);
     const isBare = (right, down) => Math.hypot(right, down) > 0.68 * place.r
-      && !isText(place.x + right, place.y + down) && !isFault(place.x + right, place.y + down);
+      && !isText(place.x + right, place.y + down) && !isSign(place.x + right, place.y + down);
     const bare = pixelsAround(place, place.r - scale, isBare);
     return mostFrequent([...bare, ...pixelsOfName(place, index)], grayBadges, isMostly, 2);
   }
@@ -140,6 +140,13 @@ async ([summaryId, count]) => {
     const isFaultColor = (pixel) => isSame(pixel, token("--fault-paused"));
     return [-0.74, 0.74].map((down) => ({ x: x - 0.74 * r, y: y + down * r, r: size }))
       .filter((badge) => pixelsAround(badge, size, (right) => right < -size / 2).some(isFaultColor));
+  }
+
+  // The observer has an eye on its upper rim. On a killed disc, the edge of that sign is gray.
+  function eyeOf({ x, y, r }) {
+    const eye = { x, y: y - r, r: Math.max(5 * scale, 0.24 * r) };
+    const inside = pixelsAround(eye, eye.r, (right, down) => down > eye.r / 2);
+    return inside.some((pixel) => isSame(pixel, token("--accent"))) ? [eye] : [];
   }
 
   // A badge can cover the rim just below a text of the disc. The name in it has the color of the badge, too.

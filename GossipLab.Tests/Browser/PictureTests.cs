@@ -182,6 +182,18 @@ public sealed class PictureTests(BrowserFixture browser)
         Assert.Contains(found, problem => problem.Contains(report, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task The_eye_on_a_killed_observer_is_no_belief()
+    {
+        await using var visit = await browser.VisitAsync(new() { IsDark = true });
+        await OpenLabAsync(visit, "s=hello&sel=0", 0);
+        await visit.Find("node-inspector").GetByTestId("kill").ClickAsync();
+        await visit.Find("lens-node").ClickAsync();
+        await Expect(visit.Find("legend")).ToContainTextAsync("observer");
+
+        await AssertAgreesAsync(visit);
+    }
+
     private static async Task OpenLabAsync(Visit visit, string query, int timeMs)
     {
         await visit.GoAsync($"/lab?{query}&play=0&t={timeMs}");

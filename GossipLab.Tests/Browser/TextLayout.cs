@@ -59,7 +59,11 @@ internal static class TextLayout
               problems.push(`${result.dataset.testid} is out of view`);
             }
           }
-          if (stage && stage.clientHeight < 170) problems.push(`the stage is only ${stage.clientHeight} px high`);
+          if (stage && stage.clientHeight < 170) {
+            const parts = [...root.querySelectorAll("[data-testid=caption], [data-testid=legend]")]
+              .map(part => `${part.clientHeight} px for "${part.textContent.trim()}"`);
+            problems.push(`the stage is only ${stage.clientHeight} px high, beside ${parts.join(" and ")}`);
+          }
           if (stage && !root.querySelector("[data-testid=legend]").checkVisibility()) problems.push("no legend");
           if (document.documentElement.scrollHeight > innerHeight + margin) problems.push("the page scrolls");
           return [...new Set(problems)];
