@@ -130,7 +130,8 @@ internal static class TuneCommand
         }
 
         var plans = read.Groups.Select(group => PlanOf(given, group)).ToList();
-        if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || given.GetValue(Bandwidth) is null))
+        var lacksBandwidth = given.GetValue(Bandwidth) is null && read.Program?.OtherTraffic is null;
+        if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || lacksBandwidth))
         {
             await terminal.Notes.WriteLineAsync("warning: where --detect-within or --max-bandwidth is missing, "
                 + "these limits follow the settings in the file, so slower or more expensive settings pass");
@@ -150,8 +151,9 @@ internal static class TuneCommand
 
             var change = ConfigurationChange.Of(group, best.Candidate.Options);
             var text = given.GetValue(Json) ? TuneReport.Json(picture, change) : TuneReport.Text(picture, change, path);
-            reports.Add(new GroupReport(group, text, change.VerdictOf(best.Verdict)));
-            if (change.Settings.Count > 0 && best.Verdict == TuningVerdict.Holds)
+            var verdict = best.AsDeployed(plan).Verdict;
+            reports.Add(new GroupReport(group, text, verdict));
+            if (change.Settings.Count > 0 && verdict == TuningVerdict.Holds)
             {
                 wanted = change;
             }
@@ -203,8 +205,8 @@ internal static class TuneCommand
             LatencyBetweenZones = given.GetValue(ZoneLatency) is { } milliseconds
                 ? TimeSpan.FromMicroseconds(Math.Round(milliseconds * 1_000)) : usual.LatencyBetweenZones,
         });
-        var limits = plan.Limits.With(
-            given.GetValue(FalseDeaths), given.GetValue(DetectWithin), given.GetValue(Bandwidth));
+        plan = plan.WithLimits(given.GetValue(FalseDeaths), given.GetValue(DetectWithin), given.GetValue(Bandwidth));
+        var limits = plan.Limits;
         plan = plan with
         {
             Limits = limits with { SlowDeathsPerDay = plan.Cluster.SlowNodes > 0 ? given.GetValue(SlowDeaths) : null },

@@ -53,7 +53,7 @@ internal static class TuneReport
         var limits = picture.Plan.Limits;
         return JsonSerializer.Serialize(new
         {
-            verdict = TuningFigures.Verdict(change.VerdictOf(best.Verdict)),
+            verdict = TuningFigures.Verdict(best.AsDeployed(picture.Plan).Verdict),
             answer = advice.Sentence,
             reason = advice.Reason,
             changes = change.Settings.Select(one => new { key = one.Key, before = one.Before, after = one.After }),
@@ -72,8 +72,8 @@ internal static class TuneReport
                 detectWithinSeconds = limits.DetectWithin?.TotalSeconds,
                 bytesPerNodeSecond = limits.BytesPerNodeSecond,
             },
-            given = Figures(given),
-            recommended = best == given ? null : Figures(best),
+            given = Figures(given.AsDeployed(picture.Plan)),
+            recommended = best == given ? null : Figures(best.AsDeployed(picture.Plan)),
             settingsTried = picture.Ranked.Count,
         }, Indented) + "\n";
     }

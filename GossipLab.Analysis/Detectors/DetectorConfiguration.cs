@@ -63,6 +63,9 @@ public sealed partial class DetectorConfiguration
     /// <summary>Whether the timeout that was read is only the default of a variable of the environment.</summary>
     public bool IsVariable => VariablesOf(_own).Any();
 
+    /// <summary>Whether the timeout has no effect, unless the cluster is turned on outside of the text.</summary>
+    public bool IsTurnedOff => _format.IsTurnedOff(CommentMask.Apply(Text));
+
     /// <summary>Sentences that begin every answer, because the text can make it false; often none.</summary>
     public IEnumerable<string> Caveats
     {

@@ -80,7 +80,7 @@ public sealed class TimeoutSearch
     public TuningVerdict Verdict => (After ?? Before)?.Deaths switch
     {
         > 0 => TuningVerdict.Breaks,
-        0 when Configuration is { IsComplete: true, IsVariable: false } => TuningVerdict.Holds,
+        0 when Configuration is { IsComplete: true, IsVariable: false, IsTurnedOff: false } => TuningVerdict.Holds,
         _ => TuningVerdict.Open,
     };
 

@@ -120,6 +120,26 @@ public sealed record CandidateResult
         }.JudgedBy(plan.Limits);
     }
 
+    /// <summary>
+    /// Returns the verdicts for the real cluster. A limit that holds in the simulation is undecided there if members
+    /// may have other settings, or send more than is simulated.
+    /// </summary>
+    /// <param name="plan">The plan of the search.</param>
+    public CandidateResult AsDeployed(TuningPlan plan)
+    {
+        ArgumentNullException.ThrowIfNull(plan);
+        return this with
+        {
+            DetectionVerdict = Doubt(DetectionVerdict, plan.HasUnreadSettings),
+            FalseDeathsVerdict = Doubt(FalseDeathsVerdict, plan.HasUnreadSettings),
+            SlowDeathsVerdict = Doubt(SlowDeathsVerdict, plan.HasUnreadSettings),
+            TrafficVerdict = Doubt(TrafficVerdict, plan.HasUnreadSettings || plan.LimitsOtherTraffic),
+        };
+
+        static TuningVerdict Doubt(TuningVerdict simulated, bool isUnproven) =>
+            isUnproven && simulated == TuningVerdict.Holds ? TuningVerdict.Open : simulated;
+    }
+
     // Short runs see only a part of the false deaths, so they can raise the rate, but never lower it.
     private static FalseDeathRate WithDeathsOf(IReadOnlyList<TuningRun> fullRuns, FalseDeathRate rate)
     {

@@ -48,18 +48,6 @@ public sealed record TuningLimits
         };
     }
 
-    /// <summary>Returns these limits with the ones that a user entered. Null keeps a limit.</summary>
-    /// <param name="falseDeathsPerDay">The limit for false deaths of healthy nodes.</param>
-    /// <param name="detectWithinSeconds">The limit for the detection of a crash; 0.1 to 600.</param>
-    /// <param name="kilobytesPerSecond">The limit for the bandwidth of a node.</param>
-    public TuningLimits With(double? falseDeathsPerDay, double? detectWithinSeconds, double? kilobytesPerSecond) =>
-        this with
-        {
-            FalseDeathsPerDay = falseDeathsPerDay ?? FalseDeathsPerDay,
-            DetectWithin = detectWithinSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : DetectWithin,
-            BytesPerNodeSecond = kilobytesPerSecond * 1_000 ?? BytesPerNodeSecond,
-        };
-
     /// <summary>Returns the first error, with the name and range of the field; null if the limits are valid.</summary>
     public string? FindError()
     {

@@ -39,6 +39,12 @@ public sealed record TuningPlan
     /// <summary>What the program sends beside membership, in sentences; null (default) if that is little.</summary>
     public string? OtherTraffic { get; init; }
 
+    /// <summary>Whether members may run with other settings than were read; default false.</summary>
+    public bool HasUnreadSettings { get; init; }
+
+    /// <summary>Whether the user has limited a bandwidth of which only a part is simulated; default false.</summary>
+    public bool LimitsOtherTraffic { get; init; }
+
     /// <summary>Whether only the given settings are judged; default false.</summary>
     public bool IsCheck { get; init; }
 
@@ -69,8 +75,25 @@ public sealed record TuningPlan
             Changeable = configuration.Changeable,
             Profiles = configuration.Profiles,
             OtherTraffic = configuration.Program?.OtherTraffic,
+            HasUnreadSettings = configuration.Unread.Count > 0,
         };
     }
+
+    /// <summary>Returns this plan with the limits that a user entered. Null keeps a limit.</summary>
+    /// <param name="falseDeathsPerDay">The limit for false deaths of healthy nodes.</param>
+    /// <param name="detectWithinSeconds">The limit for the detection of a crash; 0.1 to 600.</param>
+    /// <param name="kilobytesPerSecond">The limit for the bandwidth of a node.</param>
+    public TuningPlan WithLimits(double? falseDeathsPerDay, double? detectWithinSeconds, double? kilobytesPerSecond) =>
+        this with
+        {
+            Limits = Limits with
+            {
+                FalseDeathsPerDay = falseDeathsPerDay ?? Limits.FalseDeathsPerDay,
+                DetectWithin = detectWithinSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : Limits.DetectWithin,
+                BytesPerNodeSecond = kilobytesPerSecond * 1_000 ?? Limits.BytesPerNodeSecond,
+            },
+            LimitsOtherTraffic = OtherTraffic is not null && kilobytesPerSecond is not null,
+        };
 
     /// <summary>Returns the first error, with the name and range of the field; null if the plan is valid.</summary>
     public string? FindError()

@@ -1,7 +1,6 @@
 using DiffPlex.DiffBuilder;
 using DiffPlex.DiffBuilder.Model;
 using GossipLab.Analysis.Configuration;
-using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
 
 namespace GossipLab.Operations.Tuning;
@@ -38,11 +37,6 @@ public sealed record ConfigurationChange(
             Unread = configuration.Unread is [var first, ..] ? first : null,
         };
     }
-
-    /// <summary>Returns the verdict for the members: settings that they may not run with prove nothing.</summary>
-    /// <param name="simulated">The verdict on the settings that were read.</param>
-    public TuningVerdict VerdictOf(TuningVerdict simulated) =>
-        simulated == TuningVerdict.Holds && Unread is not null ? TuningVerdict.Open : simulated;
 
     private static List<string> Compare(string before, string after)
     {

@@ -36,12 +36,17 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             advice = advice.For(new SizeRange(picture.Plan, best), picture.Plan.Cluster.Nodes);
         }
 
+        if (picture.Plan.LimitsOtherTraffic && best.Verdict == TuningVerdict.Holds)
+        {
+            advice = new("Your limit for the bandwidth cannot be checked: most of the traffic is not simulated.",
+                $"Leave that limit out to get a verdict on the others.\nFor membership alone: {advice.AsParagraph()}");
+        }
+
         if (change.Unread is { } unread)
         {
             var sign = $"{unread.Key} {unread.Text}".TrimStart();
-            var sentence = advice.Sentence.Replace("`", "", StringComparison.Ordinal);
             advice = new("Members may run with other settings than were read.",
-                $"Line {unread.Line}: {sign}.\nOnly if those that were read are in effect: {sentence} {advice.Reason}");
+                $"Line {unread.Line}: {sign}.\nOnly if those that were read are in effect: {advice.AsParagraph()}");
         }
 
         if (picture.Plan.OtherTraffic is { } other)
@@ -82,6 +87,8 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         return new($"Set {set}: {effect}.", given.Verdict == TuningVerdict.Holds ? "Both are within all limits."
             : $"Your settings {Failures(plan, given)}. The new ones are within all limits.");
     }
+
+    private string AsParagraph() => $"{Sentence.Replace("`", "", StringComparison.Ordinal)} {Reason}";
 
     // Clusters grow and shrink, and a round number of nodes is the best case.
     private TuningAdvice For(SizeRange range, int nodes)
@@ -175,9 +182,15 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
         var before = given.Detection.Percentile95;
         var after = best.Detection.Percentile95;
-        Add(gains, MinTimeChange * after < before, $"crashes are detected within {Seconds(after)}"
-            + (double.IsFinite(before) ? $" instead of {Seconds(before)}" : ""));
-        Add(costs, after > MinTimeChange * before, $"detection within {Seconds(after)} instead of {Seconds(before)}");
+        var change = $"{Seconds(after)} instead of {Seconds(before)}";
+        if (HasSameUsualDetection(given, best))
+        {
+            change += " (perhaps by chance)";
+        }
+
+        Add(gains, MinTimeChange * after < before,
+            $"crashes are detected within {(double.IsFinite(before) ? change : Seconds(after))}");
+        Add(costs, after > MinTimeChange * before, $"detection within {change}");
         var traffic = best.Bytes.Value / given.Bytes.Value;
         var percent = Number(Math.Round(100 * Math.Abs(traffic - 1)));
         Add(gains, MinTrafficChange * traffic < 1, $"traffic falls by {percent} %");
@@ -195,6 +208,11 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
         static void Add(List<string> parts, bool isTrue, string text) => parts.AddRange(isTrue ? [text] : []);
     }
+
+    // The 95th percentile rests on the few slowest runs, the median on all.
+    private static bool HasSameUsualDetection(CandidateResult given, CandidateResult best) =>
+        given.DetectionVerdict != TuningVerdict.Breaks && best.DetectionVerdict != TuningVerdict.Breaks
+        && best.Detection.Median / given.Detection.Median is > 1 / MinTimeChange and < MinTimeChange;
 
     private static string Deaths(Estimate rate) =>
         rate.High == 0 ? "no false deaths" : $"{About(rate)} false deaths of healthy nodes a day";

@@ -32,6 +32,7 @@ public static class TuningFigures
     {
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(result);
+        result = result.AsDeployed(plan);
         var limits = plan.Limits;
         var scaled = plan.Cluster.IsSampled ? Model : "";
         var deaths = result.FalseDeaths.PerDay;

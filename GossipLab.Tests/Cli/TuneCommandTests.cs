@@ -303,6 +303,18 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal(ExitCode.Done, code);
     }
 
+    [Theory]
+    [InlineData("memberlist:\n  bind_port: 7946\n", "--nodes 6 --max-bandwidth 2 --check")]
+    [InlineData("port 6379\ncluster-node-timeout 15000\n", "--pause 2 --check")]
+    [InlineData("consul agent -server -config-dir=/etc/consul.d\n", "--nodes 6 --overloaded 0")]
+    public async Task No_limit_holds_if_the_real_cluster_can_differ_from_the_simulated_one(string text, string options)
+    {
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.Undecided, await RunAsync(options.Split(' ')));
+        Assert.DoesNotMatch("Bandwidth per node.* holds", $"{_out}");
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

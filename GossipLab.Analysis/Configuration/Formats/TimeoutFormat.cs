@@ -54,6 +54,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <param name="text">The whole text without its comments.</param>
     public virtual string? FindFailoverObstacle(string text) => null;
 
+    /// <summary>Returns whether a text without comments leaves the failure detector turned off.</summary>
+    public virtual bool IsTurnedOff(string text) => false;
+
     /// <summary>Says that a text has another failure detector than the simulated one; otherwise null.</summary>
     public virtual string? FindUnsimulated(FoundConfiguration found) => null;
 

@@ -27,18 +27,16 @@ internal static partial class MemberParts
         return Divide(text, starts, Math.Max(end, starts[^1]));
     }
 
+    /// <summary>Returns the services of a whole text; empty unless it is such a compose file.</summary>
+    public static List<EmbeddedText> Services(string whole) => whole.Contains("services:", StringComparison.Ordinal)
+        && ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is { } root
+            ? Services(EmbeddedText.Of(whole), root, out _) : [];
+
     /// <summary>Returns the services that have the image of a member, but in which nothing was read.</summary>
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     public static IEnumerable<EmbeddedText> FindSkipped(IReadOnlyList<FoundConfiguration> members)
     {
-        var text = EmbeddedText.Of(members[0].Text.Whole);
-        if (!text.Text.Contains("services:", StringComparison.Ordinal)
-            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(text.Text)) is not { } root)
-        {
-            return [];
-        }
-
-        var services = Services(text, root, out _).ToLookup(service => members.Any(member =>
+        var services = Services(members[0].Text.Whole).ToLookup(service => members.Any(member =>
             member.Line >= service.PlaceOf(0).Line
             && member.Line <= service.PlaceOf(Math.Max(0, service.Text.Length - 1)).Line));
         var images = services[true].Select(ImageOf).Where(image => image.Length > 0).ToHashSet();

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Syntax;
@@ -8,6 +9,8 @@ namespace GossipLab.Analysis.Programs.Consul;
 /// <summary>The ways in which Consul's image and chart give an agent settings that no flag in the text names.</summary>
 internal static partial class ConsulContainer
 {
+    private static readonly ConditionalWeakTable<string, StrongBox<bool>> Answers = [];
+
     /// <summary>Returns a warning for each such way that the text of some configurations uses.</summary>
     public static IEnumerable<ConfigurationNote> FindUnread(IReadOnlyList<FoundConfiguration> members)
     {
@@ -25,16 +28,42 @@ internal static partial class ConsulContainer
                 + "variables, as \"docker compose config\" prints it");
         }
 
+        if (!HasDefaultCommand(whole.Text) && ServicesOf(whole.Text).Find(LacksCommand) is { } service)
+        {
+            yield return new(service.PlaceOf(0).Line, 1, ConfigurationNoteKind.Warning, "", "this service has no "
+                + "command, so it runs in development mode, with other defaults. Give it a command");
+        }
+
         ConfigurationNote Warn(Match sign, string text) =>
             new(whole.PlaceOf(sign.Index).Line, 1, ConfigurationNoteKind.Warning, sign.Value, text);
     }
 
     /// <summary>Returns whether a compose file starts the image with its own command, "agent -dev".</summary>
-    public static bool HasDefaultCommand(string plain) => Service().IsMatch(plain) && !Command().IsMatch(plain);
+    /// <remarks>Each member asks, so the text is parsed only once.</remarks>
+    public static bool HasDefaultCommand(string whole) =>
+        Answers.GetValue(whole, text => new StrongBox<bool>(LacksAllCommands(text))).Value;
 
-    [GeneratedRegex("""^services:.*\bimage: *["']?(?:hashicorp/)?consul[:\s"']""",
-        RegexOptions.NonBacktracking | RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex Service();
+    private static bool LacksAllCommands(string whole)
+    {
+        if (ServicesOf(whole) is [_, ..] services)
+        {
+            return services.TrueForAll(LacksCommand);
+        }
+
+        var plain = CommentMask.Apply(whole);
+        return Compose().IsMatch(plain) && Image().IsMatch(plain) && !Command().IsMatch(plain);
+    }
+
+    private static List<EmbeddedText> ServicesOf(string whole) =>
+        MemberParts.Services(whole).FindAll(service => Image().IsMatch(CommentMask.Apply(service.Text)));
+
+    private static bool LacksCommand(EmbeddedText service) => !Command().IsMatch(CommentMask.Apply(service.Text));
+
+    [GeneratedRegex("^services:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Compose();
+
+    [GeneratedRegex("""\bimage: *["']?(?:hashicorp/)?consul[:\s"']""", RegexOptions.NonBacktracking)]
+    private static partial Regex Image();
 
     [GeneratedRegex(@"\b(?:command|entrypoint|extends):", RegexOptions.NonBacktracking)]
     private static partial Regex Command();

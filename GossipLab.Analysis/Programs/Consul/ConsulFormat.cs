@@ -84,7 +84,7 @@ internal sealed partial class ConsulFormat : GossipFormat
     public override void Read(SettingReading reading)
     {
         var plain = CommentMask.Apply(reading.Found.Text.Whole);
-        if (Development().IsMatch(plain) || ConsulContainer.HasDefaultCommand(plain))
+        if (Development().IsMatch(plain) || ConsulContainer.HasDefaultCommand(reading.Found.Text.Whole))
         {
             reading.Imply(InDevelopment);
         }

@@ -49,9 +49,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
         $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
         + "the value too.";
 
+    public override bool IsTurnedOff(string text) => ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text);
+
     public override string? FindFailoverObstacle(string text)
     {
-        if (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
+        if (IsTurnedOff(text))
         {
             return "This file does not turn on cluster-enabled. Unless that is done elsewhere, the timeout has no "
                 + "effect, no replica takes over by itself, and this answer does not hold.";

@@ -173,4 +173,16 @@ public sealed class DeployedConfigurationTests
     [InlineData("unreachable-nodes-reaper-interval = 20s", false)]
     public void Akka_is_judged_only_with_the_detector_that_is_simulated(string line, bool isJudged) =>
         Assert.Equal(isJudged, GossipConfiguration.Read($"akka.cluster.{line}").Detector!.Error is null);
+
+    [Fact]
+    public void The_command_of_another_service_does_not_end_the_development_mode_of_Consul()
+    {
+        const string Agent = "    image: hashicorp/consul:1.15\n    environment:\n      CONSUL_LOCAL_CONFIG: '{}'\n";
+
+        var besideApp = GossipConfiguration.Read($"services:\n  a:\n{Agent}  b:\n    image: app\n    command: run\n");
+        var besideServer = GossipConfiguration.Read($"services:\n  a:\n{Agent}  b:\n{Agent}    command: agent\n");
+
+        Assert.Equal(TimeSpan.FromMilliseconds(100), besideApp.Options.ProbeInterval);
+        Assert.Contains(besideServer.Unread, note => note.Text.Contains("development mode", StringComparison.Ordinal));
+    }
 }

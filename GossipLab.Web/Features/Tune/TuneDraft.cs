@@ -137,10 +137,10 @@ public sealed class TuneDraft
         }
 
         var plan = TuningPlan.For(configuration, Cluster());
-        var limits = plan.Limits.With(FalseDeathsPerDay, DetectWithinSeconds, KilobytesPerSecond);
+        plan = plan.WithLimits(FalseDeathsPerDay, DetectWithinSeconds, KilobytesPerSecond);
         plan = plan with
         {
-            Limits = limits with { SlowDeathsPerDay = SlowNodes > 0 ? SlowDeathsPerDay : null },
+            Limits = plan.Limits with { SlowDeathsPerDay = SlowNodes > 0 ? SlowDeathsPerDay : null },
             Effort = Effort,
         };
         error = plan.FindError();
@@ -178,8 +178,8 @@ public sealed class TuneDraft
         var usual = TuningLimits.Default(plan.Options, cluster.Nodes);
         DetectWithinSeconds = limits.DetectWithin == usual.DetectWithin ? null : limits.DetectWithin?.TotalSeconds;
         FalseDeathsPerDay = limits.FalseDeathsPerDay == usual.FalseDeathsPerDay ? null : limits.FalseDeathsPerDay;
-        KilobytesPerSecond =
-            limits.BytesPerNodeSecond == usual.BytesPerNodeSecond ? null : limits.BytesPerNodeSecond / 1_000;
+        var isUsual = limits.BytesPerNodeSecond == usual.BytesPerNodeSecond && !plan.LimitsOtherTraffic;
+        KilobytesPerSecond = isUsual ? null : limits.BytesPerNodeSecond / 1_000;
     }
 
     private TuningCluster Cluster() => new()

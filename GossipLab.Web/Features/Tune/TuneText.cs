@@ -199,13 +199,14 @@ internal static class TuneText
         var limits = plan.Limits;
         var usual = TuningCluster.Default;
         var isZoned = cluster.Zones > 1;
+        var bytes = plan.OtherTraffic is null || plan.LimitsOtherTraffic ? limits.BytesPerNodeSecond : null;
         (string Name, double? Value)[] options =
         [
             ("nodes", cluster.Nodes), ("loss", (double)(100 * cluster.Loss.ToDecimal())),
             ("overloaded", cluster.SlowNodes), ("zones", isZoned ? cluster.Zones : null),
             ("zone-latency", isZoned ? cluster.LatencyBetweenZones.TotalMilliseconds : null),
             ("max-false-deaths", limits.FalseDeathsPerDay), ("max-overloaded-deaths", limits.SlowDeathsPerDay),
-            ("detect-within", limits.DetectWithin?.TotalSeconds), ("max-bandwidth", limits.BytesPerNodeSecond / 1_000),
+            ("detect-within", limits.DetectWithin?.TotalSeconds), ("max-bandwidth", bytes / 1_000),
         ];
         if (cluster.Latency != usual.Latency || cluster.TimePerMessage != usual.TimePerMessage
             || cluster.PauseDuration != usual.PauseDuration)
