@@ -16,9 +16,14 @@ internal static class BlockedBusPorts
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) =>
     [
         .. facts.Log.MissingLinks.GroupBy(found => found.Author).SelectMany(own => LogFacts.Split(own, MaxPause))
-            .Where(lines => lines.Count >= MinLines && !IsExplained(facts, causes, lines[0], lines[MinLines / 2].At))
+            .Where(lines => lines.Count >= MinLines || HasJustBegun(facts, lines))
+            .Where(lines => !IsExplained(facts, causes, lines[0], lines[MinLines / 2].At))
             .OrderBy(lines => lines[^1].At).TakeLast(MaxIncidents).Select(lines => Describe(facts, lines)),
     ];
+
+    private static bool HasJustBegun(LogFacts facts, List<LogEvent> lines) =>
+        lines.Count > MinLines / 2 && facts.End - lines[0].At <= MaxPause / 3
+        && !facts.Log.ForgetRequests.Any(found => found.Subject == lines[0].Author);
 
     // A node that is away makes no connection either, nor does one that has forgotten the author.
     private static bool IsExplained(LogFacts facts, List<LikelyCause> causes, LogEvent first, TimeSpan until) =>

@@ -29,6 +29,7 @@ internal sealed class ClusterLogBuilder
     private readonly NameTable _names = new(ClusterLogReader.MaxMembers);
     private readonly NameTable _addresses = new(4 * ClusterLogReader.MaxMembers);
     private readonly EventStore _store = new();
+    private readonly Readmissions _readmissions = new();
     private readonly Dictionary<(bool IsJoin, int Subject, long Period), int> _repetitions = [];
     private readonly Dictionary<string, string> _labels = []; // By id.
     private readonly Dictionary<string, string> _formerNames = []; // By host.
@@ -47,6 +48,15 @@ internal sealed class ClusterLogBuilder
         if (source.Now is not { } at)
         {
             _untimed++;
+            return;
+        }
+
+        if (_readmissions.ShowsReturn(source, message))
+        {
+            message = message with { Kind = LogEventKind.Joined, IsOnce = true };
+        }
+        else if (message.Kind == LogEventKind.RoleLearned)
+        {
             return;
         }
 
@@ -93,6 +103,7 @@ internal sealed class ClusterLogBuilder
             source.OwnHost = host.ToString();
         }
 
+        KeepOwnHost(found, message.OwnAddress, line);
         if (!IsRepetition(source, found))
         {
             var address = message.Address.Length is > 0 and <= LogName.MaxLength ? _addresses.Add(message.Address) : -1;
@@ -109,6 +120,15 @@ internal sealed class ClusterLogBuilder
         JoinRotated(sources);
         var log = Link(sources, _store.Events, assumptions, program);
         return ClockStep.Check(WithoutMixedLogs(log, sources, assumptions) ?? log, steps);
+    }
+
+    private void KeepOwnHost(LogEvent found, ReadOnlySpan<char> address, ReadOnlySpan<char> line)
+    {
+        if (address.Length is > 0 and <= LogName.MaxLength && !LogAddress.IsLocal(address)
+            && _addresses.Add(LogAddress.Host(address.ToString())) is >= 0 and var host)
+        {
+            _store.Add(found with { Kind = LogEventKind.OwnHost, Subject = Itself, Address = host }, line, label: []);
+        }
     }
 
     private void KeepLabel(LogMessage message, int subject, bool isSecondPool)

@@ -62,9 +62,17 @@ internal static class CrashLoops
         bool IsShown(LogEvent start) => !facts.Starts.MayHideShutdown(start);
     }
 
+    /// <summary>Returns whether an incident is such a loop, and its process says that the disk is the reason.</summary>
+    public static bool IsOfDisk(LogFacts facts, LikelyCause cause) =>
+        cause.Kind == FaultKind.CrashLoop && CannotWrite(facts, cause.Members[0], cause.From, cause.To);
+
+    private static bool CannotWrite(LogFacts facts, int member, TimeSpan from, TimeSpan to) =>
+        facts.By(member, from, to).Any(found => found.Kind == LogEventKind.WriteFailed);
+
     // Two crashes with a long run between them are two incidents. A start together with several other members belongs
     // to an incident of all of them.
     private static bool IsLoop(LogFacts facts, List<LogEvent> starts) => starts.Count > MinCrashes
-        || (starts is [var first, var second] && second.At - first.At <= MaxPauseOfTwo && !starts.Exists(start =>
-            facts.Restarts.Count(other => (other.At - start.At).Duration() <= Together) >= ManyMembers));
+        || (starts is [var first, var second] && second.At - first.At <= MaxPauseOfTwo
+            && !CannotWrite(facts, first.Author, first.At, second.At) && !starts.Exists(start =>
+                facts.Restarts.Count(other => (other.At - start.At).Duration() <= Together) >= ManyMembers));
 }

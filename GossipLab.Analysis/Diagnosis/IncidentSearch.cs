@@ -21,6 +21,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
         MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find, TakeoverSplits.Find,
+        MovedNodes.FindRepaired, MovedNodes.FindStuckReplica,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
@@ -220,6 +221,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         var advice = cause switch
         {
             { Kind: FaultKind.FailoverBlocked, Period.Until: not null } => ReplicaCauses.PastFailoverAdvice,
+            _ when MovedNodes.IsAfterRepair(facts, cause) => cause.Advice,
+            _ when CrashLoops.IsOfDisk(facts, cause) => OwnReports.DiskAdvice,
             _ when ReplicaCauses.IsHandover(facts, cause) => ReplicaCauses.HandoverAdvice,
             _ when ReplicaCauses.IsShutdownOfReplicas(facts, cause) => ReplicaCauses.ShutdownAdvice,
             _ => facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice),

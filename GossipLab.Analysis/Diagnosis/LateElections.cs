@@ -84,8 +84,14 @@ internal sealed class LateElections
             return false;
         }
 
-        return last.Kind == LogEventKind.LeadershipLost
-            ? last.At < at - Moment : StartsAndStops.Of(winner, last.At + Ending, at - Moment).Any();
+        if (last.Kind != LogEventKind.LeadershipLost)
+        {
+            return StartsAndStops.Of(winner, last.At + Ending, at - Moment).Any();
+        }
+
+        // A server that returns with a higher term learns of the leader at the moment at which it deposes it.
+        var isOldTerm = _terms.Of(winner, at - Ending, last.At).All(found => found == last);
+        return last.At < (isOldTerm ? at + Moment : at - Moment);
     }
 
     // If its log was only copied early, the others still list it.

@@ -117,6 +117,9 @@ internal sealed class LogFacts
     /// <summary>The numbers of members over time.</summary>
     public ClusterSizes Sizes => field ??= new ClusterSizes(this);
 
+    /// <summary>The restarts of all nodes at new addresses that were repaired.</summary>
+    public List<MovedNodes> Moves => field ??= MovedNodes.Find(this);
+
     /// <summary>Number of members in the middle of the problems that are left, or else at the end.</summary>
     public int Size => Sizes.At(Problems.Count > 0 ? Problems[Problems.Count / 2].At : End);
 

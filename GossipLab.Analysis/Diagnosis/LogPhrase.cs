@@ -271,6 +271,9 @@ internal readonly ref struct LogMessage
     /// <summary>What the line tells about a subject that is only an id, such as its address; may be empty.</summary>
     public ReadOnlySpan<char> Label { get; init; }
 
+    /// <summary>The address at which a client has reached the author; empty if the line has none.</summary>
+    public ReadOnlySpan<char> OwnAddress { get; init; }
+
     /// <summary>Whether the message is a forced failover, or the leave of a member listed as failed.</summary>
     public bool IsForced { get; init; }
 

@@ -195,7 +195,8 @@ internal sealed partial class MemberLinks(
         parts = logs.ToLookup(log => log.Path);
 
         var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
-        foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, _aliases.ContainsKey, IsOfReplica))
+        var matches = UnnamedLogs.Match(names, events, unnamed, new(_aliases.ContainsKey, IsOfReplica, HasHostOf));
+        foreach (var (id, log) in matches)
         {
             authors[log.Index] = LabelOf(log);
             _aliases[id] = LabelOf(log);
@@ -218,6 +219,10 @@ internal sealed partial class MemberLinks(
 
         return authors;
     }
+
+    private bool HasHostOf(LogSource log, string id) => Labels.TryGetValue(id, out var address)
+        && events.Exists(found => found is { Kind: LogEventKind.OwnHost, Address: >= 0 } && found.Author == log.Index
+            && addresses[found.Address] == LogAddress.Host(address));
 
     // A random name tells nothing, so the member gets the name of its log.
     private string FromOwnNames(LogSource log, string? label)

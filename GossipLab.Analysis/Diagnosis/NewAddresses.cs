@@ -20,8 +20,14 @@ internal static class NewAddresses
         return
         [
             .. events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
-                .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change))),
+                .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change)))
+                .Where(change => !IsMetThere(change)),
         ];
+
+        // A node writes the host at which a request to meet has reached it.
+        bool IsMetThere(LogEvent change) => facts.Moves.Exists(move => move.Changes.Contains(change))
+            && facts.Log.OwnHosts.Any(own => own.Author == change.Subject
+                && facts.AddressOf(own) == LogAddress.Host(facts.AddressOf(change)));
     }
 
     /// <summary>Returns whether a node announces such an address from a start on.</summary>

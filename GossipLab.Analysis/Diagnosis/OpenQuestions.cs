@@ -128,8 +128,11 @@ internal static class OpenQuestions
         var refused = log.RaftRefusals.LastOrNull() is { Address: >= 0 } last
             ? $" Connections of {NameOf(last.Author)} to {log.Addresses[last.Address]} were refused, last at "
                 + $"{log.Times.Write(last.At)}." : "";
+        var blocked = log.RaftTimeouts.LastOrNull() is { Address: >= 0 } late && late.At >= misses[^1].At
+            ? $" Connections of {NameOf(late.Author)} to {log.Addresses[late.Address]} timed out, last at "
+                + $"{log.Times.Write(late.At)}: that port may be blocked, or its server down or cut off." : "";
         return $"{LogFacts.List(names)} found no leader {log.Times.Between(misses[^1].At, misses[0].At)}, and no "
-            + $"election follows. Writes fail there while that lasts.{others}{refused}";
+            + $"election follows. Writes fail there while that lasts.{others}{refused}{blocked}";
 
         string NameOf(int member) => log.Members[member].Name;
     }

@@ -6,7 +6,7 @@ internal static class OwnReports
     private const string CrashAdvice = "Read the report from that line on, and keep it. It has a stack trace, and "
         + "names the process that sent the signal if there was one.";
 
-    private const string DiskAdvice = "Check its data folder before you start it again: free space, permissions, and "
+    public const string DiskAdvice = "Check its data folder before you start it again: free space, permissions, and "
         + "whether the volume is still mounted. The error is in the quoted line or the one before.";
 
     // A verdict that was under way can still arrive after the restart.

@@ -107,6 +107,7 @@ internal static class Recoveries
         where one.Kind == Absence.StillFlagged
         let start = facts.Restarts.LastOf(found => found.Author == one.Member && found.At > one.Since.At)?.At
         where facts.End - start > Moment
+            || (start is { } at && facts.Next(one.Member, LogEventKind.Synchronized, at) is not null)
         let since = facts.About(one.Member, start.GetValueOrDefault(), facts.End)
         where since.Any(found => found.Kind == LogEventKind.Following)
             && !since.Any(found => found is { Kind: LogEventKind.Joined, IsInferred: false })

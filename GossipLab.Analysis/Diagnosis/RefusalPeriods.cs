@@ -156,9 +156,13 @@ internal static class RefusalPeriods
         return last switch
         {
             null => facts.Log.UnservedSlots.LastOf(found => found.Author == member),
-            { Kind: LogEventKind.Resumed } start when facts.End - start.At > SameStart => start,
+            { Kind: LogEventKind.Resumed } start when facts.End - start.At > SameStart || HasRunOn(start) => start,
             _ => null,
         };
+
+        // A primary that takes a replica has loaded its data, and waits for only 2 s until it serves.
+        bool HasRunOn(LogEvent start) => facts.Log.Members[member].Last
+            - facts.Next(member, LogEventKind.ReplicaConnected, start.At)?.At > TimeSpan.FromSeconds(4);
     }
 
     private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;

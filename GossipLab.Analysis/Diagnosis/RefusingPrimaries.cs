@@ -35,7 +35,18 @@ internal static class RefusingPrimaries
             }
         }
 
-        return refusals;
+        return refusals is [var first, ..] && WasRefusedWhileRunning(facts, member, first) ? [] : refusals;
+    }
+
+    // Refusals that began while the process ran are those of a firewall, and tell nothing about its end.
+    private static bool WasRefusedWhileRunning(LogFacts facts, int member, LogEvent refusal)
+    {
+        var own = facts.By(refusal.Author, TimeSpan.MinValue, refusal.At)
+            .Where(found => found.Kind == LogEventKind.PrimaryRefused);
+        var first = LogFacts.Split(own, MaxPause)[^1][0];
+        return facts.Log.Members[member].Last > first.At + MaxPause && ReplicationPeers.Names(facts, first, member)
+            && !facts.By(member, first.At - MaxPause, refusal.At)
+                .Any(found => OwnLines.IsStartOrStop(found) || found.IsCrash);
     }
 
     /// <summary>Returns since when a member had refused without a pause when it was missed for good, if so.</summary>

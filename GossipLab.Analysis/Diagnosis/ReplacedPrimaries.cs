@@ -65,7 +65,11 @@ internal static class ReplacedPrimaries
         var at = flag is not null && MissedMembers.FindLossBeforeTakeover(facts, flag) == loss ? flag.From : loss.At;
         var near = facts.Within(at - MaxDetection / 2, at + MaxDetection / 2).ToList();
         return near.Exists(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
-            && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author);
+            && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author
+                && !IsOfOtherShard(found));
+
+        bool IsOfOtherShard(LogEvent won) =>
+            StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) is { } primary && primary != loss.Author;
     }
 
     // Its successor accepts a partial resynchronization only if it has every write of the old primary.

@@ -66,7 +66,7 @@ internal static class ReplicationPeers
     /// <param name="written">The events that the node has written.</param>
     /// <param name="address">An address with a port.</param>
     public static bool HasOtherHost(ClusterLog log, IEnumerable<LogEvent> written, string address) =>
-        written.LastOf(found => found.Kind == LogEventKind.Started) is { } start
+        (written.LastOf(found => found.Kind == LogEventKind.Started) ?? written.FirstOrNull()) is { } start
         && log.OwnHosts.LastOf(found => found.Author == start.Author && found.At >= start.At) is { Address: >= 0 } own
         && log.Addresses[own.Address] is var host && host != LogAddress.Host(address) && !LogAddress.IsLocal(host);
 

@@ -30,6 +30,14 @@ internal static class Reservations
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
     {
         var faults = causes.FindAll(cause => !cause.IsHarmless && facts.Log.Program.ReportsProbes);
+        var cuts = faults.Where(cause => cause is { Kind: FaultKind.Partition, Period.Until: null });
+        if (cuts.SelectMany(cut => cut.Affected.Where(member => HasStartedAlone(facts, member, cut.From))).Distinct()
+            .ToList() is [_, ..] alone)
+        {
+            yield return $"{facts.NamesOf(alone)} started during the cut, and found no other member. Such a process "
+                + "can stay out for good, also if the network is repaired by now: tell it to join, or restart it.";
+        }
+
         if (faults.Exists(cause => cause.Period.Status == IncidentStatus.Ongoing && !IsOfProcess(cause)
             && cause.Kind != FaultKind.DiskWriteFailed))
         {
@@ -115,4 +123,9 @@ internal static class Reservations
         return facts.About(member, cause.Period.From - Moment, cause.To)
             .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At;
     }
+
+    private static bool HasStartedAlone(LogFacts facts, int member, TimeSpan from) =>
+        facts.By(member, from, facts.End).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started } start
+        && !facts.By(member, start.At - Moment, facts.End)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Subject != member);
 }

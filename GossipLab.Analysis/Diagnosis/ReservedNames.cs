@@ -8,6 +8,7 @@ internal static class ReservedNames
 {
     private const int MaxAgents = 8;
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Applying = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns an incident for each such agent.</summary>
     public static IEnumerable<LikelyCause> Find(LogFacts facts) => FindRefusals(facts)
@@ -19,7 +20,20 @@ internal static class ReservedNames
         var own = facts.Log.Side.Of(LogEventKind.NameTaken);
         var told = own.Select(found => found.Subject).ToHashSet();
         return own.Concat(facts.Log.Side.Of(LogEventKind.NameRefused).Where(found => !told.Contains(found.Subject)
-            && !facts.By(found.Author, found.At - Starting, found.At).Any(one => one.Kind == LogEventKind.Started)));
+            && !IsRepeated(facts, found)));
+    }
+
+    // Without a leader, it applies that log only after the next election.
+    private static bool IsRepeated(LogFacts facts, LogEvent refusal)
+    {
+        if (facts.By(refusal.Author, TimeSpan.MinValue, refusal.At).LastOf(one => one.Kind == LogEventKind.Started)
+            is not { } start)
+        {
+            return false;
+        }
+
+        var election = facts.Log.Elections.FirstOf(one => one.IsElection && one.At > start.At);
+        return refusal.At - start.At <= Starting || (refusal.At - election?.At)?.Duration() <= Applying;
     }
 
     private static LikelyCause Describe(LogFacts facts, int agent, List<LogEvent> refusals)
@@ -29,13 +43,14 @@ internal static class ReservedNames
         var accepted = facts.Log.Side.Of(LogEventKind.Registered).FirstOf(one => one.Author == agent && one.At > last);
         var left = facts.About(agent, last, facts.End).FirstOf(found => found.Kind == LogEventKind.Left);
         var attempts = refusals.CountBy(found => found.Author).Max(count => count.Value);
-        var duplicate = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
-            ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
+        var again = accepted is null ? "" : "If it recurs: ";
+        var condition = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
+            ? "If two agents run under this name, rename the newer one. Otherwise: " : again;
         return new LikelyCause(FaultKind.Rejected, [agent])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "
                 + "ID, as after the loss of the data directory.",
-            Advice = $"{duplicate}Let {name} leave (consul leave) and start it again; for a server, check first that "
+            Advice = $"{condition}Let {name} leave (consul leave) and start it again; for a server, check first that "
                 + "the others keep a majority. A client can also be started with the ID that has reserved the name "
                 + "(-node-id).",
             IsStated = true,

@@ -14,17 +14,21 @@ internal static class UnnamedLogs
     /// <param name="names">The names in the lines.</param>
     /// <param name="events">The events as <see cref="ClusterLogBuilder"/> collects them.</param>
     /// <param name="logs">The logs that do not tell their author.</param>
-    /// <param name="hasLog">Whether the log of an id is known.</param>
-    /// <param name="isOfReplica">Whether a line is known to be that of a replica.</param>
-    public static List<(string Id, LogSource Log)> Match(IReadOnlyList<string> names, List<LogEvent> events,
-        List<LogSource> logs, Func<string, bool> hasLog, Func<LogEvent, bool> isOfReplica)
+    /// <param name="clues">What else is known of ids, logs and lines.</param>
+    public static List<(string Id, LogSource Log)> Match(
+        IReadOnlyList<string> names, List<LogEvent> events, List<LogSource> logs, Clues clues)
     {
-        var isOpen = names.Select(name => LogName.IsNodeId(name) && !hasLog(name)).ToList();
+        var isOpen = names.Select(name => LogName.IsNodeId(name) && !clues.HasLog(name)).ToList();
         var failed = events.Where(found => found.Subject >= 0 && isOpen[found.Subject]).GroupBy(found => found.Subject)
             .Where(lines => lines.Any(found => found.IsFailure))
             .ToLookup(lines => lines.Where(one => one.IsFailure).DistinctBy(one => one.Author).Count() >= MinWitnesses);
         var ids = NodesOf(failed[true]);
         var rivals = NodesOf(failed[false]);
+        if (ids is [{ Candidates.Count: > 1 } only] && rivals.Count == 0)
+        {
+            ExcludeRemovedReplicas(events, only, clues);
+        }
+
         var matches = new List<(string Id, LogSource Log)>();
         while (ids.Select(id => ids.FindAll(other => other.Candidates.SetEquals(id.Candidates)))
             .FirstOrDefault(alike => alike.Count == alike[0].Candidates.Count) is { } group)
@@ -59,7 +63,8 @@ internal static class UnnamedLogs
         return matches;
 
         bool EndsAsReplica(LogSource log) =>
-            events.LastOf(found => found.Author == log.Index && found.Line >= 0) is { } last && isOfReplica(last);
+            events.LastOf(found => found.Author == log.Index && found.Line >= 0) is { } last
+            && clues.IsOfReplica(last);
 
         List<FailedNode> NodesOf(IEnumerable<IGrouping<int, LogEvent>> nodes) =>
             [.. nodes.Take(MaxIds).Select(lines => NodeOf(names[lines.Key], [.. lines]))];
@@ -117,12 +122,35 @@ internal static class UnnamedLogs
     private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt, TimeSpan within) => events
         .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + within);
 
+    // A node that was removed does not report the failure either.
+    private static void ExcludeRemovedReplicas(List<LogEvent> events, FailedNode node, Clues clues)
+    {
+        var local = node.Candidates.Where(log => clues.HasHostOf(log, node.Name)).ToList();
+        var wasPrimary = WasReplaced(events, node.FailedAt, Moment);
+        node.Candidates.RemoveWhere(log => log.Last < node.FailedAt && WasOnlyReplica(events, log)
+            && (wasPrimary || (local.Count > 0 && !local.Contains(log))));
+    }
+
+    private static bool WasOnlyReplica(List<LogEvent> events, LogSource log)
+    {
+        var kinds = events.Where(found => found.Author == log.Index).Select(found => found.Kind).ToHashSet();
+        return kinds.Contains(LogEventKind.PrimaryLost) && kinds.Contains(LogEventKind.Unavailable)
+            && !kinds.Overlaps([LogEventKind.Promoted, LogEventKind.ReplicaConnected, LogEventKind.Following]);
+    }
+
     private static bool EndsWithShutdown(List<LogEvent> events, LogSource log) =>
         events.FindLast(found => found.Author == log.Index).Kind is LogEventKind.Stopped or LogEventKind.Exited;
 
     private static TimeSpan FirstLineAfter(List<LogEvent> events, LogSource log, TimeSpan from) => events
         .Where(found => found.Author == log.Index && found.At > from).Select(found => found.At)
         .FirstOrDefault(TimeSpan.MaxValue);
+
+    /// <summary>What is known beside the events.</summary>
+    /// <param name="HasLog">Whether the log of an id is known.</param>
+    /// <param name="IsOfReplica">Whether a line is known to be that of a replica.</param>
+    /// <param name="HasHostOf">Whether a log is known to be from the host of an id.</param>
+    internal sealed record Clues(
+        Func<string, bool> HasLog, Func<LogEvent, bool> IsOfReplica, Func<LogSource, string, bool> HasHostOf);
 
     private sealed class FailedNode(string name, List<LogEvent> lines, List<LogSource> logs)
     {

@@ -139,6 +139,10 @@ internal static class RedisLog
             OfId("Clear FAIL state for node", LogEventKind.Joined) with { IsOnce = true },
             OfId("Failover auth granted to", LogEventKind.Mentioned),
             OfId("myself as a replica of", LogEventKind.Mentioned),
+            new(" is now a replica of node ", LogEventKind.RoleLearned)
+            {
+                Read = (message, before, _) => ReadId(message, before, after: []),
+            },
             OfId(" possibly failing", LogEventKind.PossiblyFailing),
             OfId("mismatching sender ID. About node", LogEventKind.Mentioned),
             new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
@@ -149,7 +153,7 @@ internal static class RedisLog
             OfAuthor("I am part of a minority partition", LogEventKind.InMinority),
             OfAuthor("At least one hash slot is not served", LogEventKind.SlotsUnserved),
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
-            OfAuthor("Cluster reset (user request", LogEventKind.Reset),
+            OfAuthor("Cluster reset (user request", LogEventKind.Reset) with { Read = ReadOwnHost },
             OfAuthor("Forced failover user request", LogEventKind.FailoverRequested) with { IsForced = true },
             .. Primary.Select(word =>
                 OfAuthor($"Taking over the {word} (user request", LogEventKind.Promoted) with { IsForced = true }),
@@ -215,7 +219,8 @@ internal static class RedisLog
         [FaultKind.WrongAddress] = "Check cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port of "
             + "that node. All nodes and clients must reach them.",
         [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. CLUSTER NODES on a node that "
-            + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those.",
+            + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those. Then "
+            + "check master_link_status on each replica.",
         [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has its data: an empty one makes "
             + "the replica drop its keys. Otherwise run CLUSTER FAILOVER FORCE on the replica, or TAKEOVER without a "
             + "majority; what it has not replicated is lost. Check its DBSIZE first: after a restart it can be empty.",
@@ -328,7 +333,18 @@ internal static class RedisLog
 
     // The parentheses after this id describe the client.
     private static LogMessage ReadForgotten(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
-        message with { Subject = LastIdOf(after.IndexOf(' ') is >= 0 and var end ? after[..end] : after) };
+        ReadOwnHost(message, before, after) with
+        {
+            Subject = LastIdOf(after.IndexOf(' ') is >= 0 and var end ? after[..end] : after),
+        };
+
+    // Valkey describes the connection of a request. After a rotation, no other line may have its own address.
+    private static LogMessage ReadOwnHost(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        const string Field = " laddr=";
+        return after.IndexOf(Field) is >= 0 and var place
+            ? message with { OwnAddress = LogAddress.At(after[(place + Field.Length)..]) } : message;
+    }
 
     // "ID (label)": Valkey writes the address of the node there, and both write its name if it has one.
     private static ReadOnlySpan<char> LabelAfter(ReadOnlySpan<char> text, ReadOnlySpan<char> id)

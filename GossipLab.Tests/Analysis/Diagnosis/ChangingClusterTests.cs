@@ -139,4 +139,14 @@ public sealed class ChangingClusterTests
         Assert.Equal(9, diagnosis.Log.MemberCount);
         Assert.Equal(6, LogReplay.Build(diagnosis, cut, TimeSpan.Zero)!.Scenario.Nodes);
     }
+
+    [Fact]
+    public void A_request_in_a_rotated_log_of_Valkey_tells_the_address_of_its_node() => Assert.Contains(
+        "(n1) refuses connections, but still ran", Of("valkey-new-replica-behind-a-firewall").State!.Text);
+
+    [Theory]
+    [InlineData("valkey-primary-dies-behind-a-firewall", "n1 seems to be down (noticed at 09:19:22)")]
+    [InlineData("redis-primary-dies-after-a-replica-is-retired", "n1 is down (since 09:16:31 at the latest)")]
+    public void A_retired_replica_is_not_the_primary_that_fails_later(string sample, string state) =>
+        Assert.Contains(state, Of(sample).State!.Text);
 }

@@ -1,0 +1,130 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Nodes that all restarted at new addresses, and were then told these with CLUSTER MEET. At that moment their old
+/// suspicions become verdicts on running nodes. And a replica that learns the address of its primary from a third node
+/// goes on to dial the old one, while CLUSTER NODES looks right. That happened in 6 of 8 clusters of Redis 8.8.0, where
+/// CLUSTER REPLICATE ended it, and in none of 6 of Valkey 9.1.0.
+/// </summary>
+/// <param name="Starts">The line of each node that it has loaded its saved members.</param>
+/// <param name="Changes">The lines with which they learned of new addresses, in the order of time.</param>
+internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
+{
+    private const int MinNodes = 3;
+    private const int MaxMoves = 8;
+    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(2);
+
+    // A primary keeps its flag for two timeouts, and until its next answer.
+    private static readonly TimeSpan FlagDuration = TimeSpan.FromSeconds(45);
+
+    private TimeSpan From => Starts.Min(start => start.At);
+
+    private TimeSpan Until => Changes[^1].At;
+
+    /// <summary>Returns the last such moves.</summary>
+    public static List<MovedNodes> Find(LogFacts facts)
+    {
+        var changes = facts.Log.Program.ReportsProbes
+            ? [] : facts.Log.Events.Where(found => found.Kind == LogEventKind.AddressChanged);
+        return [.. LogFacts.Split(changes, MaxPause).TakeLast(MaxMoves).SelectMany(same => Find(facts, same))];
+    }
+
+    /// <summary>Finds the time until the nodes met again, with the false verdicts that followed.</summary>
+    public static Explanation? FindRepaired(LogFacts facts) => facts.Moves.Select(move => move.Explain(facts))
+        .FirstOrDefault(found => facts.Problems.Any(found.Explains));
+
+    /// <summary>Finds a replica that went on to dial the old address of its primary.</summary>
+    public static Explanation? FindStuckReplica(LogFacts facts) => facts.Moves
+        .SelectMany(move => move.Starts.Select(start => move.ExplainReplica(facts, start))).OfType<Explanation>()
+        .FirstOrDefault(found => facts.Problems.Any(found.Explains));
+
+    /// <summary>Returns whether an incident is one of these, which have advice of their own.</summary>
+    public static bool IsAfterRepair(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.OldAddresses
+        && facts.Moves.Exists(move => cause.Period.From == move.Until || cause.Period.Until == move.Until);
+
+    private static IEnumerable<MovedNodes> Find(LogFacts facts, List<LogEvent> changes)
+    {
+        var first = changes[0].At;
+        var starts = facts.Authors.Select(member => FindLoneStart(facts, member, first)).OfType<LogEvent>().ToList();
+
+        // A node that moves again is another matter.
+        var own = changes.FindAll(change => starts.Exists(start => start.Author == change.Author)
+            && !(facts.Next(change.Subject, LogEventKind.Started, first)?.At < change.At));
+        if (starts.Count >= MinNodes && 2 * starts.Count > facts.Authors.Count
+            && own.DistinctBy(change => change.Subject).Count() > 1)
+        {
+            yield return new MovedNodes(starts, own);
+        }
+    }
+
+    // The node has met nobody since, and has missed the majority.
+    private static LogEvent? FindLoneStart(LogFacts facts, int member, TimeSpan until) => facts
+        .By(member, TimeSpan.MinValue, until - Spreading).LastOf(found => found.Kind is LogEventKind.Resumed
+            or LogEventKind.Synchronized or LogEventKind.ReplicaConnected or LogEventKind.Stopped)
+        is { Kind: LogEventKind.Resumed } start && facts.By(member, start.At, until).Any(MajorityLosses.IsRefusal)
+            ? start : null;
+
+    private static bool IsFailedAttempt(LogEvent found) =>
+        found.Kind is LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryRefused;
+
+    private Explanation Explain(LogFacts facts)
+    {
+        int[] members = [.. Starts.Select(start => start.Author)];
+        int[] apart = [.. members.Where(member => !Changes.Exists(change => change.Concerns(member)))];
+        var flags = facts.Within(From, Until + Spreading).Any(found => found.IsFailure && IsResult(found))
+            ? " Running nodes were then flagged because of old suspicions." : "";
+        var rest = apart.Length == 0 ? "" : $" No known line shows that {facts.NamesOf(apart)} met the others.";
+        var cause = new LikelyCause(FaultKind.OldAddresses, members)
+        {
+            Title = $"{facts.NamesOf(members)} restarted, and did not find each other at the addresses that they had "
+                + $"saved. New ones were learned {facts.Between(Changes[0].At, Until)}.{flags}{rest}",
+            Advice = "A flag on a running primary ends by itself after two timeouts. Check master_link_status on "
+                + "each replica: one can go on to dial the old address.",
+            IsStated = true,
+            Period = new IncidentPeriod(From, apart.Length == 0 ? Until : null),
+            For =
+            [
+                facts.Cite("They started with their saved members.", Starts.Contains),
+                facts.Cite("They had missed the majority until they learned new addresses.", Changes.Contains),
+            ],
+        };
+        return new Explanation(cause, IsResult);
+
+        bool IsResult(LogEvent found) => found.At >= From && members.Contains(found.Subject) && found.Kind switch
+        {
+            LogEventKind.Started => false,
+            LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost => found.At <= Until + FlagDuration,
+            _ => found.At <= Until + Spreading || (apart.Contains(found.Subject) && IsFailedAttempt(found)),
+        };
+    }
+
+    private Explanation? ExplainReplica(LogFacts facts, LogEvent start)
+    {
+        var replica = start.Author;
+        if (facts.Next(replica, LogEventKind.Following, start.At) is not { Address: >= 0 } old
+            || !Changes.Exists(change => change.Author == replica)
+            || Changes.Exists(change => change.Address == old.Address))
+        {
+            return null;
+        }
+
+        var end = facts.By(replica, old.At, facts.End).FirstOf(found => found.Kind is LogEventKind.Synchronized
+            or LogEventKind.Promoted || (found.Kind == LogEventKind.Following && found.Address != old.Address));
+        var attempts = facts.By(replica, Until + Spreading, end?.At ?? facts.End).Where(IsFailedAttempt).ToHashSet();
+        var verb = end is null ? "still dials" : "went on to dial";
+        var cause = new LikelyCause(FaultKind.OldAddresses, [replica])
+        {
+            Title = $"{facts.NameOf(replica)} {verb} {facts.AddressOf(old)}, the saved address of its primary, after "
+                + "the nodes have met again. Such a replica gets no data, and does not take over.",
+            Advice = end is not null ? "That is over. Check master_link_status there."
+                : $"Run CLUSTER NODES on {facts.NameOf(replica)}. If it lists its primary at the new address, run "
+                    + "CLUSTER REPLICATE there with that id; if not, CLUSTER MEET. Check first that the primary runs "
+                    + "and has its keys.",
+            IsStated = true,
+            Period = new IncidentPeriod(Until, end?.At),
+            For = [facts.Cite("It says so itself.", attempts.Contains)],
+        };
+        return new Explanation(cause, attempts.Contains);
+    }
+}

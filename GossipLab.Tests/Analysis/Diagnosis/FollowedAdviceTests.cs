@@ -1,0 +1,66 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>An operator does what an answer advises, and asks again: Consul 1.7.3, Redis 8.8.0, Valkey 9.1.0.</summary>
+public sealed class FollowedAdviceTests
+{
+    [Fact]
+    public void Old_addresses_stay_the_cause_after_the_nodes_have_met_and_a_replica_can_keep_one()
+    {
+        var incidents = Of("redis-nodes-meet-at-new-addresses").OngoingFirst;
+
+        Assert.Equal([FaultKind.OldAddresses, FaultKind.OldAddresses], incidents.Select(one => one.Kind));
+        Assert.Equal([IncidentStatus.Ongoing, IncidentStatus.Over], incidents.Select(one => one.Period.Status));
+        Assert.StartsWith("n6 still dials 10.61.0.12:6379", incidents[0].Title);
+        Assert.Contains("CLUSTER REPLICATE", incidents[0].Advice);
+    }
+
+    [Fact]
+    public void A_failover_in_another_shard_loses_no_writes_of_a_flagged_primary() =>
+        Assert.Empty(Of("redis-nodes-meet-at-new-addresses").DataWarnings);
+
+    [Fact]
+    public void A_replica_that_is_told_to_replicate_its_own_primary_gives_up_the_old_address() => Assert.NotNull(
+        Of("redis-replica-is-told-the-new-address").Causes.Single(one => one.Title.StartsWith("n6 ")).Period.Until);
+
+    [Fact]
+    public void An_address_at_which_a_node_was_met_is_not_wrong_because_that_node_dies() => Assert.DoesNotContain(
+        Of("redis-flagged-primary-dies-after-a-move").Causes, cause => cause.Kind == FaultKind.WrongAddress);
+
+    [Fact]
+    public void A_primary_that_is_started_again_but_never_serves_is_an_outage() =>
+        Assert.Contains(Of("redis-primary-restarts-and-never-serves").Interruptions, one => one.IsOngoing);
+
+    [Fact]
+    public void A_server_that_returns_and_deposes_the_leader_has_not_learned_of_a_new_one() => Assert.Contains(
+        Of("consul-returning-server-deposes-the-leader").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("n2, the leader, stepped down"));
+
+    [Fact]
+    public void Valkey_shows_the_return_of_a_forgotten_replica_without_clearing_a_flag() =>
+        Assert.DoesNotContain("n6", Of("valkey-forgotten-replica-rejoins").State!.Text);
+
+    [Fact]
+    public void A_replica_that_replicates_while_no_flag_is_cleared_may_have_been_forgotten() =>
+        Assert.Contains("may instead have forgotten n4", Of("redis-forgotten-replica-is-started").State!.Text);
+
+    [Fact]
+    public void A_blocked_port_of_the_bus_is_told_from_its_first_lines_on() =>
+        Assert.Equal(FaultKind.BlockedTcp, Assert.Single(Of("valkey-one-of-two-ports-is-opened").Causes).Kind);
+
+    [Theory]
+    [InlineData("redis-disk-is-freed-after-a-failed-start")]
+    [InlineData("consul-servers-apply-old-refusals")]
+    public void The_lines_of_a_repair_are_no_new_fault(string sample) =>
+        Assert.Equal([IncidentStatus.Over], Of(sample).Incidents.Select(one => one.Period.Status).Distinct());
+
+    [Fact]
+    public void A_server_that_was_restarted_behind_a_cut_needs_a_join_after_the_repair() =>
+        Assert.Contains(Of("consul-server-joins-only-itself").Notes, note => note.Contains("tell it to join"));
+
+    [Fact]
+    public void Logs_without_any_line_of_the_gossip_still_name_a_port_that_times_out() =>
+        Assert.Contains(":8300 timed out", Of("consul-raft-is-blocked-after-a-rotation").Summary);
+}
