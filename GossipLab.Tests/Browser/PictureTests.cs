@@ -186,7 +186,8 @@ public sealed class PictureTests(BrowserFixture browser)
     public async Task The_eye_on_a_killed_observer_is_no_belief()
     {
         await using var visit = await browser.VisitAsync(new() { IsDark = true });
-        await OpenLabAsync(visit, "s=hello&sel=0", 0);
+        await OpenLabAsync(visit, "s=hello", 0);
+        await visit.Find("node-n0").DispatchEventAsync("click");
         await visit.Find("node-inspector").GetByTestId("kill").ClickAsync();
         await visit.Find("lens-node").ClickAsync();
         await Expect(visit.Find("legend")).ToContainTextAsync("observer");

@@ -116,6 +116,20 @@ public sealed class StepLayoutJourneys(BrowserFixture browser)
         Assert.Empty(await TouchTargets.FindSmallAsync(visit.Page.Locator("main")));
     }
 
+    [Fact]
+    public async Task After_a_run_the_stage_gets_back_the_rows_that_a_long_legend_had_taken()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone with { HasReducedMotion = true });
+        await visit.GoAsync("/learn/churn/5");
+        await AnswerAsync(visit, Catalog.Find("churn")!.Steps[4].Question);
+        await visit.SkipAsync();
+        await visit.Find("lesson-verdict").WaitForAsync();
+
+        await visit.Find("legend").EvaluateAsync("legend => legend.style.setProperty('--tallest', '90px')");
+
+        await Expect(visit.Find("legend")).ToHaveJSPropertyAsync("clientHeight", 54);
+    }
+
     private static async Task ExpectFoldAsync(Visit visit, string content, bool isFolded)
     {
         await Expect(visit.Find(content)).ToBeAttachedAsync();
