@@ -42,11 +42,8 @@ internal static partial class UnreadSettings
             where line.Item.Contains(mark, StringComparison.Ordinal)
             select Warn(line.Index + 1, mark, "names further configuration, which is not read. Give that instead, "
                 + "or add it");
-
-        // A service with a command of its own can be a tool, and no member.
         var services =
-            from service in MemberParts.FindSkipped([.. members.Concat(others).Select(reading => reading.Found)])
-            where !WordsOf([service.Text]).Any(word => word.Text is "command" or "entrypoint")
+            from service in MemberParts.FindWithoutCommand([.. members.Concat(others).Select(one => one.Found)])
             select Warn(service.PlaceOf(0).Line, "", "this service has the image of a member, but no command, so it "
                 + "would keep the default settings. Give it a command like that of the others");
         var templates =

@@ -45,6 +45,11 @@ internal static partial class MemberParts
         static string ImageOf(EmbeddedText service) => Image().Match(service.Text).Groups["name"].Value;
     }
 
+    /// <summary>Returns those of them without a command. One that has its own can be a tool, and no member.</summary>
+    /// <param name="members">The configurations of one program in one text; at least one.</param>
+    public static IEnumerable<EmbeddedText> FindWithoutCommand(IReadOnlyList<FoundConfiguration> members) =>
+        FindSkipped(members).Where(service => !Command().IsMatch(service.Text));
+
     /// <summary>
     /// Returns the command lines of a text; empty if it has only one. A new one begins on a line that does not continue
     /// a list of flags, if it repeats a flag of the one before.
@@ -108,6 +113,9 @@ internal static partial class MemberParts
     }
 
     private static int StartOfLine(string text, int at) => at > 0 ? text.LastIndexOf('\n', at - 1) + 1 : 0;
+
+    [GeneratedRegex(@"\b(?:command|entrypoint)\b", RegexOptions.NonBacktracking)]
+    private static partial Regex Command();
 
     // An empty line, a flag, a value in a list, or more words for a variable.
     [GeneratedRegex("""^\s*(?:$|(?:- +)?["']?--?\w|(?:- +|["'])\S*\s*$|\w+(?:\+=|="?\$))""",

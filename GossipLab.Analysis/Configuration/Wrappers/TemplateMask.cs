@@ -32,7 +32,7 @@ internal static partial class TemplateMask
 
         return text.Contains("{%", StringComparison.Ordinal) || text.Contains("{{", StringComparison.Ordinal)
             ? "Ansible's module template"
-            : "\"terraform console\" and templatefile(), or with the value of the variable";
+            : "the value of the variable, or with \"terraform console\" and templatefile()";
     }
 
     /// <summary>Returns whether a template chooses between the lines of a text.</summary>

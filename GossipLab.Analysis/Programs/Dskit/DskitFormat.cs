@@ -96,6 +96,19 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             yield return new(whole.PlaceOf(store.Index).Line, 1, ConfigurationNoteKind.Warning, store.Value,
                 "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
         }
+
+        if (External().Match(plain) is { Success: true } external)
+        {
+            yield return new(whole.PlaceOf(external.Index).Line, 1, ConfigurationNoteKind.Warning,
+                external.Value.Split(':')[0], "makes the chart use another configuration. Give that instead");
+        }
+
+        if (plain.Contains("deploymentMode:", StringComparison.Ordinal)
+            && members.Find(member => member.Found is { Root.Key: "loki", Section: null }) is { } misplaced)
+        {
+            yield return new(misplaced.Found.Line, 1, ConfigurationNoteKind.Warning, "loki.memberlist",
+                "is not used by Loki's chart. Put these settings into loki.extraMemberlistConfig");
+        }
     }
 
     public override bool Reads(ConfigurationFormat other) => other is DskitFormat;
@@ -199,6 +212,10 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
     private static partial Regex Jsonnet();
+
+    [GeneratedRegex("""useExternalConfig: +true|existingSecretForConfig: +["']?[\w{]|"""
+        + """generatedConfigObjectName: +(?:""|'')""", RegexOptions.NonBacktracking)]
+    private static partial Regex External();
 
     [GeneratedRegex(@"\bstore: +(?:inmemory|consul|etcd)\b", RegexOptions.NonBacktracking)]
     private static partial Regex OtherStore();

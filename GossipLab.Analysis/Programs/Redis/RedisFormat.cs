@@ -19,6 +19,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
     private const string Keys = "(?<key>cluster-(enabled|node-timeout|require-full-coverage))";
     private const string Value = @"(?<value>""[^""\n]*""|'[^'\n]*'|[^\s""',\]]+)";
 
+    private const string UnreadArgument = "A command line names a file or a variable that is not read, and may set "
+        + "another value: check that instead, before you change anything.";
+
     private static readonly string[] Charts = ["redis", "valkey"];
 
     public static RedisFormat Instance { get; } = new();
@@ -59,24 +62,53 @@ internal sealed partial class RedisFormat : TimeoutFormat
                 + "effect, no replica takes over by itself, and this answer does not hold.";
         }
 
+        if (NoReplicas().IsMatch(text))
+        {
+            return "The cluster is created without replicas here: unless some are added, no primary is replaced.";
+        }
+
         return NoFailover().IsMatch(text)
             ? "cluster-replica-no-failover is set here: such a replica never takes over by itself." : null;
     }
 
-    public override string? FindUnsimulated(FoundConfiguration found) =>
-        found.IsAssumed && found.Text.Text.Contains("down-after-milliseconds", StringComparison.Ordinal)
-            ? "This is for Sentinel, which is not simulated. Its timeout is down-after-milliseconds." : null;
+    public override string? FindUnsimulated(FoundConfiguration found) => found switch
+    {
+        { IsAssumed: true } when found.Text.Text.Contains("down-after-milliseconds", StringComparison.Ordinal) =>
+            "This is for Sentinel, which is not simulated. Its timeout is down-after-milliseconds.",
+        { Syntax: ConfigurationSyntax.Lines } when LateComment().Match(found.Text.Text) is { Success: true } line =>
+            $"Line {found.Text.PlaceOf(line.Index).Line} has a comment after its value, so the server does not start. "
+                + "Put the comment on a line of its own.",
+        _ => null,
+    };
 
     // A flag overrides the file.
     public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
     {
+        var plain = CommentMask.Apply(members[0].Text.Whole);
+        if (OfficialImage().IsMatch(plain) && ExtraFlags().IsMatch(plain) && !ExtraFlagsInUse().IsMatch(plain))
+        {
+            return "Only Bitnami's images read the variable with the extra flags. Put them into the command.";
+        }
+
+        if (MemberParts.FindWithoutCommand(members).FirstOrDefault() is { } service)
+        {
+            return $"The service in line {service.PlaceOf(0).Line} has the same image, but neither a command nor these "
+                + "flags. If it is a node, give it those of the others.";
+        }
+
+        var starts = plain.Split('\n').Where(line => line.Contains("-server ", StringComparison.Ordinal));
+        if (UnreadSettings.FindFlagVariable(plain) is { } variable && starts.Any(line =>
+            line.LastIndexOf(variable, StringComparison.Ordinal) > line.LastIndexOf(Key, StringComparison.Ordinal)))
+        {
+            return UnreadArgument;
+        }
+
         var commands = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
             .Select(found => found.Text).Concat(MemberParts.FindSkipped(members))
             .Select(command => CommentMask.Apply(command.Text))
             .Where(command => !command.Contains("--sentinel", StringComparison.Ordinal));
         return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
-            ? "A command line names a file or a variable that is not read, and may set another value: check that "
-                + "instead, before you change anything." : null;
+            ? UnreadArgument : null;
     }
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
@@ -158,6 +190,23 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^[ \t]*" + Keys + @"[ \t]+" + Value,
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex Line();
+
+    [GeneratedRegex(@"^[ \t]*" + Keys + @"[ \t]+\w+[ \t]+#", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex LateComment();
+
+    // The flag of redis-cli, the variable of Bitnami's image, or the value of its chart.
+    [GeneratedRegex(@"cluster[-_]replicas[\s""',:=]+0\b|^cluster: *\r?\n(( .*|\r?)\n)*  replicas: +0\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex NoReplicas();
+
+    [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?:library/)?redis[:\s"']""", RegexOptions.NonBacktracking)]
+    private static partial Regex OfficialImage();
+
+    [GeneratedRegex("REDIS_EXTRA_FLAGS.*cluster-node-timeout", RegexOptions.NonBacktracking)]
+    private static partial Regex ExtraFlags();
+
+    [GeneratedRegex(@"bitnami|\$[{(]?REDIS_EXTRA_FLAGS", RegexOptions.NonBacktracking)]
+    private static partial Regex ExtraFlagsInUse();
 
     // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
     [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b",

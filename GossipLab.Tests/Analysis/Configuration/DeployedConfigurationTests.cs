@@ -185,4 +185,34 @@ public sealed class DeployedConfigurationTests
         Assert.Equal(TimeSpan.FromMilliseconds(100), besideApp.Options.ProbeInterval);
         Assert.Contains(besideServer.Unread, note => note.Text.Contains("development mode", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData("useExternalConfig: true\nmimir:\n  structuredConfig:\n    memberlist:\n      gossip_nodes: 4\n")]
+    [InlineData("loki:\n  existingSecretForConfig: mine\n  extraMemberlistConfig:\n    gossip_nodes: 4\n")]
+    [InlineData("deploymentMode: SingleBinary\nloki:\n  generatedConfigObjectName: \"\"\n")]
+    [InlineData("deploymentMode: SingleBinary\nloki:\n  memberlist:\n    gossip_nodes: 4\n")]
+    public void Values_that_a_chart_does_not_deploy_prove_nothing(string text) =>
+        Assert.Contains("chart", Assert.Single(GossipConfiguration.Read(text).Unread).Text, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("bitnami/redis-cluster", "", true)]
+    [InlineData("bitnami/redis-cluster", "  b:\n    image: bitnami/redis-cluster\n", false)]
+    [InlineData("redis:7", "", false)]
+    public void Extra_flags_count_if_each_node_has_them_and_its_image_reads_them(string image, string rest, bool counts)
+    {
+        var text = $"services:\n  a:\n    image: {image}\n    environment:\n"
+            + $"      - REDIS_EXTRA_FLAGS=--cluster-node-timeout 30000\n{rest}";
+
+        Assert.Equal(counts, GossipConfiguration.Read(text).Detector!.IsComplete);
+    }
+
+    [Theory]
+    [InlineData("cluster:\n  nodes: 3\n  replicas: 0\nredis:\n  configmap: |\n    cluster-node-timeout 5000\n")]
+    [InlineData("redis-server --cluster-node-timeout 5000\nredis-cli --cluster create a b c --cluster-replicas 0\n")]
+    public void A_cluster_that_is_created_without_replicas_is_promised_no_failover(string text) =>
+        Assert.False(GossipConfiguration.Read(text).Detector!.AllowsFailover);
+
+    [Fact]
+    public void Redis_does_not_start_with_a_comment_after_a_value() => Assert.StartsWith(
+        "Line 1 has a comment", GossipConfiguration.Read("cluster-node-timeout 5000 # ms\n").Detector!.Error);
 }
