@@ -37,7 +37,9 @@ internal static class DemotedServers
         var before = asServer.LastOf(found => found.At < asClient[^1].At);
         var start = asClient.First(found => !(found.At < before?.At));
         var back = asServer.FirstOf(found => found.Author == server && found.At > start.At);
-        if (before is null && back is not null)
+        var wasServer = facts.About(server).Concat(facts.Log.Echoes)
+            .Any(found => found.IsSecondPool && found.Subject == server && found.At < start.At);
+        if (before is null && back is not null && !wasServer)
         {
             return null; // A client that has become a server.
         }

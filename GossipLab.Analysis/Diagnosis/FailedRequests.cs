@@ -59,6 +59,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var isRefused = Attempts[0].Kind == LogEventKind.RequestRefused;
         var result = isRefused ? "were refused" : "timed out";
         var other = isRefused ? " A server that has just ended, or restarts quickly, refuses them too." : "";
+        var repair = FindRepair(facts);
         var silence = facts.End - Attempts[^1].At;
         var since = silence > MaxStall ? $" No such failure follows in the last {LogFacts.Duration(silence)}." : "";
         return new LikelyCause(FaultKind.Unknown, members)
@@ -67,11 +68,11 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
                 + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
-                + "for TCP. Check also that the servers run.",
-            Against = FindEnd(facts) is null ? [] : [new(OverBySilence, [])],
+                + "for TCP. Check also that the servers run. A test write through each agent shows whether it works.",
+            Against = FindEnd(facts) is null || repair is not null ? [] : [new(OverBySilence, [])],
             From = From,
             To = Attempts[^1].At,
-            Period = new IncidentPeriod(From, FindEnd(facts)) { LastSeen = Attempts[^1].At },
+            Period = new IncidentPeriod(From, repair ?? FindEnd(facts)) { LastSeen = Attempts[^1].At },
             For = [new("No connection could be made.", RaftPort.LinesOf(facts, Attempts))],
         };
     }
@@ -86,7 +87,11 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             && RaftServers.FindSignOfRepair(facts, last) is null && RaftPort.FindRepair(facts, Attempts) is null;
         var end = isOngoing ? "A success leaves no line, so that may be still going on."
             : "No known line tells when that ended.";
-        if (failing.Length < Authors.Length)
+        if (FindRepair(facts) is { } repair)
+        {
+            end = $"A connection worked again at {facts.TimeOf(repair)}.";
+        }
+        else if (failing.Length < Authors.Length)
         {
             var rest = isOngoing ? $" For {facts.NamesOf(failing)}, it may be still going on." : "";
             end = $"A later request of {facts.NamesOf([.. Authors.Except(failing)])} succeeded.{rest}";
@@ -96,10 +101,12 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         int[] followers = [.. failing.Intersect(facts.Servers).Except(leader)];
         var writes = leader is [var only] && followers.Length > 0
             ? $" If so: {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
-        return new Interruption(Authors, From, Until: null, isOngoing)
+        var others = FindStalled(facts) is [_, ..] stalled
+            ? $" Requests of {facts.NamesOf(stalled)} on open connections failed at that time too." : "";
+        return new Interruption(Authors, From, FindRepair(facts), isOngoing)
         {
             Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "
-                + $"{facts.Between(From, last)}. {end}{writes}{DescribeFirstTarget(facts)}",
+                + $"{facts.Between(From, last)}. {end}{writes}{DescribeFirstTarget(facts)}{others}",
         };
     }
 
@@ -117,7 +124,21 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // A client asks seldom, so a request that has stalled before counts too.
     private bool AreSeveral(LogFacts facts) => Attempts[^1].At - Attempts[0].At >= MinSpan || Servers.Length > 1
-        || (Attempts[^1].At - From >= MinSpan && !Authors.Any(facts.Servers.Contains));
+        || (Attempts[^1].At - From >= MinSpan && !Authors.Any(facts.Servers.Contains))
+        || (Attempts[0].Kind == LogEventKind.RequestTimeout && FindStalled(facts).Length > 1);
+
+    // The other agents whose requests on open connections failed at that time, while all servers were there.
+    private int[] FindStalled(LogFacts facts) =>
+    [
+        .. facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestStalled
+                && found.At >= From && found.At <= Attempts[^1].At + MaxAttempt && !Authors.Contains(found.Author))
+            .TakeLast(MaxAttempts)
+            .Where(found => !facts.Servers.Append(found.Author).Any(member => WasAway(facts, member, found.At)))
+            .Select(found => found.Author).Distinct().Order(),
+    ];
+
+    // Only a leader reports a connection that works, so that tells nothing about other agents.
+    private TimeSpan? FindRepair(LogFacts facts) => Authors is [_] ? RaftPort.FindRepair(facts, Attempts) : null;
 
     private static FailedRequests Of(LogFacts facts, List<LogEvent> attempts)
     {

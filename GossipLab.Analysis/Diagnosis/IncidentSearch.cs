@@ -21,7 +21,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
         MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find, TakeoverSplits.Find,
-        MovedNodes.FindRepaired, MovedNodes.FindStuckReplica,
+        MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,

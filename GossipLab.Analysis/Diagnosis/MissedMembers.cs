@@ -262,7 +262,8 @@ internal static class MissedMembers
         var end = outage.IsOpen ? "and no known line ends that" : HeldFlags.DescribeDuration(facts, outage);
         if (outage.First.Kind == LogEventKind.Unheard
             && facts.Next(outage.First.Author, LogEventKind.Available, outage.From) is { } served
-            && served.At < outage.End - Moment / 2)
+            && (served.At < outage.End - Together / 4 || (served.At < outage.End - Moment / 2
+                && facts.Within(outage.From, served.At).Any(found => found.IsForced))))
         {
             end = $"and had it again by {facts.TimeOf(served.At)}, without {facts.NameOf(outage.Member)}";
         }

@@ -30,18 +30,13 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
         return [.. LogFacts.Split(changes, MaxPause).TakeLast(MaxMoves).SelectMany(same => Find(facts, same))];
     }
 
-    /// <summary>Finds the time until the nodes met again, with the false verdicts that followed.</summary>
-    public static Explanation? FindRepaired(LogFacts facts) => facts.Moves.Select(move => move.Explain(facts))
-        .FirstOrDefault(found => facts.Problems.Any(found.Explains));
-
-    /// <summary>Finds a replica that went on to dial the old address of its primary.</summary>
-    public static Explanation? FindStuckReplica(LogFacts facts) => facts.Moves
-        .SelectMany(move => move.Starts.Select(start => move.ExplainReplica(facts, start))).OfType<Explanation>()
+    /// <summary>Finds the time until the nodes met, the nodes that have not, or a replica that is stuck.</summary>
+    public static Explanation? FindIncident(LogFacts facts) => facts.Moves.SelectMany(move => move.Explain(facts))
         .FirstOrDefault(found => facts.Problems.Any(found.Explains));
 
     /// <summary>Returns whether an incident is one of these, which have advice of their own.</summary>
     public static bool IsAfterRepair(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.OldAddresses
-        && facts.Moves.Exists(move => cause.Period.From == move.Until || cause.Period.Until == move.Until);
+        && (cause.Period.Until is not null || facts.Moves.Exists(move => cause.Period.From == move.Until));
 
     private static IEnumerable<MovedNodes> Find(LogFacts facts, List<LogEvent> changes)
     {
@@ -68,21 +63,47 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
     private static bool IsFailedAttempt(LogEvent found) =>
         found.Kind is LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryRefused;
 
-    private Explanation Explain(LogFacts facts)
+    private IEnumerable<Explanation> Explain(LogFacts facts)
     {
-        int[] members = [.. Starts.Select(start => start.Author)];
-        int[] apart = [.. members.Where(member => !Changes.Exists(change => change.Concerns(member)))];
+        var met = Starts.FindAll(start => HasMet(facts, start.Author));
+        return met.Select(start => ExplainReplica(facts, start)).OfType<Explanation>()
+            .Prepend(ExplainMet(facts, [.. met.Select(start => start.Author)]))
+            .Concat(Starts.Except(met).Select(start => ExplainApart(facts, start)));
+    }
+
+    // A node can also learn an address from a third one, which leaves no line.
+    private bool HasMet(LogFacts facts, int member) => Changes.Exists(change => change.Concerns(member))
+        || facts.By(member, Changes[0].At, Until + FlagDuration).Any(found => found.Kind == LogEventKind.Available);
+
+    private Explanation ExplainApart(LogFacts facts, LogEvent start)
+    {
+        var end = facts.About(start.Author, Until, facts.End).FirstOf(found =>
+            found.Kind is LogEventKind.AddressChanged or LogEventKind.Joined or LogEventKind.Available);
+        var cause = new LikelyCause(FaultKind.OldAddresses, [start.Author])
+        {
+            Title = $"{facts.NameOf(start.Author)} restarted with the others, and no known line shows that it was "
+                + "among those that then met at new addresses.",
+            Advice = "If it is a replica, check its master_link_status: it can go on to dial the old address.",
+            IsStated = true,
+            Period = new IncidentPeriod(start.At, end?.At),
+            For = [facts.Cite("It started with its saved members.", found => found == start)],
+        };
+        return new Explanation(cause, found => found.Subject == start.Author && found.At >= start.At
+            && found.Kind != LogEventKind.Started && !(found.At > end?.At));
+    }
+
+    private Explanation ExplainMet(LogFacts facts, int[] members)
+    {
         var flags = facts.Within(From, Until + Spreading).Any(found => found.IsFailure && IsResult(found))
             ? " Running nodes were then flagged because of old suspicions." : "";
-        var rest = apart.Length == 0 ? "" : $" No known line shows that {facts.NamesOf(apart)} met the others.";
         var cause = new LikelyCause(FaultKind.OldAddresses, members)
         {
             Title = $"{facts.NamesOf(members)} restarted, and did not find each other at the addresses that they had "
-                + $"saved. New ones were learned {facts.Between(Changes[0].At, Until)}.{flags}{rest}",
+                + $"saved. New ones were learned {facts.Between(Changes[0].At, Until)}.{flags}",
             Advice = "A flag on a running primary ends by itself after two timeouts. Check master_link_status on "
                 + "each replica: one can go on to dial the old address.",
             IsStated = true,
-            Period = new IncidentPeriod(From, apart.Length == 0 ? Until : null),
+            Period = new IncidentPeriod(From, Until),
             For =
             [
                 facts.Cite("They started with their saved members.", Starts.Contains),
@@ -95,7 +116,7 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
         {
             LogEventKind.Started => false,
             LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost => found.At <= Until + FlagDuration,
-            _ => found.At <= Until + Spreading || (apart.Contains(found.Subject) && IsFailedAttempt(found)),
+            _ => found.At <= Until + Spreading,
         };
     }
 
@@ -103,7 +124,6 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
     {
         var replica = start.Author;
         if (facts.Next(replica, LogEventKind.Following, start.At) is not { Address: >= 0 } old
-            || !Changes.Exists(change => change.Author == replica)
             || Changes.Exists(change => change.Address == old.Address))
         {
             return null;

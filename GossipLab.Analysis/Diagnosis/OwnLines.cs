@@ -228,7 +228,8 @@ internal static class OwnLines
         }
 
         bool IsTold(LogEvent start) => incidents.Exists(incident => incident.Members.Contains(start.Author)
-            && incident.Period.From <= start.At && !(incident.Period.Until < start.At - Ending));
+            && incident.Period.From <= start.At + (incident.Kind == FaultKind.OldAddresses ? Ending : TimeSpan.Zero)
+            && !(incident.Period.Until < start.At - Ending));
     }
 
     /// <summary>Names the members whose logs end with their shutdown; null if there are none.</summary>

@@ -6,8 +6,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class SwappedAddresses
 {
-    private const string Check = "Look for noaddr in CLUSTER NODES on these nodes.";
+    private const string Check = "Look for noaddr in CLUSTER NODES on these nodes, and run CLUSTER MEET there "
+        + "with the new address of each node that has it.";
     private const int MinMoved = 2;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
 
@@ -47,10 +49,45 @@ internal static class SwappedAddresses
         return new Explanation(cause, lines.Contains);
     }
 
+    /// <summary>Finds running nodes that were flagged because another one answered at their old address.</summary>
+    /// <remarks>Valkey 9.1.0 does that at once, without a timeout or a majority.</remarks>
+    public static Explanation? FindFalseFlags(LogFacts facts)
+    {
+        var all = facts.Log.Program.ReportsProbes ? [] : facts.Outages.Where(one => IsFalseFlag(facts, one)).ToList();
+        if (all.Count == 0)
+        {
+            return null;
+        }
+
+        var from = all.Min(outage => outage.From);
+        var outages = all.FindAll(outage => outage.From - from <= Together);
+        int[] members = [.. outages.Select(outage => outage.Member).Distinct().Order()];
+        var cause = new LikelyCause(FaultKind.OldAddresses, members)
+        {
+            Title = $"{facts.NamesOf(members)} had moved. A node that started with the old address found another node "
+                + "there, and reported a failure at once.",
+            Advice = "That is over. Check the roles with CLUSTER NODES: such a flag can cause a failover.",
+            IsStated = true,
+            Period = new IncidentPeriod(from, outages.Max(outage => outage.End)),
+            For = [facts.Cite("Another node answered.", found => found.Kind == LogEventKind.Mentioned && IsOf(found))],
+        };
+        return new Explanation(cause, found => found.IsFailure && IsOf(found));
+
+        bool IsOf(LogEvent found) => outages.Exists(outage => outage.Member == found.Subject
+            && found.At >= outage.From - Moment && found.At <= outage.To + Moment);
+    }
+
+    private static bool IsFalseFlag(LogFacts facts, LogOutage outage) => outage is { IsFailed: true, IsOpen: false }
+        && !facts.By(outage.Member, outage.From - 2 * Moment, outage.End).Any(OwnLines.IsStartOrStop)
+        && facts.About(outage.Member, outage.From - Moment, outage.From + Moment)
+            .Any(found => found.Kind == LogEventKind.Mentioned && StartOf(facts, found)?.At >= found.At - 2 * Moment)
+        && facts.About(outage.Member, TimeSpan.MinValue, outage.End)
+            .Any(found => found.Kind == LogEventKind.AddressChanged);
+
     /// <summary>Returns a warning if nodes have moved and may not have found each other; otherwise null.</summary>
     public static string? FindDoubt(LogFacts facts, List<LikelyCause> causes)
     {
-        if (facts.Log.Program.ReportsProbes || causes.Exists(cause => cause.Kind == FaultKind.OldAddresses))
+        if (facts.Log.Program.ReportsProbes || causes.Exists(IsTold))
         {
             return null;
         }
@@ -75,6 +112,8 @@ internal static class SwappedAddresses
             .Select(moved => $"{facts.NamesOf(moved)} got new addresses at about the same time. Only their own logs, "
                 + $"from the restart on, show whether they have found each other. {Check}")
             .LastOrDefault();
+
+        static bool IsTold(LikelyCause cause) => cause is { Kind: FaultKind.OldAddresses, Period.Until: null };
     }
 
     // The loss is saved, so it outlasts a restart under the same id.

@@ -63,4 +63,28 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void Logs_without_any_line_of_the_gossip_still_name_a_port_that_times_out() =>
         Assert.Contains(":8300 timed out", Of("consul-raft-is-blocked-after-a-rotation").Summary);
+
+    [Fact]
+    public void A_node_that_nobody_has_met_yet_has_an_incident_of_its_own() =>
+        Assert.StartsWith("n6 restarted with the others", Of("redis-all-but-one-have-met").OngoingFirst[0].Title);
+
+    [Fact]
+    public void A_replica_that_is_met_late_can_keep_the_old_address_too() =>
+        Assert.Contains("involving n4 and n6", Of("redis-last-node-is-met-late").State!.Text);
+
+    [Fact]
+    public void A_node_that_Valkey_flags_for_an_old_address_did_not_stand_still() => Assert.Equal(
+        FaultKind.OldAddresses, Of("valkey-pod-starts-at-an-old-address").Causes.MaxBy(one => one.Period.From)!.Kind);
+
+    [Fact]
+    public void One_timeout_is_an_incident_if_the_requests_of_other_agents_fail_with_it() => Assert.Contains(
+        "n1, n2, n4 and n6", Assert.Single(Of("consul-port-is-blocked-beside-a-frozen-client").Interruptions).Text);
+
+    [Fact]
+    public void Failed_requests_of_a_server_are_over_when_it_replicates_to_their_target() => Assert.Equal(
+        IncidentStatus.Over, Assert.Single(Of("consul-port-of-a-follower-is-opened").Incidents).Period.Status);
+
+    [Fact]
+    public void A_time_as_a_client_stays_in_rotated_logs_after_the_repair() =>
+        Assert.Contains(Of("consul-client-is-a-server-again").Causes, cause => cause.Kind == FaultKind.DemotedServer);
 }
