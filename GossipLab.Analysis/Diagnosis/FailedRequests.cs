@@ -106,7 +106,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return new Interruption(Authors, From, FindRepair(facts), isOngoing)
         {
             Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "
-                + $"{facts.Between(From, last)}. {end}{writes}{DescribeFirstTarget(facts)}{others}",
+                + $"{facts.Between(From, last)}.{others} {end}{writes}{DescribeFirstTarget(facts)}",
         };
     }
 

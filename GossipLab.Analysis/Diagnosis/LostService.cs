@@ -133,6 +133,11 @@ internal static class LostService
 
         var blocking = unheard ?? ends[^1];
         var repair = unheard is null ? Restart : Repair;
+        if (facts.Survivors.Count > 0)
+        {
+            repair = $"First save the keys of a replica that is away, as the note says. {repair}";
+        }
+
         var isEnded = blocking.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown;
         var advice = isEnded ? $"{repair} {blocking.Advice}" : $"{blocking.Advice} {repair}";
         var advised = blocking with { Advice = advice };

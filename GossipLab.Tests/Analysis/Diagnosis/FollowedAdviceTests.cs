@@ -87,4 +87,8 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void A_time_as_a_client_stays_in_rotated_logs_after_the_repair() =>
         Assert.Contains(Of("consul-client-is-a-server-again").Causes, cause => cause.Kind == FaultKind.DemotedServer);
+
+    [Fact]
+    public void The_next_step_does_not_start_a_replica_before_its_keys_are_saved() =>
+        Assert.Contains("First save the keys", Of("redis-frozen-replica-has-the-last-copy").OngoingFirst[0].Advice);
 }
