@@ -50,6 +50,12 @@ internal static partial class UnreadSettings
             from line in lines.Index()
             where Insertion().IsMatch(line.Item)
             select Warn(line.Index + 1, "", "a template inserts flags or settings here. Render it first");
+        var set = WordsOf(lines).Where(word => keys.Contains(word.Text)).Select(word => word.Line).ToHashSet();
+        if (TemplateMask.FindConditional(plain, set) is { } conditional)
+        {
+            templates = templates.Append(Warn(conditional, "", "a template can leave this line out. Render it first"));
+        }
+
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),

@@ -187,7 +187,7 @@ public sealed partial class DetectorConfiguration
         var all = members.ConvertAll(Read);
         var unread = FindUnreadLine(members);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
-            : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all);
+            : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -210,6 +210,21 @@ public sealed partial class DetectorConfiguration
             : Word().Matches(CommentMask.Apply(whole)).FirstOrDefault(word => names.Contains(word.Value));
         return set is null ? null : $"Line {EmbeddedText.Of(whole).PlaceOf(set.Index).Line} may set the variable "
             + $"{set.Value}, of which only the default is read.";
+    }
+
+    private static string? FindCondition(List<Member> members)
+    {
+        var lines = new HashSet<int>();
+        foreach (var member in members)
+        {
+            if (member.Timeout is { } entry)
+            {
+                lines.Add(member.Found.Text.PlaceOf(entry.KeyAt).Line);
+            }
+        }
+
+        return TemplateMask.FindConditional(CommentMask.Apply(members[0].Found.Text.Whole), lines) is { } line
+            ? $"A template can leave line {line} out: render it first." : null;
     }
 
     // The last line that sets a value wins.

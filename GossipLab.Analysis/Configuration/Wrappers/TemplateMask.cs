@@ -38,6 +38,43 @@ internal static partial class TemplateMask
     /// <summary>Returns whether a template chooses between the lines of a text.</summary>
     public static bool HasDirectives(string text) => Directive().IsMatch(text);
 
+    /// <summary>Returns the first of some lines that a template can leave out of its file; null for none.</summary>
+    /// <param name="text">A text without comments.</param>
+    /// <param name="lines">Numbers of lines, from 1.</param>
+    public static int? FindConditional(string text, IReadOnlySet<int> lines)
+    {
+        var blocks = new Stack<bool>(); // Whether each open block lies within a condition.
+        foreach (var (index, line) in text.Split('\n').Index())
+        {
+            // A condition around a whole object of Kubernetes decides whether there are members at all.
+            if (line.StartsWith("kind:", StringComparison.Ordinal))
+            {
+                blocks.Clear();
+            }
+
+            var isConditional = blocks.FirstOrDefault();
+            foreach (var word in Block().Matches(line).Select(found => found.Groups["word"].Value))
+            {
+                if (word.StartsWith("end", StringComparison.Ordinal))
+                {
+                    blocks.TryPop(out _);
+                }
+                else
+                {
+                    blocks.Push(blocks.FirstOrDefault() || word is "if" or "with");
+                    isConditional |= blocks.Peek();
+                }
+            }
+
+            if (isConditional && lines.Contains(index + 1))
+            {
+                return index + 1;
+            }
+        }
+
+        return null;
+    }
+
     private static string Fill(string found, char letter) =>
         string.Create(found.Length, (found, letter), static (span, source) =>
         {
@@ -51,6 +88,10 @@ internal static partial class TemplateMask
         + @"|\{\{-?\s*(?:/\*|if\b|else\b|end\b|range\b|with\b|define\b|template\b|include\b|toYaml\b)[^}]*\}\}",
         RegexOptions.NonBacktracking)]
     private static partial Regex Directive();
+
+    [GeneratedRegex(@"(?:\{[{%]|%\{)[-~]?\s*(?<word>if|with|range|define|for|end|endif|endfor)\b",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex Block();
 
     [GeneratedRegex(@"\{\{[^}]*\}\}|\$\{[^}\n]*\}", RegexOptions.NonBacktracking)]
     private static partial Regex Expression();

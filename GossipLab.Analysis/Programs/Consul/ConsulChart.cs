@@ -26,6 +26,14 @@ internal static class ConsulChart
             $"would keep the default gossip settings. Give servers and clients the same ones, each in its {Extra}"));
     }
 
+    /// <summary>Returns a warning for each block of gossip settings that stands among the values themselves.</summary>
+    public static IEnumerable<ConfigurationNote> FindMisplaced(IReadOnlyList<FoundConfiguration> members) => members
+        .Where(found => found is { Syntax: ConfigurationSyntax.Yaml, Root.Key: "server" or "client" or "global" })
+        .Where(found => found.Root.Named("replicas").Any()
+            || found.Text.Whole.Contains("global:", StringComparison.Ordinal))
+        .Select(found => new ConfigurationNote(found.Line, 1, ConfigurationNoteKind.Warning, "",
+            $"this chart takes gossip settings only as JSON in {Extra}. Put them there"));
+
     // Clients are off by default.
     private static bool IsDeployed(ConfigurationEntry group) =>
         (group.Key, group.Named("enabled").LastOrDefault()?.Value) is ("server", not "false") or ("client", "true");

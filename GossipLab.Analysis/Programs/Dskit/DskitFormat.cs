@@ -97,17 +97,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
                 "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
         }
 
-        if (External().Match(plain) is { Success: true } external)
+        foreach (var note in DskitChart.FindUndeployed(members))
         {
-            yield return new(whole.PlaceOf(external.Index).Line, 1, ConfigurationNoteKind.Warning,
-                external.Value.Split(':')[0], "makes the chart use another configuration. Give that instead");
-        }
-
-        if (plain.Contains("deploymentMode:", StringComparison.Ordinal)
-            && members.Find(member => member.Found is { Root.Key: "loki", Section: null }) is { } misplaced)
-        {
-            yield return new(misplaced.Found.Line, 1, ConfigurationNoteKind.Warning, "loki.memberlist",
-                "is not used by Loki's chart. Put these settings into loki.extraMemberlistConfig");
+            yield return note;
         }
     }
 
@@ -140,6 +132,11 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         else if (parent is null && loki is { Entries.Count: > 0 } && root.Named("deploymentMode").Any())
         {
             yield return Of(loki, Loki, "extraMemberlistConfig");
+        }
+        else if (parent is null && !text.Text.Contains("memberlist", StringComparison.Ordinal)
+            && root.Named("mimir").LastOrDefault()?.Named("structuredConfig").LastOrDefault() is { } structured)
+        {
+            yield return Of(structured, Loki, null);
         }
 
         FoundConfiguration Of(ConfigurationEntry entry, DskitFormat format, string? section) =>
@@ -212,10 +209,6 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
     private static partial Regex Jsonnet();
-
-    [GeneratedRegex("""useExternalConfig: +true|existingSecretForConfig: +["']?[\w{]|"""
-        + """generatedConfigObjectName: +(?:""|'')""", RegexOptions.NonBacktracking)]
-    private static partial Regex External();
 
     [GeneratedRegex(@"\bstore: +(?:inmemory|consul|etcd)\b", RegexOptions.NonBacktracking)]
     private static partial Regex OtherStore();

@@ -96,6 +96,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
                 + "flags. If it is a node, give it those of the others.";
         }
 
+        if (Addition().IsMatch(plain, Math.Max(0, plain.LastIndexOf(Key, StringComparison.Ordinal))))
+        {
+            return "Further lines are added that are not read, and may set another value: check the resulting file.";
+        }
+
         var starts = plain.Split('\n').Where(line => line.Contains("-server ", StringComparison.Ordinal));
         if (UnreadSettings.FindFlagVariable(plain) is { } variable && starts.Any(line =>
             line.LastIndexOf(variable, StringComparison.Ordinal) > line.LastIndexOf(Key, StringComparison.Ordinal)))
@@ -207,6 +212,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     [GeneratedRegex(@"bitnami|\$[{(]?REDIS_EXTRA_FLAGS", RegexOptions.NonBacktracking)]
     private static partial Regex ExtraFlagsInUse();
+
+    // A whole line of a template, or another file that a script appends.
+    [GeneratedRegex(@"^ *\{\{[^}\n]*(config|extra)[^}\n]*\}\}\s*$|\bcat +[^<>\s]+ *>> *\S*\.conf\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex Addition();
 
     // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
     [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b",

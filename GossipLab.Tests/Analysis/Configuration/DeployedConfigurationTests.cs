@@ -33,6 +33,7 @@ public sealed class DeployedConfigurationTests
     [InlineData("{ _config+:: { memberlist+: { gossip_nodes: 4, } } }", "gossip_interval: \"300ms\",")]
     [InlineData("[server]\n; a = b\n[unified_alerting]\nha_peers = a:9094\n", "]\nha_gossip_interval = 300ms\n")]
     [InlineData("grafana.ini:\n  unified_alerting:\n    ha_peers: a:9094\n", "    ha_gossip_interval: 300ms\n")]
+    [InlineData("mimir:\n  structuredConfig:\n    limits: {}\n", "    memberlist:\n      gossip_interval: 300ms\n")]
     public void New_settings_are_written_in_the_form_of_the_file(string text, string written)
     {
         var read = GossipConfiguration.Read(text);
@@ -191,6 +192,10 @@ public sealed class DeployedConfigurationTests
     [InlineData("loki:\n  existingSecretForConfig: mine\n  extraMemberlistConfig:\n    gossip_nodes: 4\n")]
     [InlineData("deploymentMode: SingleBinary\nloki:\n  generatedConfigObjectName: \"\"\n")]
     [InlineData("deploymentMode: SingleBinary\nloki:\n  memberlist:\n    gossip_nodes: 4\n")]
+    [InlineData("loki:\n  memberlist:\n    gossip_nodes: 4\nsingleBinary:\n  replicas: 3\n")]
+    [InlineData("write:\n  extraArgs:\n    - -memberlist.gossip-nodes=4\nread:\n  replicas: 3\n")]
+    [InlineData("ingester:\n  extraArgs:\n    memberlist.gossip-nodes: 4\ndistributor:\n  replicas: 3\n")]
+    [InlineData("server:\n  replicas: 3\n  gossip_lan:\n    gossip_nodes: 4\n")]
     public void Values_that_a_chart_does_not_deploy_prove_nothing(string text) =>
         Assert.Contains("chart", Assert.Single(GossipConfiguration.Read(text).Unread).Text, StringComparison.Ordinal);
 
@@ -215,4 +220,17 @@ public sealed class DeployedConfigurationTests
     [Fact]
     public void Redis_does_not_start_with_a_comment_after_a_value() => Assert.StartsWith(
         "Line 1 has a comment", GossipConfiguration.Read("cluster-node-timeout 5000 # ms\n").Detector!.Error);
+
+    [Theory]
+    [InlineData("{% if slow %}\ncluster-node-timeout 30000\n{% endif %}\n", false)]
+    [InlineData("{% if tls %}\ntls-port 1\n{% endif %}\ncluster-node-timeout 30000\n", true)]
+    [InlineData("{{- if .Values.on }}\nkind: ConfigMap\ndata:\n  a: |\n    cluster-node-timeout 900\n{{- end }}", true)]
+    [InlineData("cluster-node-timeout 30000\n{{ redis_extra_config }}\n", false)]
+    [InlineData("server = true\n{% if tuned %}\ngossip_lan {\n  retransmit_mult = 10\n}\n{% endif %}\n", false)]
+    public void A_setting_counts_only_if_no_template_can_drop_or_override_it(string text, bool counts)
+    {
+        var read = GossipConfiguration.Read(text);
+
+        Assert.Equal(counts, read.Detector?.IsComplete ?? read.Unread.Count == 0);
+    }
 }
