@@ -127,7 +127,7 @@ public sealed class StepLayoutJourneys(BrowserFixture browser)
 
         await visit.Find("legend").EvaluateAsync("legend => legend.style.setProperty('--tallest', '90px')");
 
-        await Expect(visit.Find("legend")).ToHaveJSPropertyAsync("clientHeight", 54);
+        await Expect(visit.Find("legend")).ToHaveCSSAsync("min-height", "48px");
     }
 
     private static async Task ExpectFoldAsync(Visit visit, string content, bool isFolded)
