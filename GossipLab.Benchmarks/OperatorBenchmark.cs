@@ -12,6 +12,7 @@ internal static class OperatorBenchmark
     private const int Logs = 6;
     private const int Suspicions = 30;
     private const int FailuresPerSecond = 20;
+    private const int Retries = 60_000;
     private const long BytesOfMillionLines = 73_000_000;
 
     private const string RedisCrash = """
@@ -25,6 +26,7 @@ internal static class OperatorBenchmark
         ["diagnose: a million lines"] = folder => ["diagnose", WriteMillionLines(folder)],
         ["diagnose: six logs of 2,000 members"] = folder =>
             ["diagnose", .. Enumerable.Range(0, Logs).Select(author => WritePartition(folder, author))],
+        ["diagnose: 60,000 attempts of a replica"] = folder => ["diagnose", WriteRetries(folder)],
         ["tune: 200 Redis primaries"] = folder =>
             ["tune", Write(folder, "redis.conf", "cluster-node-timeout 5000\n"), "--nodes", "200", "--pause", "8"],
         ["simulate: 45 s of 2,000 Redis primaries"] = folder =>
@@ -81,6 +83,21 @@ internal static class OperatorBenchmark
         using var file = File.Create(Path.Combine(folder, "million.log"));
         LargeLogBenchmark.Fill(file, BytesOfMillionLines);
         return file.Name;
+    }
+
+    // Redis 8.8.0 makes that many attempts within three minutes if its password is refused.
+    private static string WriteRetries(string folder)
+    {
+        string[] attempt =
+        [
+            "* Reconnecting to MASTER 10.0.0.1:6379 after failure",
+            "# MASTER aborted replication with an error: NOAUTH Authentication required.",
+        ];
+        var start = new DateTime(2026, 12, 24, 12, 0, 0, DateTimeKind.Utc);
+        var messages = Enumerable.Repeat(attempt, Retries).SelectMany(one => one);
+        var lines = messages.Prepend("* Cluster state changed: ok").Select((message, index) =>
+            Invariant($"1:S {start.AddMilliseconds(index):dd MMM yyyy HH:mm:ss.fff} {message}"));
+        return Write(folder, "replica.log", string.Join('\n', lines));
     }
 
     // The author lists all members. Then a partition divides even from odd ones, which is the most work to simulate.

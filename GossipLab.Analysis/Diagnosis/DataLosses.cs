@@ -24,7 +24,8 @@ internal static class DataLosses
         {
             var text = $"{Claim(facts, loads)}: {ListWithTimes(facts, loads)} dropped all "
                 + "keys and copied a primary that had none, so the primary has lost them too."
-                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten.";
+                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten."
+                + DescribeRestore(facts, loads);
             warnings.Add(new DataWarning(loads, text));
         }
 
@@ -80,6 +81,16 @@ internal static class DataLosses
     /// <summary>Returns the authors of some lines with their times, as a list in a sentence.</summary>
     public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
         LogFacts.List(lines.ConvertAll(line => $"{facts.NameOf(line.Author)} at {facts.TimeOf(line.At)}"));
+
+    // No line tells which keys were loaded.
+    private static string DescribeRestore(LogFacts facts, List<LogEvent> losses)
+    {
+        var loads = losses.Select(loss => facts.By(loss.Author, loss.At, facts.End)
+                .LastOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing))
+            .OfType<LogEvent>().Where(load => load.Kind == LogEventKind.LoadedKeys).Distinct().ToList();
+        return loads.Count == 0 ? " The guide \"Watching a running cluster\" tells how to restore a shard from a file."
+            : $" Later, {ListWithTimes(facts, loads)} loaded keys again: restored ones, or only those written since.";
+    }
 
     // A primary that has run on lets its replica continue after a short break. One that has taken a write since its
     // restart sends a copy with keys.

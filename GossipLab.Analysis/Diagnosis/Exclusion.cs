@@ -37,6 +37,14 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         facts.Log.Members[member].Last >= at - Start && facts.Log.ServerSearches
             .LastOf(found => found.Author == member && found.At <= at + Start)?.Kind == LogEventKind.ServerMissing;
 
+    /// <summary>Returns a further sentence if it began with a start after a crash; otherwise empty.</summary>
+    public string DescribeCrash(LogFacts facts)
+    {
+        var start = facts.By(Member, From - Restart, From + Start).LastOf(facts.Starts.IsAfterCrash);
+        return start is not { } restart || facts.Starts.MayHideShutdown(restart) ? ""
+            : $" It restarted at {facts.TimeOf(restart.At)}, with no shutdown in the logs: a crash or a kill.";
+    }
+
     /// <summary>Returns whether a problem concerns the member in this time.</summary>
     public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)
         && found.At >= (found.Subject == Member ? From - Restart : From);

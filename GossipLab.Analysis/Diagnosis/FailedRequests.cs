@@ -64,7 +64,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var since = silence > MaxStall ? $" No such failure follows in the last {LogFacts.Duration(silence)}." : "";
         return new LikelyCause(FaultKind.Unknown, members)
         {
-            Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {facts.NamesOf(Servers)} "
+            Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "
                 + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
                 + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
@@ -105,10 +105,14 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             ? $" Requests of {facts.NamesOf(stalled)} on open connections failed at that time too." : "";
         return new Interruption(Authors, From, FindRepair(facts), isOngoing)
         {
-            Text = $"Requests of {facts.NamesOf(Authors)} to {facts.NamesOf(Servers)} failed "
+            Text = $"Requests of {facts.NamesOf(Authors)} to {NameTargets(facts)} failed "
                 + $"{facts.Between(From, last)}.{others} {end}{writes}{DescribeFirstTarget(facts)}",
         };
     }
+
+    // A server also asks itself over the network, for its health.
+    private string NameTargets(LogFacts facts) =>
+        Authors is [_] && Authors.SequenceEqual(Servers) ? "its own port" : facts.NamesOf(Servers);
 
     // Only an agent that goes on to run, and to know its servers, would have reported further failures.
     private TimeSpan? FindEnd(LogFacts facts)

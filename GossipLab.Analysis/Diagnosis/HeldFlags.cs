@@ -45,9 +45,22 @@ internal static class HeldFlags
                 outage.Member)));
         var from = outage.FirstFailure?.At ?? outage.From;
         var end = LogCoverage.FindWatchedEnd(facts, outage);
-        var isBound = isLonger || end < outage.End || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
+        var isBound = isLonger || end < outage.End || FindLateReturn(facts, outage) is not null
+            || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
         var duration = end - from;
         return isBound ? $"for {LogFacts.AtLeast(duration)}" : $"for {LogFacts.Duration(duration)}";
+    }
+
+    /// <summary>Returns the line of a named accuser that kept its verdict for longer than another; or null.</summary>
+    public static LogEvent? FindLateReturn(LogFacts facts, LogOutage outage)
+    {
+        if (DividedViews.ByWhom(facts, [outage]).Length == 0 || FindLastClear(facts, outage) is not { } last)
+        {
+            return null;
+        }
+
+        var hasRunOn = !facts.By(last.Author, outage.From, last.At + Moment).Any(OwnLines.IsStartOrStop);
+        return hasRunOn && last.At - outage.End > Moment ? last : null;
     }
 
     /// <summary>Adds to an incident how its flags differ from the time of its fault.</summary>
@@ -132,7 +145,8 @@ internal static class HeldFlags
     {
         var role = facts.By(outage.Member, TimeSpan.MinValue, outage.From)
             .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted);
-        if (role?.Kind == LogEventKind.Synchronized || !HasFlags(facts)
+        var isReplica = role is { } change ? change.Kind == LogEventKind.Synchronized : SavedAsReplica(facts, outage);
+        if (isReplica || !HasFlags(facts)
             || !facts.About(outage.Member, outage.From, outage.To).Any(IsVerdict))
         {
             return false;
@@ -149,6 +163,11 @@ internal static class HeldFlags
             && !outage.Listers.SelectMany(lister => facts.By(lister, failover.At, lastHeld))
                 .Any(found => found.Kind == LogEventKind.Available);
     }
+
+    // After a rotation, the lines of snapshots can be all that tells the role.
+    private static bool SavedAsReplica(LogFacts facts, LogOutage outage) =>
+        facts.Log.Saves.LastOf(save => save.Author == outage.Member && save.At <= outage.From) is { Line: >= 0 } last
+        && facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[last.Line]) == true;
 
     private static LogEvent? FindLastClear(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.End, facts.End).TakeWhile(found => !found.IsFailure || found.At <= outage.To)

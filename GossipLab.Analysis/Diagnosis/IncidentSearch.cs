@@ -21,7 +21,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
         MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find, TakeoverSplits.Find,
-        MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags,
+        MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags, SwappedAddresses.FindNeedlessFailovers,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
@@ -280,7 +280,8 @@ internal sealed class IncidentSearch(LogFacts facts)
             title += $" {Removals.Describe(facts, removal)}";
         }
 
-        var period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End)
+        var end = HeldFlags.FindLateReturn(facts, outages[^1])?.At ?? outages[^1].End;
+        var period = new IncidentPeriod(outages[0].From, isOpen ? null : end)
         {
             MayEndEarlier = hasLostListers,
         };

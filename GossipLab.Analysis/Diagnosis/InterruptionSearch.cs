@@ -403,7 +403,8 @@ internal static class InterruptionSearch
         var mayBeHealthy = facts.AllOutages.Any(outage => (outage.From - all.From).Duration() <= SameEnd
             && Recoveries.FindLossBefore(facts, outage) is not null);
         var before = IsCertain(same) && !mayBeHealthy
-            ? RefusalPeriods.DescribeTimeBefore(facts, same.First(IsForAll).First) : "";
+            ? RefusalPeriods.DescribeTimeBefore(facts, same.First(IsForAll).First)
+            : RefusalPeriods.DescribeRefusedReplicas(facts, all.From);
 
         // A node can also freeze while it refuses commands, and without a majority no line shows that.
         return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(facts, same)}{before}.";

@@ -44,7 +44,8 @@ internal static class LostService
             .Any(server => RaftServers.Leads(facts, server));
         return causes.ConvertAll(cause => cause with
         {
-            Advice = AdviseAfterRestart(causes, cause) ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
+            Advice = AdviseAfterRestart(causes, cause) ?? AdviseOnLaterFailure(facts, causes, cause, IsLost(cause))
+                ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
         });
 
         bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection));
@@ -132,7 +133,7 @@ internal static class LostService
         }
 
         var blocking = unheard ?? ends[^1];
-        var repair = unheard is null ? Restart : Repair;
+        var repair = unheard is null || HasTakenOverMajority(facts, unheard) ? Restart : Repair;
         if (facts.Survivors.Count > 0)
         {
             repair = $"First save the keys of a replica that is away, as the note says. {repair}";
@@ -143,6 +144,33 @@ internal static class LostService
         var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
     }
+
+    // Only a majority reaches a verdict.
+    private static bool HasTakenOverMajority(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)
+        .SkipWhile(found => found is not { Kind: LogEventKind.Promoted, IsForced: true })
+        .LastOf(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.LostMajority)
+        is { Kind: LogEventKind.DeclaredFailed };
+
+    // No check before the shutdown would have shown such a failure.
+    private static string? AdviseOnLaterFailure(
+        LogFacts facts, List<LikelyCause> causes, LikelyCause cause, bool isLost)
+    {
+        if (isLost || cause.Kind != FaultKind.Shutdown || !cause.Members.Any(facts.Servers.Contains)
+            || facts.Vacancies.Find(one => IsLongDuring(one, cause)) is not { } vacancy)
+        {
+            return null;
+        }
+
+        var isLater = causes.Exists(other => other.Kind is FaultKind.StoppedProcess or FaultKind.FrozenProcess
+            && other.Members.Contains(vacancy.Leader) && other.Period.From <= vacancy.From
+            && other.Period.From > cause.Period.From + 2 * StoppedProcesses.Ending);
+        return !isLater ? null : $"The leader {facts.NameOf(vacancy.Leader)} failed during this time, and the cluster "
+            + "then had none for long: see that incident. While a server is away, fewer others may fail.";
+    }
+
+    private static bool IsLongDuring(LeaderVacancy vacancy, LikelyCause cause) => vacancy.Election is { } election
+        && election.At - vacancy.From > MaxElection && vacancy.From <= cause.Period.Until
+        && election.At >= cause.Period.Until;
 
     private static string? AdviseAfterRestart(List<LikelyCause> causes, LikelyCause cause)
     {
@@ -204,10 +232,6 @@ internal static class LostService
         static bool IsLongGapDuring(Interruption gap, LikelyCause cause) => gap.Members.Except(cause.Members).Any()
             && gap.IsOwnView && gap.LastMiss - gap.From > MaxElection
             && gap.From <= cause.Period.Until && gap.LastMiss >= cause.Period.From + MaxElection;
-
-        static bool IsLongDuring(LeaderVacancy vacancy, LikelyCause cause) => vacancy.Election is { } election
-            && election.At - vacancy.From > MaxElection && vacancy.From <= cause.Period.Until
-            && election.At >= cause.Period.Until;
     }
 
     private static bool WasVoterRemoved(LogFacts facts, int server) => facts.OutagesOf(server)

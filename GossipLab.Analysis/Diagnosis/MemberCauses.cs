@@ -82,9 +82,10 @@ internal static class MemberCauses
         var isRefused = refused.Exists(found => found.Subject == member);
         var name = ReusedAddresses.NameSender(facts, member, refused[0].At);
         var exclusion = Exclusion.Of(facts, member, refused.FindAll(Concerns));
+        var crash = exclusion.DescribeCrash(facts);
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
-            Title = $"{name} has another encryption key or label than {others}.",
+            Title = $"{name} has another encryption key or label than {others}.{crash}",
             Advice = "Compare the keys (encrypt, keyring file) and labels of these members; one side may have none. If "
                 + "an address is not a member's, another cluster or a port scanner sends to the gossip port.",
             For =
@@ -95,7 +96,7 @@ internal static class MemberCauses
             ],
         }, found => Concerns(found) && exclusion.Contains(found))
         {
-            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {others}."),
+            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {others}.{crash}"),
         };
 
         // Other problems of a member that only received such packets have another cause.
@@ -134,19 +135,21 @@ internal static class MemberCauses
             _ when others.Length == 0 => $"it {@is} of another data center",
             _ => $"it {@is} of another data center than {facts.NamesOf(others)}",
         };
+        var exclusion = Exclusion.Of(facts, member, own);
+        var crash = exclusion.DescribeCrash(facts);
         return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
         {
-            Title = $"{facts.NameOf(member)} is rejected: {Reason("has", "runs", "is")}.",
+            Title = $"{facts.NameOf(member)} is rejected: {Reason("has", "runs", "is")}.{crash}",
             Advice = kind == LogEventKind.SameId
                 ? "Give it an id of its own: delete the file node-id in its data folder, and in the image that it was "
                     + "copied from."
                 : "Give it the data center of the cluster, or the contacts of its own data center.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
-        }, Exclusion.Of(facts, member, own).Contains)
+        }, exclusion.Contains)
         {
             Recurrence = new(Recovery.Join,
-                $"{facts.NameOf(member)} was rejected: {Reason("had", "ran", "was")}."),
+                $"{facts.NameOf(member)} was rejected: {Reason("had", "ran", "was")}.{crash}"),
         };
     }
 

@@ -38,6 +38,9 @@ internal sealed record MovedNodes(List<LogEvent> Starts, List<LogEvent> Changes)
     public static bool IsAfterRepair(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.OldAddresses
         && (cause.Period.Until is not null || facts.Moves.Exists(move => cause.Period.From == move.Until));
 
+    /// <summary>Returns whether old suspicions became verdicts at a time.</summary>
+    public bool IsMeeting(TimeSpan time) => Changes.Exists(change => (time - change.At).Duration() <= Spreading);
+
     private static IEnumerable<MovedNodes> Find(LogFacts facts, List<LogEvent> changes)
     {
         var first = changes[0].At;

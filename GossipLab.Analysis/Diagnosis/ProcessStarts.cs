@@ -41,7 +41,7 @@ internal sealed class ProcessStarts
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
                     || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found)
                     || FollowsSnapshot(found);
-                if (isKnown && IsOfNewProcess(found, started[found.Author]))
+                if (isKnown && IsOfNewProcess(found, started[found.Author]) && !IsUnderNewName(found))
                 {
                     Add(found, stops[found.Author]);
                 }
@@ -143,6 +143,23 @@ internal sealed class ProcessStarts
 
         static bool IsIntroduction(LogEvent found) => found.Kind is LogEventKind.Resumed or LogEventKind.Identified
             || (found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author == found.Subject);
+    }
+
+    // The lines before such a start are those of the member whose pings now arrive, and whose end the others report.
+    private bool IsUnderNewName(LogEvent start)
+    {
+        var ping = _facts.By(start.Author, start.At, start.At + MaxSkew)
+            .FirstOf(found => found.Kind == LogEventKind.UnexpectedPing && !_facts.Log.Members[found.Subject].HasFile);
+        if (ping is not { Subject: var former })
+        {
+            return false;
+        }
+
+        var earlier = start.At - StartDuration;
+        return !_facts.About(start.Author, TimeSpan.MinValue, earlier).Any(found => found.IsAnnouncement)
+            && !_facts.About(start.Author, TimeSpan.MinValue, start.At + MaxSkew)
+                .Any(found => found.Kind is LogEventKind.AddressConflict or LogEventKind.Suspicion)
+            && _facts.By(start.Author, TimeSpan.MinValue, earlier).All(found => found.Subject != former);
     }
 
     // A member can return from a leave, and end again, before its log begins.

@@ -193,7 +193,10 @@ internal static class RaftPort
         if (until is null && facts.Log.RaftConnections.FirstOf(found => found.At > last.At - DialTimeout
             && latest.Exists(one => one.Author == found.Author && one.Subject == found.Subject)) is { } success)
         {
-            after += $" {facts.NameOf(success.Author)} reached {facts.NameOf(success.Subject)} again at "
+            var reached = facts.Log.RaftConnections
+                .Where(found => found.Author == success.Author && facts.TimeOf(found.At) == facts.TimeOf(success.At))
+                .Select(found => found.Subject).Intersect(latest.Select(one => one.Subject)).Order();
+            after += $" {facts.NameOf(success.Author)} reached {facts.NamesOf([.. reached])} again at "
                 + $"{facts.TimeOf(success.At)}, so this may be repaired.";
         }
 

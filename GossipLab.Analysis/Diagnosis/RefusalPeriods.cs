@@ -33,6 +33,11 @@ internal static class RefusalPeriods
         return "; requests to the failed primary may have failed before that";
     }
 
+    /// <summary>Returns the same for a refusal without a verdict; empty unless a primary had ended before.</summary>
+    public static string DescribeRefusedReplicas(LogFacts facts, TimeSpan from) =>
+        facts.Within(from - Moment, from).Any(found => found.Kind == LogEventKind.PrimaryRefused)
+            ? "; a primary had refused connections before, so requests to it may have failed earlier" : "";
+
     /// <summary>Returns the refusals that began before the logs. A node reports only changes of its state.</summary>
     public static IEnumerable<Interruption> FindEarlier(LogFacts facts)
     {
@@ -109,7 +114,7 @@ internal static class RefusalPeriods
     public static LogOutage? FindSilence(LogFacts facts, LogEvent start, TimeSpan until) => facts
         .OutagesOf(start.Author).LastOrDefault(outage => !outage.IsOpen
             && outage.From > start.At + (start.Kind == LogEventKind.Unavailable ? Moment : SameStart)
-            && outage.From < until - Moment
+            && outage.From < until - Moment && !facts.Moves.Exists(move => move.IsMeeting(outage.From))
             && !facts.By(start.Author, outage.From, Min(outage.End, until) - Moment).Any());
 
     /// <summary>Replaces three or more refusals that have ended, and that overlap, by one.</summary>

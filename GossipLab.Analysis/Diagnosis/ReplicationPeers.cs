@@ -120,7 +120,7 @@ internal static class ReplicationPeers
 
         var place = AddressIn(facts, loss) is { } address ? $" at {address}" : "";
         return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check whether "
-            + "clients reach that port.";
+            + "clients reach that port, and the network between the two nodes.";
     }
 
     /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>

@@ -18,9 +18,11 @@ internal static class Reservations
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
             or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed
             or FaultKind.TlsMismatch;
+        var isExclusion = incident.Kind is FaultKind.KeyMismatch or FaultKind.Rejected or FaultKind.WrongAddress;
         return incident.Period.Status switch
         {
-            IncidentStatus.Over when isRepair => incident with { Advice = $"If it recurs: {incident.Advice}" },
+            IncidentStatus.Over when isRepair || isExclusion =>
+                incident with { Advice = $"If it recurs: {incident.Advice}" },
             IncidentStatus.Unknown when isRepair => incident with { Advice = $"If it lasts: {incident.Advice}" },
             _ => incident,
         };

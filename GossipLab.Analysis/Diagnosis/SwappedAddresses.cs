@@ -77,6 +77,46 @@ internal static class SwappedAddresses
             && found.At >= outage.From - Moment && found.At <= outage.To + Moment);
     }
 
+    /// <summary>Finds replicas that replaced a running primary, because it had such a flag.</summary>
+    public static Explanation? FindNeedlessFailovers(LogFacts facts)
+    {
+        var waits = facts.Problems.FindAll(found => FindNeedlessElection(facts, found) is not null);
+        if (waits is not [var first, ..])
+        {
+            return null;
+        }
+
+        waits = waits.FindAll(wait => wait.At - first.At <= Together);
+        var elections = waits.Select(wait => FindNeedlessElection(facts, wait)).OfType<LogEvent>().Distinct().ToList();
+        int[] members = [.. elections.Select(won => won.Author).Order()];
+        var cause = new LikelyCause(FaultKind.OldAddresses, members)
+        {
+            Title = $"{facts.NamesOf(members)} took over from a primary that ran. It had been flagged while nodes "
+                + "started at new addresses: one that finds another node at a saved address reports a failure at once.",
+            Advice = "That is over. Check the roles with CLUSTER NODES.",
+            IsStated = true,
+            Period = new IncidentPeriod(first.At, elections.Max(won => won.At)),
+            For = [facts.Cite("The election came after the replication had resumed.", elections.Contains)],
+        };
+        return new Explanation(cause, waits.Contains);
+    }
+
+    // A replica that has just started may not take over until it has replicated.
+    private static LogEvent? FindNeedlessElection(LogFacts facts, LogEvent wait)
+    {
+        if (wait.Kind != LogEventKind.TooOldToTakeOver || !(StartOf(facts, wait)?.At >= wait.At - 2 * Moment))
+        {
+            return null;
+        }
+
+        var own = facts.By(wait.Author, wait.At - 2 * Moment, wait.At + Together).ToList();
+        var hasMoved = own.Exists(found => found.Kind == LogEventKind.AddressChanged)
+            && own.Exists(found => found.Kind == LogEventKind.Mentioned && found.At <= wait.At);
+        var next = own.SkipWhile(found => found.Kind != LogEventKind.Synchronized).FirstOf(found =>
+            found.Kind is LogEventKind.Promoted or LogEventKind.PrimaryRefused or LogEventKind.FailoverRequested);
+        return hasMoved && next is { Kind: LogEventKind.Promoted, IsForced: false } ? next : null;
+    }
+
     private static bool IsFalseFlag(LogFacts facts, LogOutage outage) => outage is { IsFailed: true, IsOpen: false }
         && !facts.By(outage.Member, outage.From - 2 * Moment, outage.End).Any(OwnLines.IsStartOrStop)
         && facts.About(outage.Member, outage.From - Moment, outage.From + Moment)

@@ -173,7 +173,8 @@ public sealed class ClusterHistoryTests
 
     [Fact]
     public void A_replication_that_has_timed_out_is_in_the_headline() =>
-        Assert.Contains("check whether clients reach that port", Of("redis-link-to-a-replica-is-cut").State?.Headline);
+        Assert.Contains("check whether clients reach that port, and the network between the two nodes",
+            Of("redis-link-to-a-replica-is-cut").State?.Headline);
 
     [Fact]
     public void An_earlier_quick_restart_does_not_hide_a_server_that_stays_down() =>

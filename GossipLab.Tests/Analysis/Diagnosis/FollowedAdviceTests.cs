@@ -91,4 +91,55 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void The_next_step_does_not_start_a_replica_before_its_keys_are_saved() =>
         Assert.Contains("First save the keys", Of("redis-frozen-replica-has-the-last-copy").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void The_crash_of_an_agent_that_returns_under_a_new_name_is_told_once() => Assert.DoesNotContain(
+        Of("consul-agent-starts-under-a-new-name").Incidents, one => one.Title.Contains("web9"));
+
+    [Fact]
+    public void A_wrong_key_does_not_hide_the_crash_before_it_and_needs_no_repair_once_it_is_over()
+    {
+        var incident = Of("consul-key-corrected").Causes.Single(cause => cause.Kind == FaultKind.KeyMismatch);
+
+        Assert.Contains("It restarted at 18:33:46, with no shutdown", incident.Title);
+        Assert.StartsWith("If it recurs:", incident.Advice);
+    }
+
+    [Fact]
+    public void A_verdict_after_a_takeover_shows_that_the_majority_is_back() => Assert.DoesNotContain(
+        Of("redis-takeover-restores-the-majority").Incidents, one => one.Advice.Contains("Without a majority"));
+
+    [Fact]
+    public void A_planned_leave_is_not_blamed_for_a_later_crash_of_the_leader() => Assert.StartsWith("The leader n2",
+        Of("consul-leader-crashes-during-a-leave").Causes.Single(one => one.Kind == FaultKind.Shutdown).Advice);
+
+    [Fact]
+    public void The_warning_about_lost_data_tells_that_keys_were_loaded_later() => Assert.Contains(
+        "n1 at 09:44:28 loaded keys again", Assert.Single(Of("redis-shard-is-restored-from-a-file").DataWarnings));
+
+    [Fact]
+    public void Failovers_after_a_swap_of_addresses_were_needless_and_not_late() => Assert.Equal(
+        [FaultKind.MassRestart, FaultKind.OldAddresses],
+        Of("valkey-swap-replaces-running-primaries").Incidents.Select(one => one.Kind).Order());
+
+    [Fact]
+    public void A_verdict_of_two_named_members_lasts_until_both_have_taken_it_back()
+    {
+        var incident = Of("consul-two-clients-return-in-turn").Incidents.Single(one => one.Title is ['n', '1', ..]);
+
+        Assert.Contains("by n5 and n6 for at least 26.3 s", incident.Title);
+        Assert.Contains("until 09:49:03", incident.Period.ToString());
+    }
+
+    [Fact]
+    public void A_node_that_is_flagged_when_the_nodes_meet_did_not_stand_still() => Assert.DoesNotContain(
+        Of("redis-old-suspicions-after-a-meeting").Interruptions, one => one.Text.Contains("stood still"));
+
+    [Fact]
+    public void A_node_whose_snapshots_show_it_as_a_replica_gets_no_reservation_for_primaries() =>
+        Assert.DoesNotContain("is a primary", Of("redis-frozen-replica-has-the-last-copy").OngoingFirst[0].Title);
+
+    [Fact]
+    public void A_lost_majority_does_not_date_the_first_failed_requests() => Assert.Contains(
+        "may have failed earlier", Assert.Single(Of("valkey-takeover-ends-a-lost-majority").Interruptions).Text);
 }
