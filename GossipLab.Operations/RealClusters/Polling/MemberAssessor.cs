@@ -361,7 +361,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
         // That a member is silent or flagged says more than a ping to it that waits.
         var telling = answers.Where(answer => answer.Doubt is not null && (cluster.Find(answer.DoubtedMember)
-            is not { } other || tallies[other] is { Answers: true, Suspect: 0, Dead: 0 }));
+            is not { } other || tallies[other] is { Answers: true, Suspect: <= 1, Dead: 0 }));
         if (telling.MaxBy(answer => answer.MayRefuseWrites) is { } doubtful)
         {
             return doubtful.Doubt;

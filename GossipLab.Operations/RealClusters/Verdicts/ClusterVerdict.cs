@@ -213,7 +213,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         }
 
         var count = $"Servers that answer: {servers.Answering:N0} of {servers.Expected:N0}.";
-        return 2 * servers.Answering > servers.Expected ? count
+        return 2 * servers.Answering > servers.Expected ? $"{count} Gossip does not tell whether they have a leader."
             : $"{count} Unless Raft has removed missing ones, that is no majority: ask for the leader.";
     }
 

@@ -76,11 +76,13 @@ internal sealed class RedisNodeList(string address)
                 ?? DescribeLostReplica(nodes, self),
             DoubtedMember = unanswered?.Id[..NameLetters],
             MayRefuseWrites = refusal is not null && self.Slots > 0,
-            LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !nodes.Exists(node =>
-                node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive),
+            LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
             OwnShare = (double)self.Slots / Slots,
         };
     }
+
+    private bool HasReplica(List<NodeLine> nodes, NodeLine self) => Fact("connected_slaves") != "0"
+        && nodes.Exists(node => node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive);
 
     // A slot that moves is in brackets, and counts where it is listed without them.
     private static int CountSlots(IEnumerable<string> ranges) => ranges.Sum(range => range.Trim().Split('-') switch

@@ -198,6 +198,20 @@ public sealed class RedisNodeListTests
         Assert.Equal(isNamed, answer.Doubt?.Contains("44444444 is a primary", StringComparison.Ordinal) == true);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void A_replica_that_is_alive_protects_its_primary_only_while_it_is_connected(int connected, bool lacks)
+    {
+        var primary = new string('1', 40);
+
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = $"connected_slaves:{connected}\r\n" }
+            .Read($"{primary} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383\n"
+                + $"{new string('2', 40)} 10.0.0.2:6379@1 slave {primary} 0 0 1 connected");
+
+        Assert.Equal(lacks, answer.LacksReplica);
+    }
+
     private static PollAnswer ReadTwo(string second, string facts) =>
         new RedisNodeList("10.0.0.1:6379") { Facts = facts, Now = 1_700_000_001_000 }.Read(
             $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99\n"
