@@ -59,7 +59,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
             throw new FormatException($"--replicas: {detector.Program} is simulated without replicas");
         }
 
-        var replicas = Replicas ?? TimeoutSearch.UsualReplicas(nodes);
+        var replicas = Replicas ?? (detector.LacksReplicas ? 0 : TimeoutSearch.UsualReplicas(nodes));
         return TimeoutSearch.FindError(detector, nodes, pauseSeconds, replicas) is { } error
             ? throw new FormatException($"{Path}: {error}")
             : new(detector, nodes, pauseSeconds, replicas) { IsCheck = IsCheck };

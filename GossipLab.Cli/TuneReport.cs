@@ -28,7 +28,8 @@ internal static class TuneReport
 
         CandidateResult[] shown = best == given ? [given] : [given, best];
         var columns = shown.Select(result => TuningFigures.Of(picture.Plan, result)).ToList();
-        string[] names = ["your settings", best.Verdict == TuningVerdict.Holds ? "recommended" : "nearest"];
+        var own = picture.Plan.HasUnreadSettings ? "as read" : "your settings";
+        string[] names = [own, best.Verdict == TuningVerdict.Holds ? "recommended" : "nearest"];
         AppendTable(text,
         [
             [TuningMethod.Cluster(picture.Plan.Cluster), "limit", .. names.Take(shown.Length)],

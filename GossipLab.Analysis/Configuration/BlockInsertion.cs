@@ -64,7 +64,26 @@ internal static class BlockInsertion
             // The first key stands on the line of the brace: it moves to a line of its own.
             ? new TextEdit(brace + 1, gap.Length,
                 string.Concat(lines.Select(line => $"\n{margin}{line}")) + $"\n{margin}")
-            : new TextEdit(first.KeyAt, 0, string.Concat(lines.Select(line => $"{line}\n{margin}")));
+            : new TextEdit(StartWithComment(text, first, margin), 0,
+                string.Concat(lines.Select(line => $"{line}\n{margin}")));
+    }
+
+    // A comment belongs to the key below it. But one at the top of a file can be for a tool, and has to stay there.
+    private static int StartWithComment(string text, ConfigurationEntry entry, string margin)
+    {
+        var start = entry.KeyAt;
+        while (margin.Length > 0 && StartOfLine(text, start) is > 0 and var line && line + margin.Length == start)
+        {
+            var above = StartOfLine(text, line - 1);
+            if (!text.AsSpan(above).StartsWith($"{margin}#", StringComparison.Ordinal))
+            {
+                break;
+            }
+
+            start = above + margin.Length;
+        }
+
+        return start;
     }
 
     // Returns the indentation of the keys of a block.

@@ -45,6 +45,28 @@ internal static class FlagInsertion
         yield return new TextEdit(end, 0, $", '{item}'");
     }
 
+    /// <summary>Returns the edit that adds a flag whose value is the next word or the next item of a list.</summary>
+    /// <param name="text">The command line.</param>
+    /// <param name="model">Such a flag. Its key begins after its two dashes.</param>
+    /// <param name="name">The name of the new flag, without dashes.</param>
+    /// <param name="value">Its value.</param>
+    /// <returns>Null if the model and its value may be one argument, which cannot hold a second flag.</returns>
+    public static TextEdit? BeforePair(string text, ConfigurationEntry model, string name, string value)
+    {
+        var between = text[(model.KeyAt + model.Key.Length)..model.Start];
+        var quote = between[0] is '"' or '\'' ? between[..1] : "";
+        if (between.AsSpan().ContainsAny(',', '-'))
+        {
+            var item = quote.Length > 0 ? $"{quote}{value}{quote}" : $"\"{value}\"";
+            return new TextEdit(model.KeyAt, 0, $"{name}{between}{item}{between[quote.Length..]}{quote}--");
+        }
+
+        var before = CommentMask.Apply(text).AsSpan(0, model.KeyAt - 2);
+        var isWord = before is [.., ' ' or '\t'] && before.TrimEnd() is not ([] or [.., ',' or '['] or [.., ' ', '-']
+            or [.., '\n', '-'] or ['-']);
+        return isWord ? new TextEdit(model.KeyAt, 0, $"{name} {value} --") : null;
+    }
+
     private static IEnumerable<TextEdit> Before(string text, ConfigurationEntry model, string[] flags)
     {
         var line = model.KeyAt == 0 ? 0 : text.LastIndexOf('\n', model.KeyAt - 1) + 1;

@@ -46,6 +46,11 @@ internal static partial class UnreadSettings
             from service in MemberParts.FindWithoutCommand([.. members.Concat(others).Select(one => one.Found)])
             select Warn(service.PlaceOf(0).Line, "", "this service has the image of a member, but no command, so it "
                 + "would keep the default settings. Give it a command like that of the others");
+        var workloads =
+            from line in Manifests.FindUnconfigured(
+                members.ConvertAll(one => one.Found), others.ConvertAll(one => one.Found))
+            where members[0].Pool == GossipPool.Lan
+            select Warn(line, "", "this workload does not get the settings that were read. Give all members the same");
         var templates =
             from line in lines.Index()
             where Insertion().IsMatch(line.Item)
@@ -59,7 +64,7 @@ internal static partial class UnreadSettings
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
-            .. rules.FindUnconfigured(members),
+            .. workloads.Take(1), .. rules.FindUnconfigured(members),
         ];
     }
 

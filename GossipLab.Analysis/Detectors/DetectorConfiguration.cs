@@ -103,6 +103,9 @@ public sealed partial class DetectorConfiguration
     /// <summary>Whether nothing in the text keeps a replica from taking over by itself.</summary>
     public bool AllowsFailover => _format.FindFailoverObstacle(CommentMask.Apply(Text)) is null;
 
+    /// <summary>Whether the text creates its cluster without replicas.</summary>
+    public bool LacksReplicas => _format.LacksReplicas(CommentMask.Apply(Text));
+
     /// <summary>The name of the timeout in the file.</summary>
     public string Key => _format.Key;
 
@@ -269,6 +272,12 @@ public sealed partial class DetectorConfiguration
 
             var quote = old.Value is ['"' or '\'', ..] ? old.Value[..1] : "";
             return text.InWhole(new TextEdit(old.Start, old.Length, $"{quote}{ValueOf(node)}{quote}"));
+        }
+
+        if (member.Found is { Syntax: ConfigurationSyntax.Flags, Root.Entries: [var other, ..] })
+        {
+            return FlagInsertion.BeforePair(text.Text, other, Key, ValueOf(node)) is { } flag
+                ? text.InWhole(flag) : null;
         }
 
         if (member.Found.Syntax != ConfigurationSyntax.Lines)

@@ -230,7 +230,8 @@ public sealed class TimeoutSearch
             1 => " with 1 replica each",
             _ => $" with {_replicas} replicas each",
         };
-        var size = $" This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}.";
+        var origin = _replicas > 0 && Configuration.LacksReplicas ? ", as you have entered" : "";
+        var size = $" This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
         var time = Seconds(best.Failover ?? best.Detection);
         var oldTime = Seconds(before.Failover ?? before.Detection);
         var hasFailover = best.Failover is not null;

@@ -315,6 +315,27 @@ public sealed class TuneCommandTests : IDisposable
         Assert.DoesNotMatch("Bandwidth per node.* holds", $"{_out}");
     }
 
+    [Fact]
+    public async Task A_cluster_that_is_created_without_replicas_is_simulated_without_them()
+    {
+        const string Script = "redis-server --cluster-node-timeout 5000\nredis-cli --cluster-replicas 0\n";
+        await File.WriteAllTextAsync(_file, Script, TestContext.Current.CancellationToken);
+
+        await RunAsync("--pause", "1");
+
+        Assert.Contains("for 3 primaries without replicas", $"{_out}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Settings_that_may_not_be_in_effect_are_not_called_yours_in_the_table()
+    {
+        await File.WriteAllTextAsync(_file, "consul agent -config-dir=/etc/a", TestContext.Current.CancellationToken);
+
+        await RunAsync("--nodes", "3");
+
+        Assert.Matches("limit +as read", $"{_out}");
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

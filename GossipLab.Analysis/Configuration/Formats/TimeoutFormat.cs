@@ -54,6 +54,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <param name="text">The whole text without its comments.</param>
     public virtual string? FindFailoverObstacle(string text) => null;
 
+    /// <summary>Returns whether a text without comments creates its cluster without replicas.</summary>
+    public virtual bool LacksReplicas(string text) => false;
+
     /// <summary>Returns whether a text without comments leaves the failure detector turned off.</summary>
     public virtual bool IsTurnedOff(string text) => false;
 

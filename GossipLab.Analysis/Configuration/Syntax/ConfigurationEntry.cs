@@ -124,6 +124,20 @@ internal sealed class ConfigurationEntry(string key, int keyAt)
         FindParent(entry => entry.Kind is ConfigurationKind.Block or ConfigurationKind.List
             && keys.Contains(entry.Key));
 
+    /// <summary>Returns the keys that lead from this block to a position in the text, without items of lists.</summary>
+    public List<string> PathTo(int position)
+    {
+        var path = new List<string>();
+        var block = this;
+        while (block._entries.FindLast(entry => entry.KeyAt <= position) is { Key.Length: > 0 } inner)
+        {
+            path.Add(inner.Key);
+            block = inner;
+        }
+
+        return path;
+    }
+
     /// <summary>Returns the first block with an entry that meets a condition; null if there is none.</summary>
     public ConfigurationEntry? FindParent(Func<ConfigurationEntry, bool> isChild) => _entries.Any(isChild)
         ? this : _entries.Select(entry => entry.FindParent(isChild)).FirstOrDefault(found => found is not null);

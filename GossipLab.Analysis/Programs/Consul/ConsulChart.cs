@@ -4,37 +4,58 @@ using GossipLab.Analysis.Configuration.Wrappers;
 
 namespace GossipLab.Analysis.Programs.Consul;
 
-/// <summary>The values of Consul's Helm chart, where servers and clients each have their own configuration.</summary>
+/// <summary>
+/// The values of Consul's Helm chart, where servers and clients each have their own configuration, and settings in any
+/// other place are ignored. That was compared with the output of Helm 4.2 for the chart 2.1.0-dev.
+/// </summary>
 internal static class ConsulChart
 {
     private const string Extra = "extraConfig";
 
-    /// <summary>Returns a warning if only the servers or only the clients have one of some configurations.</summary>
-    public static IEnumerable<ConfigurationNote> FindUnconfigured(IReadOnlyList<FoundConfiguration> members)
+    private static readonly string[] Groups = ["server", "client"];
+
+    /// <summary>Returns a warning for each sign that the settings that were read do not reach all members.</summary>
+    public static IEnumerable<ConfigurationNote> FindUndeployed(
+        IReadOnlyList<FoundConfiguration> members, GossipPool pool)
     {
         var whole = EmbeddedText.Of(members[0].Text.Whole);
-        if (!whole.Text.Contains(Extra, StringComparison.Ordinal)
-            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Text))?.FindParent("server") is not { } values)
+        if (ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Text))?.FindParent(IsOfChart) is not { } values)
         {
             return [];
         }
 
-        var groups = values.Entries.Where(IsDeployed).ToLookup(group => group.Named(Extra)
-            .Any(extra => members.Any(member => member.Place >= extra.KeyAt && member.Place <= extra.End)));
-        return groups[false].Where(_ => groups.Contains(true)).Select(group => new ConfigurationNote(
-            whole.PlaceOf(group.KeyAt).Line, 1, ConfigurationNoteKind.Warning, group.Key,
-            $"would keep the default gossip settings. Give servers and clients the same ones, each in its {Extra}"));
+        var byGroup = members.ToLookup(found => GroupOf(values, found));
+        if (byGroup[null].FirstOrDefault() is { } misplaced)
+        {
+            return [Warn(misplaced.Line, "", $"this chart takes gossip settings only as JSON in server.{Extra} and "
+                + $"client.{Extra}. Put them there")];
+        }
+
+        return
+            from name in Groups
+            where IsDeployed(values, name) && !byGroup.Contains(name) && (pool == GossipPool.Lan || name == "server")
+            let at = (values.Named(name).FirstOrDefault() ?? values).KeyAt
+            select Warn(whole.PlaceOf(at).Line, name, "would keep the default gossip settings. Give servers and "
+                + $"clients the same ones, each in its {Extra}");
     }
 
-    /// <summary>Returns a warning for each block of gossip settings that stands among the values themselves.</summary>
-    public static IEnumerable<ConfigurationNote> FindMisplaced(IReadOnlyList<FoundConfiguration> members) => members
-        .Where(found => found is { Syntax: ConfigurationSyntax.Yaml, Root.Key: "server" or "client" or "global" })
-        .Where(found => found.Root.Named("replicas").Any()
-            || found.Text.Whole.Contains("global:", StringComparison.Ordinal))
-        .Select(found => new ConfigurationNote(found.Line, 1, ConfigurationNoteKind.Warning, "",
-            $"this chart takes gossip settings only as JSON in {Extra}. Put them there"));
+    private static ConfigurationNote Warn(int line, string key, string text) =>
+        new(line, 1, ConfigurationNoteKind.Warning, key, text);
 
-    // Clients are off by default.
-    private static bool IsDeployed(ConfigurationEntry group) =>
-        (group.Key, group.Named("enabled").LastOrDefault()?.Value) is ("server", not "false") or ("client", "true");
+    private static bool IsOfChart(ConfigurationEntry group) => group.Key is "server" or "client" or "global"
+        && group.Entries.Any(entry => entry.Key is Extra or "replicas" or "bootstrapExpect" or "gossipEncryption"
+            or "gossip_lan" or "gossip_wan" || entry is { Key: "name", Value: "consul" });
+
+    private static string? GroupOf(ConfigurationEntry values, FoundConfiguration found) =>
+        found.Syntax != ConfigurationSyntax.Yaml
+        && values.PathTo(found.Place) is [("server" or "client") and var group, Extra] ? group : null;
+
+    // Clients are off by default. The value "-" stands for that of global.
+    private static bool IsDeployed(ConfigurationEntry values, string group)
+    {
+        var enabled = EnabledOf(group) ?? (group == "server" ? "-" : "false");
+        return (enabled == "-" ? EnabledOf("global") : enabled) != "false";
+
+        string? EnabledOf(string key) => values.Named(key).LastOrDefault()?.Named("enabled").LastOrDefault()?.Value;
+    }
 }

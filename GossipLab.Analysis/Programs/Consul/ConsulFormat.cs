@@ -61,8 +61,7 @@ internal sealed partial class ConsulFormat : GossipFormat
     public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
     {
         var found = members.ConvertAll(one => one.Found);
-        var groups = members[0].Pool == GossipPool.Wan ? [] : ConsulChart.FindUnconfigured(found);
-        return groups.Concat(ConsulChart.FindMisplaced(found)).Concat(ConsulContainer.FindUnread(found));
+        return ConsulChart.FindUndeployed(found, members[0].Pool).Concat(ConsulContainer.FindUnread(found));
     }
 
     // Consul's WAN pool has the WAN profile's times, but the number of gossip targets of the LAN pool.

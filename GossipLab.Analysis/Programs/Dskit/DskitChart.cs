@@ -5,63 +5,138 @@ using GossipLab.Analysis.Configuration.Wrappers;
 
 namespace GossipLab.Analysis.Programs.Dskit;
 
-/// <summary>The values of the Helm charts of Loki, Mimir and Tempo. A chart ignores keys that it lacks.</summary>
-internal static partial class DskitChart
+/// <summary>
+/// The values of the Helm charts of Loki, Mimir, Tempo and Cortex. A chart ignores keys that it lacks, so settings
+/// count only in a place that it is known to deploy. The places were compared with the output of Helm 4.2 for loki
+/// 7.3.0, loki-distributed 0.80.6, tempo-distributed 1.61.3 and cortex 3.3.4.
+/// </summary>
+/// <param name="values">The block with the values of the chart.</param>
+/// <param name="isTempo">Whether the chart is for Tempo.</param>
+internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo)
 {
     private const int MaxFlags = 200;
+    private const string External = "makes the chart use another configuration. Give that instead";
+
+    private readonly ConfigurationEntry? _main = values.Entries.FirstOrDefault(IsMain);
+
+    private bool HasMode => values.Named("deploymentMode").Any();
+
+    // Only the chart "loki" has modes. In its default one, it deploys none of these components.
+    private bool IsLokiChart => HasMode || (_main?.Key == "loki"
+        && !values.Entries.Any(entry => entry.Key is "ingester" or "distributor" or "querier"));
+
+    private string Remedy => _main is not null || isTempo
+        ? $"Put them into {_main?.Key ?? "tempo"}.structuredConfig.memberlist"
+        : "Give the output of helm template, or name the program if it is Tempo";
 
     /// <summary>Returns a warning for each sign that the settings that were read do not reach all members.</summary>
     public static IEnumerable<ConfigurationNote> FindUndeployed(List<SettingReading> members)
     {
         var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
         var plain = CommentMask.Apply(whole.Text);
-        if (External().Match(plain) is { Success: true } external)
+        if (ExternalFile().Match(plain) is { Success: true } external)
         {
-            yield return Warn(external.Index, external.Value.Split(':')[0],
-                "makes the chart use another configuration. Give that instead");
+            yield return Warn(external.Index, external.Value.Split(':')[0], External);
         }
 
-        if (ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Text)) is not { } root)
+        if (FindValues(ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Text))) is not { } values)
         {
             yield break;
         }
 
-        var components = root.Entries.Where(entry => entry.Named("replicas").Any(count => count.Value != "0")).ToList();
-        var main = root.Entries.FirstOrDefault(entry => entry.Key is "loki" or "mimir");
-        if (main is not null && (components.Count > 0 || root.Named("deploymentMode").Any())
-            && members.Exists(member => IsBesideConfiguration(member.Found, main)))
+        var isTempo = members[0].Rules == DskitFormat.Tempo || DskitFormat.Which(values.Entries) == DskitFormat.Tempo;
+        var chart = new DskitChart(values, isTempo);
+        if (chart.FindOtherObject() is { } name)
         {
-            var place = main.Key == "loki" ? "loki.extraMemberlistConfig" : "mimir.structuredConfig.memberlist";
-            yield return Warn(main.KeyAt, "", $"this chart takes gossip settings from {place}. Put them there");
+            yield return Warn(name.KeyAt, name.Key, External);
         }
 
-        var flagged = Flag().Matches(plain).Take(MaxFlags)
-            .Select(flag => root.Entries.LastOrDefault(entry => entry.KeyAt <= flag.Index)).OfType<ConfigurationEntry>()
-            .Where(entry => entry.Named("extraArgs").Any()).ToList();
-        if (flagged.Count > 0 && !flagged.Exists(entry => entry.Key == "global")
-            && components.Except(flagged).FirstOrDefault(entry => Member().IsMatch(entry.Key)) is { } other)
+        if (members.Select(member => member.Found).FirstOrDefault(chart.IsIgnored) is { } block)
         {
-            yield return Warn(other.KeyAt, other.Key, $"does not get the gossip flags of {flagged[0].Key} from the "
-                + "chart. Put the settings into the common configuration");
+            var at = (block.Root.Named(block.Section ?? "memberlist").FirstOrDefault() ?? block.Root).KeyAt;
+            yield return Warn(at, "", $"the chart may not deploy gossip settings from this place. {chart.Remedy}");
+        }
+
+        var hasFlags = members.Exists(member => member.Found.Names == ConfigurationSyntax.Flags);
+        if (hasFlags && chart.FindPartialFlag(plain) is { } flag)
+        {
+            yield return Warn(flag, "", $"not all members of the chart take these gossip settings. {chart.Remedy}");
         }
 
         ConfigurationNote Warn(int at, string key, string text) =>
             new(whole.PlaceOf(at).Line, 1, ConfigurationNoteKind.Warning, key, text);
     }
 
-    private static bool IsBesideConfiguration(FoundConfiguration found, ConfigurationEntry main) =>
-        found is { Syntax: ConfigurationSyntax.Yaml, Section: null }
-        && (found.Root.Key == main.Key || found.Root.Named(main.Key).Any());
+    /// <summary>Returns whether an entry is the block of a chart that is common to all components.</summary>
+    public static bool IsMain(ConfigurationEntry entry) => entry.Key is "loki" or "mimir" or "tempo";
+
+    // The values can stand in a release, or under the name of the chart in those of a larger one.
+    private static ConfigurationEntry? FindValues(ConfigurationEntry? root)
+    {
+        var outer = root?.FindParent(IsOfChart);
+        return outer?.Entries.FirstOrDefault(entry => IsMain(entry) && entry.Entries.Any(IsOfChart)) ?? outer;
+    }
+
+    // The programs' own keys have no capital letters.
+    private static bool IsOfChart(ConfigurationEntry entry) => entry.Key is "deploymentMode" or "memcachedChunks"
+        || ((IsMain(entry) || Component().IsMatch(entry.Key)) && entry.Entries.Any(inner =>
+            inner.Key is "replicas" or "resources" or "persistence" or "memberlist"
+            || inner.Key.Any(char.IsAsciiLetterUpper)));
+
+    private ConfigurationEntry? FindOtherObject()
+    {
+        var generated = _main?.Named("generatedConfigObjectName").LastOrDefault()?.Value ?? "loki";
+        return _main?.Named("configObjectName").LastOrDefault(name => name.Value != generated);
+    }
+
+    // A whole file that stands in the values as a text is taken as it is.
+    private bool IsIgnored(FoundConfiguration found)
+    {
+        if (found is not { Names: ConfigurationSyntax.Yaml, Text.IsWhole: true })
+        {
+            return false;
+        }
+
+        if (found.Section is { } section)
+        {
+            var file = _main?.Named("config").LastOrDefault();
+            return !IsLokiChart || (file is not null
+                && !found.Text.Whole.AsSpan(file.Start, file.Length).Contains(section, StringComparison.Ordinal));
+        }
+
+        var path = found.Root.Key == values.Key && found.Root.KeyAt == values.KeyAt
+            ? [] : values.PathTo(found.Root.KeyAt);
+        return path switch
+        {
+            [] => !isTempo,
+            ["loki" or "mimir" or "tempo", "structuredConfig" or "overrideConfiguration"] => false,
+            ["config"] => _main is not null || isTempo, // Cortex's chart has the file there.
+            ["loki", "config"] => HasMode, // So has the older loki-stack.
+            _ => true,
+        };
+    }
+
+    // A chart also deploys components that its values do not name. Tempo has no flags for these settings.
+    private int? FindPartialFlag(string plain)
+    {
+        var flags = Flag().Matches(plain).Take(MaxFlags).Select(flag => (flag.Index, Path: values.PathTo(flag.Index)))
+            .Where(flag => flag.Path is [_, "extraArgs", ..]).ToList();
+        var owners = flags.Select(flag => flag.Path[0]).ToHashSet();
+        var mode = values.Named("deploymentMode").LastOrDefault()?.Value ?? "SimpleScalable";
+        var reachesAll = (IsLokiChart && owners.Contains("global"))
+            || (mode == "SingleBinary" && owners.Contains("singleBinary"))
+            || (mode == "SimpleScalable" && owners.IsSupersetOf(["read", "write", "backend"]));
+        return flags.Count == 0 || reachesAll ? null : flags[0].Index;
+    }
 
     [GeneratedRegex("""useExternalConfig: +true|existingSecretForConfig: +["']?[\w{]|"""
         + """generatedConfigObjectName: +(?:""|'')""", RegexOptions.NonBacktracking)]
-    private static partial Regex External();
+    private static partial Regex ExternalFile();
 
-    [GeneratedRegex(@"\bmemberlist\.(?:gossip|pullpush|retransmit|dead-node)-", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\bmemberlist\.[a-z]+[-=:]", RegexOptions.NonBacktracking)]
     private static partial Regex Flag();
 
-    // Gateways and caches have replicas too, but do not gossip.
-    [GeneratedRegex("^(?:read|write|backend|ingester|distributor|querier|compactor|ruler|store_gateway)$",
+    [GeneratedRegex("^(?:singleBinary|read|write|backend|ingester|distributor|querier|compactor|ruler|store_gateway)$",
         RegexOptions.NonBacktracking)]
-    private static partial Regex Member();
+    private static partial Regex Component();
 }

@@ -134,9 +134,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             yield return Of(loki, Loki, "extraMemberlistConfig");
         }
         else if (parent is null && !text.Text.Contains("memberlist", StringComparison.Ordinal)
-            && root.Named("mimir").LastOrDefault()?.Named("structuredConfig").LastOrDefault() is { } structured)
+            && root.Entries.LastOrDefault(DskitChart.IsMain)?.Named("structuredConfig").LastOrDefault() is { } file)
         {
-            yield return Of(structured, Loki, null);
+            yield return Of(file, Which(root.Entries), null);
         }
 
         FoundConfiguration Of(ConfigurationEntry entry, DskitFormat format, string? section) =>
@@ -171,7 +171,8 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
     public override FoundConfiguration? ReadWhole(EmbeddedText text) =>
         new(text, ConfigurationSyntax.Yaml, YamlReader.Read(text.Text), this);
 
-    private static DskitFormat Which(IReadOnlyList<ConfigurationEntry> keys)
+    /// <summary>Returns the format of a file or a chart with some top-level keys.</summary>
+    public static DskitFormat Which(IReadOnlyList<ConfigurationEntry> keys)
     {
         var isOfOther = keys.Any(entry => NeverTempos.Contains(entry.Key));
         return keys.Any(entry => OnlyTempos.Contains(entry.Key)

@@ -54,6 +54,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     public override bool IsTurnedOff(string text) => ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text);
 
+    public override bool LacksReplicas(string text) => NoReplicas().IsMatch(text);
+
     public override string? FindFailoverObstacle(string text)
     {
         if (IsTurnedOff(text))
@@ -62,7 +64,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
                 + "effect, no replica takes over by itself, and this answer does not hold.";
         }
 
-        if (NoReplicas().IsMatch(text))
+        if (LacksReplicas(text))
         {
             return "The cluster is created without replicas here: unless some are added, no primary is replaced.";
         }
@@ -108,8 +110,22 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return UnreadArgument;
         }
 
-        var commands = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
-            .Select(found => found.Text).Concat(MemberParts.FindSkipped(members))
+        if (members.All(found => found is { Syntax: ConfigurationSyntax.Lines, Text.IsWhole: false, Section: null })
+            && StartsWithoutFile(plain))
+        {
+            return "No command here names the file with these lines. A server reads it only as its first argument.";
+        }
+
+        // The default is known to be in effect only if all arguments are flags with their values.
+        var unset = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
+            .Select(found => found.Text).ToList();
+        if (unset.Select(command => CommentMask.Apply(command.Text))
+            .Any(text => !FlagsFirst().IsMatch(text) || FurtherArguments().IsMatch(text)))
+        {
+            return UnreadArgument;
+        }
+
+        var commands = unset.Concat(MemberParts.FindSkipped(members))
             .Select(command => CommentMask.Apply(command.Text))
             .Where(command => !command.Contains("--sentinel", StringComparison.Ordinal));
         return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
@@ -163,6 +179,16 @@ internal sealed partial class RedisFormat : TimeoutFormat
         }
 
         return text.Text.Contains(Key, StringComparison.Ordinal) ? ReadWhole(text) : null;
+    }
+
+    private static bool StartsWithoutFile(string plain)
+    {
+        if (FileArgument().IsMatch(plain) || plain.Contains("--include", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        return Flag().IsMatch(plain) || (OfficialImage().IsMatch(plain) && !Script().IsMatch(plain));
     }
 
     private static bool IsChart(ConfigurationEntry root, string name)
@@ -219,9 +245,22 @@ internal sealed partial class RedisFormat : TimeoutFormat
     private static partial Regex Addition();
 
     // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
-    [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b",
+    [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b"
+        + @"|-server[""', \t]+[$/%{]|(-server[""']?\s+- +|args:[\s\[-]+)[""']?[$/%{]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex FileArgument();
+
+    // After the program, its image, or the key of a container. A script can have a variable for the program.
+    [GeneratedRegex(@"(\A|-server|command:|args:|(redis|valkey)(:\S+)?|\n[ \t]*(exec )?""?\$\S+)[\s""',\[\\>|-]*--",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FlagsFirst();
+
+    [GeneratedRegex(@"\$\{?[@*]|\[@\]|--include\b|--[\w-]+ +[^\s-]\S*( |\\\r?\n)+""?\$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FurtherArguments();
+
+    [GeneratedRegex(@"\.sh\b|\{\{", RegexOptions.NonBacktracking)]
+    private static partial Regex Script();
 
     // The value is the next word, or the next item of a list.
     [GeneratedRegex("--" + Keys + @"[""']?(,\s*|\s+)(\\\s+|-[ \t]+)?" + Value,

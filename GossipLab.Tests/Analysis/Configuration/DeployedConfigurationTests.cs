@@ -75,7 +75,7 @@ public sealed class DeployedConfigurationTests
     }
 
     [Theory]
-    [InlineData("memberlist:\n  gossip_nodes: 4\ningester:\n  extraArgs:\n    memberlist.gossip-nodes: 1\n", 5)]
+    [InlineData("memberlist:\n  gossip_nodes: 4\ningester:\n  extraArgs:\n    memberlist.gossip-nodes: 1\ntraces:", 5)]
     [InlineData("data:\n  a.yaml: |\n    memberlist:\n      gossip_nodes: 4\nargs: [-memberlist.gossip-nodes=1]", 5)]
     [InlineData("server:\n  extraConfig: |\n    {}\nclient:\n  enabled: true\n", 4)]
     [InlineData("ExecStart=/usr/bin/alertmanager --cluster.peer=a:9094 $ARGS", 1)]
@@ -232,5 +232,53 @@ public sealed class DeployedConfigurationTests
         var read = GossipConfiguration.Read(text);
 
         Assert.Equal(counts, read.Detector?.IsComplete ?? read.Unread.Count == 0);
+    }
+
+    [Theory]
+    [InlineData("redis-server --port $PORT --cluster-enabled yes", true)]
+    [InlineData("docker run --rm redis:7 --cluster-enabled yes", true)]
+    [InlineData("redis-server \"$FILE\" --cluster-enabled yes", false)]
+    [InlineData("$SERVER node.cfg --cluster-enabled yes", false)]
+    [InlineData("redis-server --cluster-enabled yes \"$@\"", false)]
+    [InlineData("redis-server --cluster-enabled yes $MORE", false)]
+    public void The_default_timeout_is_known_only_if_all_arguments_are_flags(string command, bool isKnown) =>
+        Assert.Equal(isKnown, GossipConfiguration.Read(command).Detector!.IsComplete);
+
+    [Theory]
+    [InlineData("command: [redis-server, /conf/redis.conf]", true)]
+    [InlineData("command: [redis-server, --cluster-enabled, \"yes\"]", false)]
+    [InlineData("", false)]
+    public void A_file_of_Redis_counts_only_if_the_command_names_it(string command, bool counts)
+    {
+        var text = $"data:\n  redis.conf: |\n    cluster-node-timeout 30000\n---\nimage: redis:7\n{command}\n";
+
+        Assert.Equal(counts, GossipConfiguration.Read(text).Detector!.IsComplete);
+    }
+
+    [Theory]
+    [InlineData("tuned", 0)]
+    [InlineData("plain", 1)]
+    public void A_workload_has_only_the_settings_of_the_objects_that_it_names(string name, int warnings)
+    {
+        var read = GossipConfiguration.Read($$"""
+            kind: ConfigMap
+            metadata: {name: tuned}
+            data:
+              a.hcl: |
+                gossip_lan { gossip_nodes = 4 }
+            ---
+            kind: ConfigMap
+            metadata: {name: plain}
+            data:
+              b.hcl: |
+                datacenter = "dc1"
+            ---
+            kind: DaemonSet
+            volumes:
+              - configMap:
+                  name: {{name}}
+            """);
+
+        Assert.Equal(warnings, read.Unread.Count);
     }
 }

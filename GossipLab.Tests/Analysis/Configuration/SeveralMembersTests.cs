@@ -23,8 +23,8 @@ public sealed class SeveralMembersTests
     }
 
     [Theory]
-    [InlineData($"services:\n  a:\n    command: {Redis}\n  b:\n    command: redis-server --cluster-enabled yes\n")]
-    [InlineData($"{Redis}\nredis-server --cluster-enabled yes\n")]
+    [InlineData($"services:\n  a:\n    command: {Redis}\n  b:\n    command: [\"--cluster-enabled yes\"]\n")]
+    [InlineData($"{Redis}\nredis-server '--cluster-enabled yes'\n")]
     [InlineData($"data:\n  a.conf: |\n    cluster-node-timeout 9000\ncommand: {Redis}\n")]
     public void Nothing_is_written_if_one_node_cannot_be_changed(string text) => Assert.Null(WithTimeout(text, 20_000));
 
@@ -150,12 +150,24 @@ public sealed class SeveralMembersTests
               first:
                 command: redis-server --cluster-enabled yes --cluster-node-timeout 5000
               second:
-                command: redis-server --cluster-enabled yes
+                command: [redis-server, "--cluster-enabled yes"]
             """).Detector!;
         var node = read.Timeout.WithNumber!(read.Node, 20_000);
 
         Assert.Null(read.Write(node));
         Assert.Equal("the service second", read.FindUnwritable(node));
+    }
+
+    [Theory]
+    [InlineData("redis-server {0}--cluster-enabled yes", "--cluster-node-timeout 20000 ")]
+    [InlineData("[redis-server, {0}--cluster-enabled, \"yes\"]", "--cluster-node-timeout, \"20000\", ")]
+    [InlineData("['redis-server', {0}'--cluster-enabled', 'yes']", "'--cluster-node-timeout', '20000', ")]
+    [InlineData("\n    - {0}--cluster-enabled\n    - \"yes\"", "--cluster-node-timeout\n    - \"20000\"\n    - ")]
+    public void A_command_without_the_timeout_gets_it_in_the_form_of_its_other_flags(string command, string added)
+    {
+        var text = $"services:\n  a:\n    command: {Redis}\n  b:\n    command: {command}\n";
+
+        Assert.Equal(text.Replace("5000", "20000").Replace("{0}", added), WithTimeout(text.Replace("{0}", ""), 20_000));
     }
 
     private static string? WithTimeout(string text, int value)

@@ -40,8 +40,8 @@ public sealed class WrapperTests
         },
         {
             "Helm values without settings",
-            "client:\n  extraConfig: |\n    {}\nui: {}\n",
-            "client:\n  extraConfig: |\n    {\n      \"gossip_lan\": {\n        \"suspicion_mult\": 6\n      }\n    }\n"
+            "server:\n  extraConfig: |\n    {}\nui: {}\n",
+            "server:\n  extraConfig: |\n    {\n      \"gossip_lan\": {\n        \"suspicion_mult\": 6\n      }\n    }\n"
                 + "ui: {}\n"
         },
         {
@@ -212,6 +212,9 @@ public sealed class WrapperTests
     [InlineData(
         "loki:\n  structuredConfig:\n    memberlist:\n      # ours\n      gossip_nodes: 3\nread: {}\n",
         "loki:\n  structuredConfig:\n    memberlist:\n      # ours\n      gossip_nodes: 5\nread: {}\n")]
+    [InlineData(
+        "memberlist:\n  # the seeds\n  join_members: [a]\n",
+        "memberlist:\n  gossip_nodes: 5\n  # the seeds\n  join_members: [a]\n")]
     [InlineData(
         "memberlist:\n  join_members: [a]\n",
         "memberlist:\n  gossip_nodes: 5\n  join_members: [a]\n")]

@@ -69,8 +69,8 @@ public sealed class TimeoutSearchTests
     }
 
     [Fact]
-    public void A_command_line_without_the_timeout_is_not_written() =>
-        Assert.Null(Read("redis-server --cluster-enabled yes").Write(ComparedDetector.RedisWith(20)));
+    public void No_flag_is_added_to_an_argument_that_has_both_a_flag_and_its_value() =>
+        Assert.Null(Read("redis-server '--cluster-enabled yes'").Write(ComparedDetector.RedisWith(20)));
 
     [Theory]
     [InlineData("cluster-node-timeout 5s", "cluster-node-timeout is \"5s\". It must be a whole number from 500 to")]

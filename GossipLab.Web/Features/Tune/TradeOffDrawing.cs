@@ -97,7 +97,7 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
         var name = finding switch
         {
             _ when finding == picture.Best => TuneText.BestName(finding),
-            { Candidate.Index: 0 } => TuneText.Yours,
+            { Candidate.Index: 0 } => TuneText.Yours(picture.Plan),
             _ => null,
         };
         var label = Encode($"{TuneText.Changes(picture.Plan, finding)}: {TuneText.Point(finding)}");

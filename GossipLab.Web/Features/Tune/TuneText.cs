@@ -64,7 +64,6 @@ internal static class TuneText
     public const string ModelKey = "model: too rare or too large to simulate directly; a formula takes part.";
     public const string Again = "Search again";
     public const string Figure = "Figure";
-    public const string YoursColumn = "Your settings";
     public const string OpenRun = "Open one of its runs in the lab";
     public const string NotWritten =
         "GossipLab cannot write these settings for every member without changing other parts. Enter them by hand.";
@@ -85,7 +84,6 @@ internal static class TuneText
         + "given and the best settings get the 59 crashes that it takes to say \"holds\".";
 
     public const string Table = "All settings tried";
-    public const string Yours = "yours";
     public const string Change = "Change";
     public const string VerdictColumn = "Verdict";
     public const string Crashes = "Crashes simulated";
@@ -235,15 +233,19 @@ internal static class TuneText
     };
 
     public static string Changes(TuningPlan plan, CandidateResult finding) => finding.Candidate.Index == 0
-        ? YoursColumn : Settings(finding.Candidate.Options,
+        ? YoursColumn(plan) : Settings(finding.Candidate.Options,
             TuningPlan.Varied.Where(setting => setting.Differs(finding.Candidate.Options, plan.Options)));
 
-    public static string ProfileName(int profile, bool isYours, bool isBest) => (isYours, isBest) switch
+    public static string Yours(TuningPlan plan) => plan.HasUnreadSettings ? "as read" : "yours";
+
+    public static string YoursColumn(TuningPlan plan) => plan.HasUnreadSettings ? "As read" : "Your settings";
+
+    public static string ProfileName(int profile, string? yours, bool isBest) => (yours, isBest) switch
     {
-        (true, true) => $"{ProfileNames[profile]}, yours and the best",
-        (true, false) => $"{ProfileNames[profile]}, yours",
-        (false, true) => $"{ProfileNames[profile]}, the best",
-        (false, false) => ProfileNames[profile],
+        (not null, true) => $"{ProfileNames[profile]}, {yours} and the best",
+        (not null, false) => $"{ProfileNames[profile]}, {yours}",
+        (null, true) => $"{ProfileNames[profile]}, the best",
+        (null, false) => ProfileNames[profile],
     };
 
     public static string BestColumn(CandidateResult best) =>

@@ -1,0 +1,62 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>The workloads in manifests of Kubernetes. Each gets only the files of the objects that it names.</summary>
+internal static partial class Manifests
+{
+    /// <summary>Returns the first line of each workload that runs members, but has none of their settings.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    /// <param name="others">The further files of the text.</param>
+    public static IEnumerable<int> FindUnconfigured(List<FoundConfiguration> members, List<FoundConfiguration> others)
+    {
+        var whole = EmbeddedText.Of(members[0].Text.Whole);
+        var plain = CommentMask.Apply(whole.Text);
+        int[] starts = [0, .. Separator().Matches(plain).Select(separator => separator.Index)];
+        var ends = starts.Skip(1).Append(plain.Length);
+        var objects = starts.Zip(ends, (start, end) => new Part(start, plain[start..end])).ToList();
+        var configured = objects.FindAll(part => members.Exists(part.Contains));
+        var further = objects.FindAll(part => others.Exists(part.Contains));
+        if (configured.Exists(part => part.Name.Length == 0))
+        {
+            return []; // A template computes the name.
+        }
+
+        return objects.Where(part => Kind().IsMatch(part.Text) && !configured.Exists(part.Uses))
+            .Where(part => further.Exists(part.Uses) || StartsMember(part.Text))
+            .Select(part => whole.PlaceOf(part.Start + Kind().Match(part.Text).Index).Line);
+
+        bool StartsMember(string text) =>
+            members[0].Format.FindInCommand(EmbeddedText.Of(text), text, FlagReader.Read(text)).Any();
+    }
+
+    [GeneratedRegex("^---", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Separator();
+
+    [GeneratedRegex(@"^kind: +(?:Deployment|StatefulSet|DaemonSet)\b",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Kind();
+
+    [GeneratedRegex("""(?:^ +|\{ *)name: +["']?(?<name>[\w.-]*)""",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex ObjectName();
+
+    [GeneratedRegex("""[nN]ame: +["']?(?<name>[\w.-]+)""", RegexOptions.NonBacktracking)]
+    private static partial Regex Reference();
+
+    /// <summary>One object of the manifests, with its position in the whole text.</summary>
+    private sealed record Part(int Start, string Text)
+    {
+        public string Name => field ??= ObjectName()
+            .Match(Text, Math.Max(0, Text.IndexOf("\nmetadata:", StringComparison.Ordinal))).Groups["name"].Value;
+
+        private HashSet<string> References =>
+            field ??= [.. Reference().Matches(Text).Select(found => found.Groups["name"].Value)];
+
+        public bool Contains(FoundConfiguration found) => found.Place >= Start && found.Place < Start + Text.Length;
+
+        public bool Uses(Part other) =>
+            other.Start == Start || (References.Contains(other.Name) && !Kind().IsMatch(other.Text));
+    }
+}
