@@ -61,6 +61,12 @@ internal static partial class UnreadSettings
             templates = templates.Append(Warn(conditional, "", "a template can leave this line out. Render it first"));
         }
 
+        if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
+            && ContinuedCommands.FindDetached(members[0].Found.Text.Whole) is { } detached)
+        {
+            settings = settings.Prepend(Warn(detached, "", ContinuedCommands.Warning));
+        }
+
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),

@@ -190,7 +190,8 @@ public sealed partial class DetectorConfiguration
         var all = members.ConvertAll(Read);
         var unread = FindUnreadLine(members);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
-            : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all);
+            : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all)
+                ?? FindDetachedFlags(members[0]);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -229,6 +230,10 @@ public sealed partial class DetectorConfiguration
         return TemplateMask.FindConditional(CommentMask.Apply(members[0].Found.Text.Whole), lines) is { } line
             ? $"A template can leave line {line} out: render it first." : null;
     }
+
+    private static string? FindDetachedFlags(FoundConfiguration found) =>
+        found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } line
+            ? $"Line {line}: {ContinuedCommands.Warning}." : null;
 
     // The last line that sets a value wins.
     private static bool HasLaterInclude(Member member) => member.Found.Syntax != ConfigurationSyntax.Flags
@@ -308,7 +313,8 @@ public sealed partial class DetectorConfiguration
             if (changed is null)
             {
                 error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}. "
-                    + "Other values are not simulated.";
+                    + (value.StartsWith('$') ? "Give a copy with the value in place of the variable."
+                        : "Other values are not simulated.");
             }
 
             node = changed ?? node;

@@ -122,6 +122,8 @@ internal static class AbsenceSentences
             Absence.ListedAsFailed => ($"is {word}{byWhom}", $"are {word}{byWhom}"),
             Absence.LeftEarlier =>
                 ("may be back after a leave or removal", "may be back after a leave or removal"),
+            Absence.StillFlagged when same.Exists(absent => Recoveries.WasForgotten(facts, absent)) =>
+                ($"was back, but is forgotten or still {word}", $"were back, but are forgotten or still {word}"),
             Absence.StillFlagged when same.Exists(absent => Recoveries.IsQuiet(facts, absent.Member)) =>
                 ($"was back, but is still {word}", $"were back, but are still {word}"),
             Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),

@@ -191,8 +191,9 @@ public sealed record ClusterDiagnosis
         }
 
         var lasting = incident.Affected.Where(member => state.AsOf(member) is null).ToList();
+        var bound = lasting.Count < incident.Affected.Count ? " at least" : "";
         var whom = lasting.Count == incident.Members.Count
-            ? "" : $" for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
+            ? "" : $"{bound} for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";
         return $"{period}{whom} as of the last line at {Log.Times.Write(state.At)}";
     }
 

@@ -356,10 +356,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                     || (one.Kind is Absence.ListedAsFailed or Absence.Removed && ran.Contains(one.Member)))
                 .Select(one => one.Member).Where(member => HasFallenSilent(facts, member)),
         ];
-        if (silent.Length > 0)
+        var latest = silent.Max(member => facts.Log.Members[member].Last);
+        foreach (var same in silent.GroupBy(member => latest - facts.Log.Members[member].Last > MaxSilence))
         {
-            var last = silent.Max(member => facts.Log.Members[member].Last.GetValueOrDefault());
-            var names = facts.NamesOf(silent);
+            var last = same.Max(member => facts.Log.Members[member].Last.GetValueOrDefault());
+            var names = facts.NamesOf([.. same]);
             yield return $"{names} wrote nothing after {facts.TimeOf(last)}, and may have ended since.";
         }
     }

@@ -211,7 +211,7 @@ internal static class LostService
             { Kind: not FaultKind.Shutdown } => cause.Advice,
             { Period.Until: null, Members: [var only] } when isLost && hasServer && WasVoterRemoved(facts, only) =>
                 "A leader has removed it from the voters, so its start alone does not restore the majority. Bring back "
-                    + "the other servers first, then start it.",
+                    + "the other servers first, or repair their network if they run. Then start it.",
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
                 + $"leader or no server, and no known line ends that. Start {them} again: writes need a majority of "
                 + "the voters, and a server that was removed is none.",

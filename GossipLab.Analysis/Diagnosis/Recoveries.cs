@@ -111,8 +111,13 @@ internal static class Recoveries
         let since = facts.About(one.Member, start.GetValueOrDefault(), facts.End)
         where since.Any(found => found.Kind == LogEventKind.Following)
             && !since.Any(found => found is { Kind: LogEventKind.Joined, IsInferred: false })
-        select $"The others may instead have forgotten {facts.NameOf(one.Member)}: if CLUSTER NODES lacks it there, "
+        let doubt = WasForgotten(facts, one) ? "seem to" : "may instead"
+        select $"The others {doubt} have forgotten {facts.NameOf(one.Member)}: if CLUSTER NODES lacks it there, "
             + "add it with CLUSTER MEET.";
+
+    /// <summary>Returns whether a node was told to forget a member since that has been absent.</summary>
+    public static bool WasForgotten(LogFacts facts, AbsentMember absent) =>
+        facts.Log.ForgetRequests.Any(request => request.Subject == absent.Member && request.At > absent.Since.At);
 
     /// <summary>Says why nodes refuse commands at the end; null unless each of them only has to wait.</summary>
     public static string? DescribeWait(LogFacts facts, IReadOnlyList<int> refusing, IReadOnlyList<AbsentMember> absent)

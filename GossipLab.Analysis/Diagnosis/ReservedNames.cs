@@ -43,9 +43,8 @@ internal static class ReservedNames
         var accepted = facts.Log.Side.Of(LogEventKind.Registered).FirstOf(one => one.Author == agent && one.At > last);
         var left = facts.About(agent, last, facts.End).FirstOf(found => found.Kind == LogEventKind.Left);
         var attempts = refusals.CountBy(found => found.Author).Max(count => count.Value);
-        var again = accepted is null ? "" : "If it recurs: ";
         var condition = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
-            ? "If two agents run under this name, rename the newer one. Otherwise: " : again;
+            ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
         return new LikelyCause(FaultKind.Rejected, [agent])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "

@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class SecondPool
 {
+    public const string AdviceWithRaft = "Check all ports between these servers, in both directions. Begin with that "
+        + "of Raft: writes need it, and do not need the WAN pool.";
+
     private const int MinProblems = 3;
     private const double Most = 0.9;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
@@ -195,7 +198,8 @@ internal static class SecondPool
         return new Explanation(new LikelyCause(FaultKind.SecondPool, members)
         {
             Title = $"{pool} fails, between {between}. The LAN pool reports no such problem.{doubt}",
-            Advice = "Open the port of the WAN pool between the servers, for TCP and UDP.",
+            Advice = hasRaftTrouble ? AdviceWithRaft
+                : "Open the port of the WAN pool between the servers, for TCP and UDP.",
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(problems.Count, "problem")} in the WAN pool.", explained.Contains)],
         }, explained.Contains)

@@ -125,6 +125,7 @@ internal static partial class MemberParts
     [GeneratedRegex(@"[:-] +\[?\*\w", RegexOptions.NonBacktracking)]
     private static partial Regex Alias();
 
-    [GeneratedRegex("""\bimage: *["']?(?<name>[^\s"']+)""", RegexOptions.NonBacktracking)]
+    // Without its tag: members can have different versions.
+    [GeneratedRegex("""\bimage: *["']?(?<name>(?:[^\s"']*/)?[^\s"':@]+)""", RegexOptions.NonBacktracking)]
     private static partial Regex Image();
 }

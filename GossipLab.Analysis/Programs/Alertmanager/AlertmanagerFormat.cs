@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
@@ -7,7 +8,7 @@ using GossipLab.Core.Membership;
 namespace GossipLab.Analysis.Programs.Alertmanager;
 
 /// <summary>The settings of Alertmanager: its flags, its resource in Kubernetes, and those within Grafana.</summary>
-internal sealed class AlertmanagerFormat : GossipFormat
+internal sealed partial class AlertmanagerFormat : GossipFormat
 {
     private const string GrafanaSection = "unified_alerting";
     private const int MinGossipNodes = 3;
@@ -74,6 +75,24 @@ internal sealed class AlertmanagerFormat : GossipFormat
         }
     }
 
+    // The first peer needs no flag for the cluster: it listens by default, and the others join it.
+    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
+    {
+        var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
+        var plain = CommentMask.Apply(whole.Text);
+        var services = MemberParts.FindSkipped(members.ConvertAll(one => one.Found))
+            .Where(service => service.Text.Contains("--config.file", StringComparison.Ordinal))
+            .Select(service => service.PlaceOf(0).Line);
+        var commands = Command().Matches(plain)
+            .Where(command => !command.ValueSpan.Contains("--cluster.", StringComparison.Ordinal))
+            .Where(command => command.ValueSpan.Contains("--config.file", StringComparison.Ordinal))
+            .Where(command => !command.ValueSpan.Contains(" $", StringComparison.Ordinal))
+            .Select(command => whole.PlaceOf(command.Index).Line);
+        return services.Concat(commands).Take(1).Select(line => new ConfigurationNote(line, 1,
+            ConfigurationNoteKind.Warning, "", "this member has no flag for the cluster, so it would keep the default "
+            + "settings. Give it one, such as --cluster.listen-address=0.0.0.0:9094"));
+    }
+
     public override FoundConfiguration? FindOwnFile(EmbeddedText text, string masked)
     {
         try
@@ -122,4 +141,8 @@ internal sealed class AlertmanagerFormat : GossipFormat
 
     private static bool HasFlags(ConfigurationEntry map) =>
         map.Key.Length > 0 && map.Entries.Any(flag => Flags.Contains(flag.Key));
+
+    // The program or its image, with all lines that continue its flags.
+    [GeneratedRegex(@"\balertmanager(?::\S+)?[\s\\]+--(?:\\\r?\n|\n\s*--|.)*", RegexOptions.NonBacktracking)]
+    private static partial Regex Command();
 }

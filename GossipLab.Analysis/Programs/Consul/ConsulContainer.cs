@@ -34,6 +34,13 @@ internal static partial class ConsulContainer
                 + "command, so it runs in development mode, with other defaults. Give it a command");
         }
 
+        if (members.FirstOrDefault(member => member.Text.IsJsonOnly) is { } local
+            && ServicesOf(whole.Text).DefaultIfEmpty(whole).Any(ReplacesEntrypoint))
+        {
+            yield return new(local.Line, 1, ConfigurationNoteKind.Warning, "CONSUL_LOCAL_CONFIG", "is read only by "
+                + "the entrypoint of the image, which this text replaces. Use a file or -hcl instead");
+        }
+
         ConfigurationNote Warn(Match sign, string text) =>
             new(whole.PlaceOf(sign.Index).Line, 1, ConfigurationNoteKind.Warning, sign.Value, text);
     }
@@ -42,6 +49,15 @@ internal static partial class ConsulContainer
     /// <remarks>Each member asks, so the text is parsed only once.</remarks>
     public static bool HasDefaultCommand(string whole) =>
         Answers.GetValue(whole, text => new StrongBox<bool>(LacksAllCommands(text))).Value;
+
+    // In Kubernetes, "command" is the entrypoint.
+    private static bool ReplacesEntrypoint(EmbeddedText container)
+    {
+        var plain = CommentMask.Apply(container.Text);
+        var key = plain.Contains("containers:", StringComparison.Ordinal) ? "command:" : "entrypoint";
+        return plain.IndexOf(key, StringComparison.Ordinal) is >= 0 and var at && Agent().IsMatch(plain, at)
+            && !plain.Contains("entrypoint.sh", StringComparison.Ordinal);
+    }
 
     private static bool LacksAllCommands(string whole)
     {
@@ -58,6 +74,9 @@ internal static partial class ConsulContainer
         MemberParts.Services(whole).FindAll(service => Image().IsMatch(CommentMask.Apply(service.Text)));
 
     private static bool LacksCommand(EmbeddedText service) => !Command().IsMatch(CommentMask.Apply(service.Text));
+
+    [GeneratedRegex("""\bconsul[\s"',\]-]+(?:(?:args|command):[\s"'\[-]+)?agent\b""", RegexOptions.NonBacktracking)]
+    private static partial Regex Agent();
 
     [GeneratedRegex("^services:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Compose();

@@ -57,6 +57,12 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
             yield return Warn(at, "", $"the chart may not deploy gossip settings from this place. {chart.Remedy}");
         }
 
+        if (members[0].Section is { Key: "memberlistConfig" } own && !own.Named("join_members").Any())
+        {
+            yield return Warn(own.KeyAt, own.Key, "replaces the whole block of the chart, and has no join_members, so "
+                + "the members do not find each other. Use extraMemberlistConfig");
+        }
+
         var hasFlags = members.Exists(member => member.Found.Names == ConfigurationSyntax.Flags);
         if (hasFlags && chart.FindPartialFlag(plain) is { } flag)
         {

@@ -281,4 +281,23 @@ public sealed class DeployedConfigurationTests
 
         Assert.Equal(warnings, read.Unread.Count);
     }
+
+    [Theory]
+    [InlineData("redis-server \\\n  --port 1 \\\n  ", true)]
+    [InlineData("redis-server \\\n  --port 1\n  ", false)]
+    [InlineData("redis-server \\\n#  --port 1 \\\n  ", false)]
+    [InlineData("ExecStart=redis-server \\\n#  --port 1 \\\n  ", true)]
+    [InlineData("command: >\n  sh -c 'redis-server\n  ", true)]
+    [InlineData("command: >\n  sh -c 'redis-server\n    ", false)]
+    public void A_flag_counts_only_if_the_shell_passes_it(string start, bool counts) =>
+        Assert.Equal(counts, GossipConfiguration.Read($"{start}--cluster-node-timeout 30000\n").Detector!.IsComplete);
+
+    [Theory]
+    [InlineData("alertmanager --config.file=a &\nalertmanager --config.file=a --cluster.peer=b:9094\n", "no flag")]
+    [InlineData("services:\n  a:\n    image: am:1\n    command: --config.file=a\n"
+        + "  b:\n    image: am:2\n    command: --cluster.peer=a:9094\n", "no flag")]
+    [InlineData("entrypoint: consul agent\nenvironment:\n  CONSUL_LOCAL_CONFIG: '{\"gossip_lan\":{}}'\n", "entrypoint")]
+    [InlineData("loki:\n  memberlistConfig:\n    gossip_nodes: 4\n", "join_members")]
+    public void The_reason_why_settings_would_not_work_for_a_member_is_named(string text, string reason) =>
+        Assert.Contains(reason, Assert.Single(GossipConfiguration.Read(text).Unread).Text, StringComparison.Ordinal);
 }

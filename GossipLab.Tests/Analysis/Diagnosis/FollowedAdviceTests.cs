@@ -142,4 +142,16 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void A_lost_majority_does_not_date_the_first_failed_requests() => Assert.Contains(
         "may have failed earlier", Assert.Single(Of("valkey-takeover-ends-a-lost-majority").Interruptions).Text);
+
+    [Fact]
+    public void A_node_that_returns_after_a_logged_removal_is_not_just_flagged() =>
+        Assert.Contains("seem to have forgotten n1", Of("valkey-forgotten-primary-is-started").State!.Headline);
+
+    [Fact]
+    public void A_cut_that_stops_Raft_is_not_repaired_by_turning_off_the_WAN_pool() => Assert.Contains("that of Raft",
+        Of("consul-last-two-voters-are-cut").Causes.Single(cause => cause.Kind == FaultKind.SecondPool).Advice);
+
+    [Fact]
+    public void Logs_that_end_at_different_times_behind_a_cut_are_told_apart() => Assert.Contains(
+        "n1 wrote nothing after 13:26:01", Of("valkey-primary-ends-beside-its-cut-replica").State!.Text);
 }

@@ -1,0 +1,61 @@
+using System.Text.RegularExpressions;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>
+/// Finds flags that a shell does not pass, because their command has ended on the line before. The program starts
+/// without them, and the shell reports them only when that has ended.
+/// </summary>
+internal static partial class ContinuedCommands
+{
+    /// <summary>What to say about such a line, after its number.</summary>
+    public const string Warning = "a shell ends the command before this line, so the program does not get these flags. "
+        + "End each line before it with a backslash, and put no comment in between";
+
+    /// <summary>Returns the number of the first such line; null if there is none.</summary>
+    public static int? FindDetached(string whole)
+    {
+        var skipsComments = UnitOrDockerfile().IsMatch(whole);
+        var lines = whole.Split('\n').Select((text, index) => (Text: text.TrimEnd('\r'), Number: index + 1))
+            .Where(line => !(skipsComments && IsComment(line.Text))).ToList();
+        var head = 0;
+        var isContinued = false;
+        foreach (var (index, (text, number)) in lines.Index())
+        {
+            var isFlag = Flag().IsMatch(text);
+            var isJoined = index > 0 && Continues(lines[index - 1].Text);
+            if (isFlag && !isJoined && (isContinued || (head > 0 && KeepsBreak(lines[head - 1].Text, text))))
+            {
+                return number;
+            }
+
+            if (!isFlag && !isJoined && !IsComment(text))
+            {
+                head = index;
+                isContinued = Continues(text.TrimEnd());
+            }
+        }
+
+        return null;
+
+        // A folded text of YAML keeps the break before a line that is indented further.
+        bool KeepsBreak(string opening, string text) => Shell().IsMatch(lines[head].Text)
+            && opening.TrimEnd('-', ' ') is [.., var style]
+            && (style == '|' || (style == '>' && MarginOf(text) > MarginOf(lines[head].Text)));
+    }
+
+    private static bool Continues(string line) => line.EndsWith('\\') && !IsComment(line);
+
+    private static bool IsComment(string line) => line.AsSpan().TrimStart() is ['#' or ';', ..];
+
+    private static int MarginOf(string line) => line.Length - line.AsSpan().TrimStart().Length;
+
+    [GeneratedRegex(@"^\s*--?[a-z]", RegexOptions.NonBacktracking)]
+    private static partial Regex Flag();
+
+    [GeneratedRegex("""sh -\w*c ["']""", RegexOptions.NonBacktracking)]
+    private static partial Regex Shell();
+
+    [GeneratedRegex(@"^\s*(?:ExecStart=|FROM )", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex UnitOrDockerfile();
+}
