@@ -151,7 +151,7 @@ public sealed partial class DetectorConfiguration
 
     /// <summary>Returns how a running cluster gets the timeout of some settings.</summary>
     /// <param name="node">The settings.</param>
-    public string RollOut(GossipNodeOptions node) => _format.RollOut(ValueOf(node));
+    public string RollOut(GossipNodeOptions node) => _format.RollOut(ValueOf(node), CommentMask.Apply(Text));
 
     /// <summary>
     /// Returns the file in which every member with a shorter timeout has a new one. It is read again, and must differ

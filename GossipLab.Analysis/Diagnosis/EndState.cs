@@ -39,7 +39,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                     .Where(one => one.Absence is not null)
                     .OrderBy(one => !Onsets.HasCredibleWitness(facts, one.Outage)).Select(one => one.Absence)
                     .Append(FindLeave(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
-                .OfType<AbsentMember>().Select(one => LastLines.Check(facts, one)),
+                .OfType<AbsentMember>().Select(one => LastLines.Check(facts, WithPlannedRestart(facts, one))),
         ];
 
         // A contact that refuses connections is known only from the failed attempts to reach it.
@@ -399,6 +399,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         // Others can list it as alive again while it shuts down.
         return OwnLines.FindFinalShutdown(facts, member) is { } stop
             ? new AbsentMember(member, Absence.Left, Onsets.OfShutdown(facts, stop)) : FindNotRejoined(facts, member);
+    }
+
+    // A single member can miss a leave, take it for a failure, and report the removal only after the next start.
+    private static AbsentMember WithPlannedRestart(LogFacts facts, AbsentMember absent)
+    {
+        var hasLeft = absent.Kind == Absence.Removed
+            && facts.Restarts.LastOf(one => one.Author == absent.Member) is { } start
+            && facts.Starts.ShutdownBefore(start) is { } stop
+            && DividedViews.LastingOf(facts, absent.Member).Exists(one => StoppedProcesses.SawLeave(facts, one, stop));
+        return hasLeft ? FindNotRejoined(facts, absent.Member) ?? absent : absent;
     }
 
     // Nobody misses a member that has left, or tries to reach it.

@@ -39,6 +39,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             var later = EventIndex.Within(lines, won.At, TimeSpan.MaxValue).Where(found => found != won);
             if (FindEnd(facts, won, later) is not { } end)
             {
+                vacancies.AddRange(FindDuringFreeze(facts, won, later));
                 continue;
             }
 
@@ -298,17 +299,29 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     private static bool LedOn(LogFacts facts, LogEvent end, TimeSpan report) => end.Kind == LogEventKind.LeadershipLost
         && end.At - report > 2 * Spreading && facts.By(end.Author, report + Spreading, end.At - 2 * Moment).Any();
 
+    // A leader that is still frozen has written no end of its term.
+    private static IEnumerable<LeaderVacancy> FindDuringFreeze(
+        LogFacts facts, LogEvent won, IEnumerable<LogEvent> later)
+    {
+        if (later.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired) is { } election
+            && HasLogsOfAllServers(facts, won.At) && FindFreeze(facts, won, election) is { } freeze)
+        {
+            yield return new LeaderVacancy(won.Author, freeze, election);
+        }
+    }
+
     // It accepted a connection without an answer, and wrote nothing from then until it had been replaced.
     private static LogEvent? FindFreeze(LogFacts facts, LogEvent won, LogEvent election)
     {
         var before = election.At - Moment;
-        if (election.Kind != LogEventKind.LeadershipAcquired
-            || facts.Log.Members[won.Author].FindSilenceBefore(before) is not { } silence || silence.To < before)
+        var log = facts.Log.Members[won.Author];
+        var lastLine = log.FindSilenceBefore(before) is { } silence && silence.To >= before ? silence.From : log.Last;
+        if (election.Kind != LogEventKind.LeadershipAcquired || lastLine is not { } since || since > before)
         {
             return null;
         }
 
-        return facts.About(won.Author, silence.From, before).FirstOf(found =>
+        return facts.About(won.Author, since, before).FirstOf(found =>
             found.Kind == LogEventKind.ConnectionSilent && found.At > won.At
             && facts.OutagesOf(won.Author).Any(one => one.Contains(found.At + Moment) && one.Contains(before)));
     }

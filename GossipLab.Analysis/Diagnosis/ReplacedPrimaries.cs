@@ -8,7 +8,7 @@ internal static class ReplacedPrimaries
 {
     private const int MaxTold = 3;
     private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
-        + "each that still runs, and copy its files before you repair the network.";
+        + "each that still runs, and copy its files before you repair the network or start their successors.";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -122,7 +122,7 @@ internal static class ReplacedPrimaries
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
         { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
-            + "and copy its files before you repair the network.",
+            + "and copy its files before you repair the network or start its successor.",
     };
 }
 

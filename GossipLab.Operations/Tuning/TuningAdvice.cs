@@ -38,7 +38,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
         if (picture.Plan.LimitsOtherTraffic && best.Verdict == TuningVerdict.Holds)
         {
-            advice = new("Your limit for the bandwidth cannot be checked: most of the traffic is not simulated.",
+            advice = new("Your limit for the bandwidth cannot be checked: only that of membership is simulated.",
                 $"Leave that limit out to get a verdict on the others.\nFor membership alone: {advice.AsParagraph()}");
         }
 
@@ -51,7 +51,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
         if (picture.Plan.OtherTraffic is { } other)
         {
-            advice = advice with { Reason = $"{advice.Reason} {other}" };
+            advice = advice with { Reason = $"{advice.Reason} {other}{DescribeExchanges(given, best)}" };
         }
 
         return best.SlowDeathsPerDay.Value < MinOverloadedRate ? advice : advice with
@@ -169,6 +169,13 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             + $"{(failed.Count > 1 ? "limits" : "limit")} of {List(failed)}";
     }
 
+    private static string DescribeExchanges(CandidateResult given, CandidateResult best)
+    {
+        var factor = given.Candidate.Options.SyncInterval / best.Candidate.Options.SyncInterval;
+        return factor > 1 && double.IsFinite(factor)
+            ? $" The new settings send that whole state {Number(Math.Round(factor, 1))} times as often." : "";
+    }
+
     private static string Effect(TuningPlan plan, CandidateResult given, CandidateResult best)
     {
         var gains = new List<string>();
@@ -193,9 +200,10 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         Add(costs, after > MinTimeChange * before, $"detection within {change}");
         var traffic = best.Bytes.Value / given.Bytes.Value;
         var percent = Number(Math.Round(100 * Math.Abs(traffic - 1)));
-        Add(gains, MinTrafficChange * traffic < 1, $"traffic falls by {percent} %");
-        Add(costs, traffic > MinTrafficChange, $"{percent} % more traffic");
-        Add(costs, costs.Count == 0 && MinTrafficChange * traffic >= 1, "about the same traffic");
+        var what = plan.OtherTraffic is null ? "traffic" : "traffic of membership";
+        Add(gains, MinTrafficChange * traffic < 1, $"{what} falls by {percent} %");
+        Add(costs, traffic > MinTrafficChange, $"{percent} % more {what}");
+        Add(costs, costs.Count == 0 && MinTrafficChange * traffic >= 1, $"about the same {what}");
         return (gains.Count > 0 ? List(gains) : "the figures differ little")
             + (costs.Count > 0 ? $", for {List(costs)}" : "");
 

@@ -336,6 +336,15 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Matches("limit +as read", $"{_out}");
     }
 
+    [Fact]
+    public async Task A_shorter_push_pull_of_Alertmanager_costs_more_than_is_simulated()
+    {
+        await File.WriteAllTextAsync(_file, "alertmanager --cluster.peer=a:1", TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.Undecided, await RunAsync("--nodes", "5", "--max-bandwidth", "2"));
+        Assert.Matches(@"all silences .* send that whole state \d+ times as often", $"{_out}");
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

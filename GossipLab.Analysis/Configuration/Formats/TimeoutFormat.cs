@@ -48,7 +48,8 @@ internal abstract class TimeoutFormat : ConfigurationFormat
 
     /// <summary>Returns how a running cluster gets a new timeout.</summary>
     /// <param name="value">The timeout as it is written in the file.</param>
-    public virtual string RollOut(string value) => "Restart the members with it, one after the other.";
+    /// <param name="text">The whole text without its comments.</param>
+    public virtual string RollOut(string value, string text) => "Restart the members with it, one after the other.";
 
     /// <summary>Returns a sentence about a setting with which no replica takes over; null for none.</summary>
     /// <param name="text">The whole text without its comments.</param>

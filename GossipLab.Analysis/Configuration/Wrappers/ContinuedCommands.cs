@@ -17,7 +17,7 @@ internal static partial class ContinuedCommands
     {
         var skipsComments = UnitOrDockerfile().IsMatch(whole);
         var lines = whole.Split('\n').Select((text, index) => (Text: text.TrimEnd('\r'), Number: index + 1))
-            .Where(line => !(skipsComments && IsComment(line.Text))).ToList();
+            .Where(line => !(skipsComments && IsComment(line.Text)) && !IsOfTemplate(line.Text)).ToList();
         var head = 0;
         var isContinued = false;
         foreach (var (index, (text, number)) in lines.Index())
@@ -47,6 +47,9 @@ internal static partial class ContinuedCommands
     private static bool Continues(string line) => line.EndsWith('\\') && !IsComment(line);
 
     private static bool IsComment(string line) => line.AsSpan().TrimStart() is ['#' or ';', ..];
+
+    private static bool IsOfTemplate(string line) =>
+        line.AsSpan().Trim() is ['{', '{' or '%' or '#', .., '}'] or ['%', '{', .., '}'] or ['<', '%', .., '>'];
 
     private static int MarginOf(string line) => line.Length - line.AsSpan().TrimStart().Length;
 

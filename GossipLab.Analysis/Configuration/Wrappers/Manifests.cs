@@ -54,7 +54,9 @@ internal static partial class Manifests
         private HashSet<string> References =>
             field ??= [.. Reference().Matches(Text).Select(found => found.Groups["name"].Value)];
 
-        public bool Contains(FoundConfiguration found) => found.Place >= Start && found.Place < Start + Text.Length;
+        // The text of a command line can begin in an earlier object.
+        public bool Contains(FoundConfiguration found) =>
+            found.Place < Start + Text.Length && found.Text.SourceOf(found.Text.Text.TrimEnd().Length) > Start;
 
         public bool Uses(Part other) =>
             other.Start == Start || (References.Contains(other.Name) && !Kind().IsMatch(other.Text));

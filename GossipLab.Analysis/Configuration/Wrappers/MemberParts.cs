@@ -36,9 +36,7 @@ internal static partial class MemberParts
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     public static IEnumerable<EmbeddedText> FindSkipped(IReadOnlyList<FoundConfiguration> members)
     {
-        var services = Services(members[0].Text.Whole).ToLookup(service => members.Any(member =>
-            member.Line >= service.PlaceOf(0).Line
-            && member.Line <= service.PlaceOf(Math.Max(0, service.Text.Length - 1)).Line));
+        var services = Services(members[0].Text.Whole).ToLookup(service => members.Any(one => Has(service, one)));
         var images = services[true].Select(ImageOf).Where(image => image.Length > 0).ToHashSet();
         return services[false].Where(service => images.Contains(ImageOf(service)));
 
@@ -84,6 +82,19 @@ internal static partial class MemberParts
         }
 
         return starts.Count > 1 ? Divide(text, starts, plain.Length) : [];
+    }
+
+    // A single command is read from the whole text, whose first flag can be that of another service.
+    private static bool Has(EmbeddedText service, FoundConfiguration member)
+    {
+        if (member is { Syntax: ConfigurationSyntax.Flags, Text.IsWhole: true })
+        {
+            var plain = CommentMask.Apply(service.Text);
+            return member.Format.FindInCommand(service, plain, FlagReader.Read(plain)).Any();
+        }
+
+        return member.Line >= service.PlaceOf(0).Line
+            && member.Line <= service.PlaceOf(Math.Max(0, service.Text.Length - 1)).Line;
     }
 
     private static List<EmbeddedText> Divide(EmbeddedText text, List<int> starts, int end) =>

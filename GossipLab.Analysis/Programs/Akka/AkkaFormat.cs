@@ -84,7 +84,8 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
         }
 
         return entries.Exists(entry => IsIn(entry, $"{root}.cluster.multi-data-center"))
-            ? "The detector between data centers has settings of its own, which are not judged." : null;
+            ? "The detector between data centers has settings of its own, which are not judged. To check the other "
+                + "one, give a copy without multi-data-center." : null;
 
         static bool IsIn(ConfigurationEntry entry, string path) =>
             entry.Key.StartsWith($"{path}.", StringComparison.Ordinal);

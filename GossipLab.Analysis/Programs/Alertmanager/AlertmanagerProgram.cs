@@ -13,6 +13,8 @@ internal static class AlertmanagerProgram
         Settings = AlertmanagerFormat.Instance,
         OtherKeys = ["grafana"],
         SettingsNote = "It runs on its own or within Grafana.",
+        OtherTraffic = "The bandwidth is that of membership only. Each push/pull also carries all silences and the "
+            + "notification log, which are not simulated, and can be far more.",
         JoinEffect = "A peer whose name sorts before the others delays all notifications by 15 s; GossipLab's "
             + "default name sorts after the generated ones. Alertmanager counts it as a failed peer after it has left.",
     };

@@ -48,9 +48,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
         "Simulated is Redis; Valkey notices a kill up to a quarter later, and elects a replica 0.8 s sooner. "
         + "Replication has limits of its own: check repl-timeout and min-replicas-max-lag too.";
 
-    public override string RollOut(string value) =>
-        $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
-        + "the value too.";
+    public override string RollOut(string value, string text) => ConfigRenamed().IsMatch(text)
+        ? $"CONFIG is renamed or turned off here. {base.RollOut(value, text)} Let a primary hand over first."
+        : $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
+            + "the value too.";
 
     public override bool IsTurnedOff(string text) => ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text);
 
@@ -95,7 +96,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         if (MemberParts.FindWithoutCommand(members).FirstOrDefault() is { } service)
         {
             return $"The service in line {service.PlaceOf(0).Line} has the same image, but neither a command nor these "
-                + "flags. If it is a node, give it those of the others.";
+                + "flags. If it is a node, give it those of the others. If not, name its command too.";
         }
 
         if (Addition().IsMatch(plain, Math.Max(0, plain.LastIndexOf(Key, StringComparison.Ordinal))))
@@ -261,6 +262,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     [GeneratedRegex(@"\.sh\b|\{\{", RegexOptions.NonBacktracking)]
     private static partial Regex Script();
+
+    [GeneratedRegex(@"(rename-command\W+|disable_commands\W+[\w,]*)config\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex ConfigRenamed();
 
     // The value is the next word, or the next item of a list.
     [GeneratedRegex("--" + Keys + @"[""']?(,\s*|\s+)(\\\s+|-[ \t]+)?" + Value,

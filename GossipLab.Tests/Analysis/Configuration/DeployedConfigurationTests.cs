@@ -286,6 +286,7 @@ public sealed class DeployedConfigurationTests
     [InlineData("redis-server \\\n  --port 1 \\\n  ", true)]
     [InlineData("redis-server \\\n  --port 1\n  ", false)]
     [InlineData("redis-server \\\n#  --port 1 \\\n  ", false)]
+    [InlineData("redis-server \\\n{{- if .a }}\n  --port 1 \\\n{{- end }}\n  ", true)]
     [InlineData("ExecStart=redis-server \\\n#  --port 1 \\\n  ", true)]
     [InlineData("command: >\n  sh -c 'redis-server\n  ", true)]
     [InlineData("command: >\n  sh -c 'redis-server\n    ", false)]
@@ -300,4 +301,16 @@ public sealed class DeployedConfigurationTests
     [InlineData("loki:\n  memberlistConfig:\n    gossip_nodes: 4\n", "join_members")]
     public void The_reason_why_settings_would_not_work_for_a_member_is_named(string text, string reason) =>
         Assert.Contains(reason, Assert.Single(GossipConfiguration.Read(text).Unread).Text, StringComparison.Ordinal);
+
+    [Fact]
+    public void The_only_command_of_some_manifests_belongs_to_its_workload() => Assert.Empty(GossipConfiguration.Read(
+        "kind: Service\nmetadata: {name: a}\n---\nkind: StatefulSet\nmetadata: {name: b}\nargs: consul agent").Unread);
+
+    [Fact]
+    public void A_server_without_the_command_CONFIG_needs_a_restart()
+    {
+        var read = GossipConfiguration.Read("cluster-enabled yes\nrename-command CONFIG \"\"\n").Detector!;
+
+        Assert.Contains("Restart the members", read.RollOut(read.Node), StringComparison.Ordinal);
+    }
 }

@@ -154,4 +154,12 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void Logs_that_end_at_different_times_behind_a_cut_are_told_apart() => Assert.Contains(
         "n1 wrote nothing after 13:26:01", Of("valkey-primary-ends-beside-its-cut-replica").State!.Text);
+
+    [Fact]
+    public void The_time_without_a_leader_is_told_while_the_old_one_is_still_frozen() => Assert.Contains(
+        Of("consul-leader-stays-frozen").Interruptions, one => one.Text.Contains("The cluster had no leader"));
+
+    [Fact]
+    public void A_leave_that_one_member_has_missed_is_no_removal_after_a_failure() =>
+        Assert.Contains("n5 was started again", Of("consul-leave-is-missed-before-a-wrong-key").State!.Headline);
 }
