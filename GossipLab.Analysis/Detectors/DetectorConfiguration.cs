@@ -183,6 +183,9 @@ public sealed partial class DetectorConfiguration
     public string? FindUnwritable(GossipNodeOptions node) => _all.Count < 2 ? null
         : _all.Find(member => NumberOf(member.Node) < NumberOf(node) && FindEdit(member, node) is null)?.Found.Label;
 
+    /// <summary>Says why writes do not resume after a failover with so many replicas; null if they do.</summary>
+    internal string? FindWriteObstacle(int replicas) => _format.FindWriteObstacle(CommentMask.Apply(Text), replicas);
+
     /// <summary>Returns the members with equal settings together, those with the shortest timeout first.</summary>
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     internal static List<DetectorConfiguration> GroupsOf(List<FoundConfiguration> members)
@@ -259,6 +262,11 @@ public sealed partial class DetectorConfiguration
         if (Include().IsMatch(Text))
         {
             yield return "Included files are not read.";
+        }
+
+        if (CommentMask.Apply(Text).Contains("livenessProbe", StringComparison.Ordinal))
+        {
+            yield return "A liveness probe can restart a node during such a pause: give it as much time.";
         }
 
         yield return _format.Limits;

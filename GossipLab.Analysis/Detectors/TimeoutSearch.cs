@@ -213,7 +213,7 @@ public sealed class TimeoutSearch
         var detection = DetectorOutcome.MedianOf(kills.Select(kill => kill.FirstDeath)) ?? TimeSpan.MaxValue;
         take(new(node, deaths.Count, detection, first.MeasureIdleBytes(), deaths.FirstOrDefault() ?? first)
         {
-            Failover = Configuration.AllowsFailover
+            Failover = Configuration.AllowsFailover && Configuration.FindWriteObstacle(_replicas) is null
                 ? DetectorOutcome.MedianOf(kills.Select(kill => kill.Failover)) : null,
         });
     }
@@ -249,7 +249,8 @@ public sealed class TimeoutSearch
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
         };
-        var caveats = string.Concat(Configuration.Caveats.Select(caveat => $"{caveat} "));
+        var sentences = Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
+        var caveats = string.Concat(sentences.Select(caveat => $"{caveat} "));
         return Configuration.IsComplete ? $"{caveats}{advice}{size}"
             : $"The timeout in effect is unknown. {caveats}Only if it is {Configuration.ValueOf(before.Node)}: "
                 + $"{advice}{size}";

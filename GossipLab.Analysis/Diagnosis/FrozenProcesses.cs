@@ -176,7 +176,7 @@ internal static class FrozenProcesses
     // Nobody probes a failed member. Without its log, it can have woken up or ended at any time before its return.
     private static TimeSpan FindShownEnd(LogFacts facts, LogOutage outage, TimeSpan end)
     {
-        var isCovered = facts.Log.Members[outage.Member].HasLog && !LogCoverage.BeginsLate(facts, outage);
+        var isCovered = facts.Log.Members[outage.Member].Last > outage.From && !LogCoverage.BeginsLate(facts, outage);
         if (isCovered || outage.IsOpen || !outage.IsFailed)
         {
             return end;
@@ -194,6 +194,11 @@ internal static class FrozenProcesses
         if (!member.HasFile)
         {
             yield return new LogEvidence($"The log of {member.Name} is missing. {slow}", []);
+        }
+        else if (!outage.IsOpen && member.Last <= outage.From)
+        {
+            yield return new LogEvidence($"The log of {member.Name} ends before its return, so it cannot show whether "
+                + "a restart ended that. Copy it again.", []);
         }
         else if (LogCoverage.BeginsLate(facts, outage))
         {

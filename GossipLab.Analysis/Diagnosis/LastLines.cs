@@ -124,6 +124,13 @@ internal static class LastLines
     {
         var latest = facts.About(member, LastOf(facts, member) + Moment, facts.End).LastOf(found =>
             !found.IsSecondPool && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left));
+        if (latest is null)
+        {
+            // After a restart that nobody has missed, the others only update its tags.
+            return facts.Log.Updates.LastOf(found => found is { IsSecondPool: false } && found.Subject == member
+                && found.At > LastOf(facts, member) + Moment);
+        }
+
         return latest is { Kind: LogEventKind.Joined, IsInferred: false } ? latest : null;
     }
 

@@ -233,8 +233,9 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return this;
         }
 
+        // A leader that is cut off is silent too, until its lease of 2.5 s ends.
         var outage = facts.OutagesOf(Leader).FirstOrDefault(one => !one.First.IsSecondPool && HasWitness(facts, one)
-            && one.From >= silence.From && one.From < silence.To - Moment && one.Contains(silence.To - Moment));
+            && one.From >= silence.From && one.From < silence.To - Spreading && one.Contains(silence.To - Moment));
         if (outage is null || facts.Log.Elections.Any(one => one.IsElection && one.At > outage.From && one.At < End.At))
         {
             return this;

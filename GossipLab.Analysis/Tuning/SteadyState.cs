@@ -96,7 +96,9 @@ internal sealed class SteadyState
         // the bounds below the deaths that were counted.
         var weight = Math.Pow(Estimate.Normal / Math.Log(Error), 2);
         var value = (weight + events) / (weight / model.Value + _days / scale);
-        var low = Math.Max(model.Low, counted.Low);
+
+        // Two ranges that barely overlap are no exact result: a formula that is shown too high gives no lower bound.
+        var low = model.Value > counted.High ? counted.Low : Math.Max(model.Low, counted.Low);
         var high = Math.Max(Math.Min(model.High, counted.High), counted.Value);
         var perDay = basis == FalseDeathBasis.Model ? new Estimate(Math.Clamp(value, low, high), low, high) : counted;
         return new FalseDeathRate(perDay, basis, events, TimeSpan.FromDays(_days))

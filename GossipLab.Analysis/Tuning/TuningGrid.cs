@@ -11,7 +11,7 @@ namespace GossipLab.Analysis.Tuning;
 internal static class TuningGrid
 {
     private const int Side = 4;
-    private static readonly int[] LargeFactors = [8, 16, 32];
+    private static readonly int[] LargeFactors = [4, 8, 16, 32];
 
     // Shorter times are not useful: many systems have timer ticks of this length.
     private static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(20);

@@ -194,7 +194,7 @@ public sealed class TuningLedger : RunLedger<TuningRun>
             _center = best.Candidate.Index;
             TuningGrid.VariationsOf(Plan, best.Candidate.Options).ForEach(options => AddCandidate(options, false));
         }
-        else if (best.FalseDeathsVerdict == TuningVerdict.Breaks)
+        else if (best.FalseDeaths.PerDay.High > Plan.Limits.FalseDeathsPerDay)
         {
             TuningGrid.SlowerThan(Plan, best).ForEach(options => AddCandidate(options, false));
         }

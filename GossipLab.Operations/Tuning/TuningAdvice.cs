@@ -16,6 +16,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
     private const double MinTimeChange = 1.1;
     private const double MinRateChange = 1.5;
 
+    private const string ByChance = " (perhaps by chance)";
     private const double MinOverloadedRate = 24; // Once an hour.
 
     /// <summary>Returns the answer; null before the given settings have results.</summary>
@@ -192,7 +193,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         var change = $"{Seconds(after)} instead of {Seconds(before)}";
         if (HasSameUsualDetection(given, best))
         {
-            change += " (perhaps by chance)";
+            change += ByChance;
         }
 
         Add(gains, MinTimeChange * after < before,
@@ -209,8 +210,10 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
         void Compare(string what, Estimate old, Estimate now)
         {
+            var doubt = now.High > old.Value ? ByChance : "";
+            var rate = now.Value < MinRate ? About(now) : Rough(now.Value);
             Add(gains, MinRateChange * now.Value < old.Value && old.Value >= MinRate,
-                $"{what} fall from {About(old)} a day to {(now.Value < MinRate ? About(now) : Rough(now.Value))}");
+                $"{what} fall from {About(old)} a day to {rate}{doubt}");
             Add(costs, now.Low > old.High && now.Value >= MinRate, $"{About(now)} {what} a day instead of {Rate(old)}");
         }
 

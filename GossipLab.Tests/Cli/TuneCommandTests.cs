@@ -345,6 +345,27 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Matches(@"all silences .* send that whole state \d+ times as often", $"{_out}");
     }
 
+    [Fact]
+    public async Task Probes_are_slowed_down_as_far_as_a_near_limit_for_the_detection_allows()
+    {
+        const string Flags = "alertmanager --cluster.probe-interval=200ms --cluster.probe-timeout=100ms\n";
+        await File.WriteAllTextAsync(_file, Flags, TestContext.Current.CancellationToken);
+
+        var code = await RunAsync("--nodes", "3", "--detect-within", "40", "--max-overloaded-deaths", "1");
+
+        Assert.Equal(ExitCode.Done, code);
+    }
+
+    // Eight times the effort counts 1 to 1.7 false deaths a day. The lower bound of the formula is 4.9.
+    [Fact]
+    public async Task A_formula_that_the_count_shows_too_high_breaks_no_limit()
+    {
+        const string Flags = "alertmanager --cluster.gossip-interval=1s\n";
+        await File.WriteAllTextAsync(_file, Flags, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.Done, await RunAsync("--nodes", "3", "--check", "--max-false-deaths", "4"));
+    }
+
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
         ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
 }

@@ -58,6 +58,11 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>Returns whether a text without comments creates its cluster without replicas.</summary>
     public virtual bool LacksReplicas(string text) => false;
 
+    /// <summary>Returns a sentence if a replica that takes over cannot take writes; otherwise null.</summary>
+    /// <param name="text">The whole text without its comments.</param>
+    /// <param name="replicas">Number of replicas of each primary.</param>
+    public virtual string? FindWriteObstacle(string text, int replicas) => null;
+
     /// <summary>Returns whether a text without comments leaves the failure detector turned off.</summary>
     public virtual bool IsTurnedOff(string text) => false;
 

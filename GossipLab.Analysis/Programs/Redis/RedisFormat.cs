@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
@@ -72,6 +73,16 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
         return NoFailover().IsMatch(text)
             ? "cluster-replica-no-failover is set here: such a replica never takes over by itself." : null;
+    }
+
+    // Redis 8.8.0 answers NOREPLICAS then.
+    public override string? FindWriteObstacle(string text, int replicas)
+    {
+        var needed = MinReplicas().Matches(text)
+            .Select(found => int.Parse(found.Groups["count"].ValueSpan, CultureInfo.InvariantCulture)).LastOrDefault();
+        return replicas == 0 || needed < replicas ? null
+            : $"With min-replicas-to-write {needed}, a replica that takes over has too few replicas of its own, and "
+                + "refuses writes until the old primary is back or another replica is added.";
     }
 
     public override string? FindUnsimulated(FoundConfiguration found) => found switch
@@ -266,6 +277,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"(rename-command\W+|disable_commands\W+[\w,]*)config\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex ConfigRenamed();
+
+    [GeneratedRegex(@"min-(replicas|slaves)-to-write[\s""',\\-]+(?<count>[0-9]{1,4})\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex MinReplicas();
 
     // The value is the next word, or the next item of a list.
     [GeneratedRegex("--" + Keys + @"[""']?(,\s*|\s+)(\\\s+|-[ \t]+)?" + Value,

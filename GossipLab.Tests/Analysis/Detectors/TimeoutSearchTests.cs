@@ -123,6 +123,19 @@ public sealed class TimeoutSearchTests
         "With 70 primaries, the number of replicas of each must be 0 to 1.",
         TimeoutSearch.FindError(Read("cluster-enabled yes"), nodes: 70, pauseSeconds: 8, replicas: 2));
 
+    [Theory]
+    [InlineData(1, "refuses writes until")]
+    [InlineData(2, "writes work again")]
+    public void Writes_resume_only_if_the_new_primary_has_the_replicas_that_it_needs(int replicas, string words)
+    {
+        var search = new TimeoutSearch(Read("cluster-node-timeout 5000\nmin-replicas-to-write 1\n"), 3, 1, replicas);
+
+        search.Play(() => true);
+
+        Assert.Contains(words, search.Answer, StringComparison.Ordinal);
+        Assert.Equal(replicas > 1, search.Before!.Failover is not null);
+    }
+
     private static DetectorConfiguration Read(string text) =>
         GossipConfiguration.Read(text).Detector ?? throw new InvalidOperationException("not recognized");
 }

@@ -63,7 +63,8 @@ public sealed class AftermathTests
         warning => warning.EndsWith("if it is the node that copied r6 at 07:59:44.", StringComparison.Ordinal));
 
     [Theory]
-    [InlineData("redis8-replicas-lasting-partition", "copy its files before you repair the network or start its successor.")]
+    [InlineData("redis8-replicas-lasting-partition",
+        "copy its files before you repair the network or start its successor.")]
     [InlineData("redis8-replicas-partition", "they were gone when it had rejoined at 10:34:59.")]
     public void The_writes_of_a_primary_behind_a_cut_can_be_rescued_until_it_rejoins(string log, string end) =>
         Assert.EndsWith(end, Assert.Single(Diagnose(Read($"redis/{log}")).DataWarnings));

@@ -162,4 +162,16 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void A_leave_that_one_member_has_missed_is_no_removal_after_a_failure() =>
         Assert.Contains("n5 was started again", Of("consul-leave-is-missed-before-a-wrong-key").State!.Headline);
+
+    [Fact]
+    public void A_leader_that_is_cut_off_did_not_stand_still_until_it_stepped_down() => Assert.DoesNotContain(
+        Of("consul-leader-is-missed-before-its-lease-ends").Interruptions, one => one.Text.Contains("stood still"));
+
+    [Fact]
+    public void A_log_that_ends_with_a_freeze_does_not_show_how_long_it_lasted() => Assert.DoesNotContain(
+        "32 seconds", Assert.Single(Of("consul-log-ends-before-a-frozen-server-restarts").Causes).Title);
+
+    [Fact]
+    public void An_update_of_its_tags_shows_that_a_member_may_be_back_from_its_shutdown() =>
+        Assert.Contains("n3 may be back", Of("consul-log-ends-before-a-quick-restart").State!.Headline);
 }

@@ -75,7 +75,7 @@ public sealed class RepairAttemptTests
         var diagnosis = Of("consul-raft-is-unblocked-in-turn");
 
         Assert.EndsWith("involving n2.", diagnosis.State?.Headline);
-        Assert.Contains("only those with n2 did. n1 reached n2 again", Assert.Single(diagnosis.Causes).Title);
+        Assert.Contains("only those with n2 did. n1 reached n2 and n3 again", Assert.Single(diagnosis.Causes).Title);
     }
 
     [Fact]
