@@ -261,11 +261,13 @@ public sealed class TimeoutSearch
 
     private string ExplainShortTimeout(TimeoutFigures figures)
     {
+        const int RuleOfThree = 3; // Without an event in n runs, 3/n is the upper bound with 95 % confidence.
         var timeoutMs = Configuration.Timeout.GetNumber?.Invoke(figures.Node);
         var isShorter = timeoutMs < (decimal?)_trial.Pause?.TotalMilliseconds;
         return figures.Deaths == 0 && isShorter && HasReplicas(Configuration)
             ? " The value can be shorter than the pause, because it counts from the first ping without an answer, "
-                + "and a majority of the primaries must then agree."
+                + "and a majority of the primaries must then agree. But the runs do not rule out a false death in 1 "
+                + $"of {Runs / RuleOfThree} such pauses: to be safe, use a value above the length of the pause."
             : "";
     }
 }

@@ -136,6 +136,17 @@ public sealed class TimeoutSearchTests
         Assert.Equal(replicas > 1, search.Before!.Failover is not null);
     }
 
+    // Valkey 9.1.0 with 15 + 15 nodes and the advised 16 s failed over in 1 of 8 pauses of 20 s, on a busy machine.
+    [Fact]
+    public void A_value_below_the_pause_is_given_with_the_risk_that_remains()
+    {
+        var search = new TimeoutSearch(Read("cluster-node-timeout 19500\n"), 3, pauseSeconds: 20, replicas: 1);
+
+        search.Play(() => true);
+
+        Assert.Contains("do not rule out a false death in 1 of 33", search.Answer, StringComparison.Ordinal);
+    }
+
     private static DetectorConfiguration Read(string text) =>
         GossipConfiguration.Read(text).Detector ?? throw new InvalidOperationException("not recognized");
 }
