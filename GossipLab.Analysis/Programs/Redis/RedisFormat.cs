@@ -137,6 +137,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return UnreadArgument;
         }
 
+        if (unset.Count > 0 && HasOwnEntrypoint(plain))
+        {
+            return "The entrypoint of this image can name a file with another value: check CONFIG GET instead.";
+        }
+
         var commands = unset.Concat(MemberParts.FindSkipped(members))
             .Select(command => CommentMask.Apply(command.Text))
             .Where(command => !command.Contains("--sentinel", StringComparison.Ordinal));
@@ -192,6 +197,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
         return text.Text.Contains(Key, StringComparison.Ordinal) ? ReadWhole(text) : null;
     }
+
+    private static bool HasOwnEntrypoint(string plain) =>
+        (plain.Contains("image:", StringComparison.Ordinal) || plain.Contains("build:", StringComparison.Ordinal))
+        && !plain.Contains("-server", StringComparison.Ordinal) && !OfficialImage().IsMatch(plain)
+        && !plain.Contains("valkey/valkey", StringComparison.Ordinal);
 
     private static bool StartsWithoutFile(string plain)
     {

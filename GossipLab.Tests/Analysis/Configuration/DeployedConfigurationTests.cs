@@ -238,6 +238,8 @@ public sealed class DeployedConfigurationTests
     [InlineData("redis-server --port $PORT --cluster-enabled yes", true)]
     [InlineData("docker run --rm redis:7 --cluster-enabled yes", true)]
     [InlineData("redis-server \"$FILE\" --cluster-enabled yes", false)]
+    [InlineData("image: redis:7\ncommand: --cluster-enabled yes", true)]
+    [InlineData("image: shop/cache\ncommand: --cluster-enabled yes", false)]
     [InlineData("$SERVER node.cfg --cluster-enabled yes", false)]
     [InlineData("redis-server --cluster-enabled yes \"$@\"", false)]
     [InlineData("redis-server --cluster-enabled yes $MORE", false)]
