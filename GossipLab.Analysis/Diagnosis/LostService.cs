@@ -165,7 +165,7 @@ internal static class LostService
             && other.Members.Contains(vacancy.Leader) && other.Period.From <= vacancy.From
             && other.Period.From > cause.Period.From + 2 * StoppedProcesses.Ending);
         return !isLater ? null : $"The leader {facts.NameOf(vacancy.Leader)} failed during this time, and the cluster "
-            + "then had none for long: see that incident. While a server is away, fewer others may fail.";
+            + "then had none for long: see that incident. A cluster that lacks a server tolerates fewer failures.";
     }
 
     private static bool IsLongDuring(LeaderVacancy vacancy, LikelyCause cause) => vacancy.Election is { } election

@@ -18,31 +18,34 @@ internal static partial class ContinuedCommands
         var skipsComments = UnitOrDockerfile().IsMatch(whole);
         var lines = whole.Split('\n').Select((text, index) => (Text: text.TrimEnd('\r'), Number: index + 1))
             .Where(line => !(skipsComments && IsComment(line.Text)) && !IsOfTemplate(line.Text)).ToList();
-        var head = 0;
-        var isContinued = false;
+        int? breakingMargin = null;
         foreach (var (index, (text, number)) in lines.Index())
         {
             var isFlag = Flag().IsMatch(text);
             var isJoined = index > 0 && Continues(lines[index - 1].Text);
-            if (isFlag && !isJoined && (isContinued || (head > 0 && KeepsBreak(lines[head - 1].Text, text))))
+            if (isFlag && !isJoined && MarginOf(text) >= breakingMargin)
             {
                 return number;
             }
 
             if (!isFlag && !isJoined && !IsComment(text))
             {
-                head = index;
-                isContinued = Continues(text.TrimEnd());
+                breakingMargin = FindBreakingMargin(index > 0 ? lines[index - 1].Text : "", text);
             }
         }
 
         return null;
-
-        // A folded text of YAML keeps the break before a line that is indented further.
-        bool KeepsBreak(string opening, string text) => Shell().IsMatch(lines[head].Text)
-            && opening.TrimEnd('-', ' ') is [.., var style]
-            && (style == '|' || (style == '>' && MarginOf(text) > MarginOf(lines[head].Text)));
     }
+
+    // Returns the least indentation at which a further line of a command needs a backslash; null if none does. A folded
+    // text of YAML keeps the break before a line that is indented further.
+    private static int? FindBreakingMargin(string previous, string command) => previous.TrimEnd('-', ' ') switch
+    {
+        _ when Continues(command.TrimEnd()) => 0,
+        [.., '|'] when Shell().IsMatch(command) => 0,
+        [.., '>'] when Shell().IsMatch(command) => MarginOf(command) + 1,
+        _ => null,
+    };
 
     private static bool Continues(string line) => line.EndsWith('\\') && !IsComment(line);
 
