@@ -41,8 +41,8 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
 
         var code = GroupReport.Print(reports, IsJson, terminal.Out);
         var notes = searches.SelectMany(search => search.Configuration.Notes).Distinct();
-        terminal.Notes.WriteLine($"note: {string.Join(' ', notes)} The runs have a calm network, and can miss a rare "
-            + "false death: give a longer --pause than the longest that you have seen.");
+        terminal.Notes.WriteLine($"note: {string.Join(' ', notes)} The runs have a calm network. A longer pause "
+            + "can end in a false death: give a longer --pause than the longest that you have seen.");
         if (Writes)
         {
             terminal.Notes.WriteLine(Write(searches));
@@ -83,8 +83,8 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
             });
         }
 
-        var rollOut = search.After is { Deaths: 0 } ? detector.RollOut(best.Node) : null;
-        var addition = best.Deaths == 0 ? detector.FindAddition(best.Node) : null;
+        var rollOut = search.After is { IsSafe: true } ? detector.RollOut(best.Node) : null;
+        var addition = best.IsSafe ? detector.FindAddition(best.Node) : null;
         return string.Join('\n', new[] { search.Answer, addition, rollOut }.OfType<string>());
     }
 
@@ -99,7 +99,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
 
         var needed = searches.Select(search => search.After).OfType<TimeoutFigures>()
             .OrderBy(figures => detector.Timeout.Get(figures.Node)).ToList();
-        if (needed.Count == 0 || needed.Exists(figures => figures.Deaths > 0))
+        if (needed.Count == 0 || searches.Exists(search => (search.After ?? search.Before) is { IsSafe: false }))
         {
             return $"{Path} was not changed";
         }
@@ -113,6 +113,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
     {
         value = detector.ValueOf(figures.Node),
         falseDeaths = figures.Deaths,
+        hasMargin = figures.IsSafe,
         detectionSeconds = Math.Round(figures.Detection.TotalSeconds, 2),
         failoverSeconds = figures.Failover is { } failover ? Math.Round(failover.TotalSeconds, 2) : (double?)null,
         bytesPerNodeSecond = Math.Round(figures.BytesPerNodeSecond),

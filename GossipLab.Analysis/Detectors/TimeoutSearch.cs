@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
 using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Analysis.Detectors;
@@ -16,9 +17,16 @@ public sealed record TimeoutFigures(
 {
     /// <summary>Median time from a kill until a replica has taken over; null if none does.</summary>
     public TimeSpan? Failover { get; init; }
+
+    /// <summary>Whether no pause ended in a false death, and the timeout has a margin beyond that.</summary>
+    public bool IsSafe { get; init; }
 }
 
-/// <summary>Finds the shortest timeout with which no simulated pause of some length ends in a false death.</summary>
+/// <summary>Finds the shortest timeout that survives pauses of some length with a margin.</summary>
+/// <remarks>
+/// Runs without a false death do not rule out a rare one, and real machines are less regular. So a timeout must be a
+/// step longer than the pause. A threshold, which is no duration, must also survive pauses that are a tenth longer.
+/// </remarks>
 public sealed class TimeoutSearch
 {
     /// <summary>Minimum number of nodes.</summary>
@@ -33,7 +41,10 @@ public sealed class TimeoutSearch
     /// <summary>Maximum number of replicas of each primary.</summary>
     public const int MaxReplicas = 5;
 
+    private const double LongerPause = 1.1;
+
     private readonly DetectorTrial _trial;
+    private readonly TimeSpan _pause;
     private readonly int _replicas;
     private readonly IEnumerator<int> _steps;
 
@@ -54,7 +65,8 @@ public sealed class TimeoutSearch
         _replicas = HasReplicas(configuration) ? replicas : 0;
         var all = nodes * (1 + _replicas);
         Runs = Math.Clamp(2_000 / all, 10, 100);
-        _trial = new DetectorTrial(configuration.Node, TimeSpan.FromSeconds(pauseSeconds)) { Nodes = all };
+        _pause = TimeSpan.FromSeconds(pauseSeconds);
+        _trial = new DetectorTrial(configuration.Node, _pause) { Nodes = all };
         _steps = Search().GetEnumerator();
     }
 
@@ -77,15 +89,24 @@ public sealed class TimeoutSearch
     public TimeoutFigures? After { get; private set; }
 
     /// <summary>The verdict on the best timeout so far. One that members may not run with proves nothing.</summary>
-    public TuningVerdict Verdict => (After ?? Before)?.Deaths switch
+    public TuningVerdict Verdict => (After ?? Before) switch
     {
-        > 0 => TuningVerdict.Breaks,
-        0 when Configuration is { IsComplete: true, IsVariable: false, IsTurnedOff: false } => TuningVerdict.Holds,
+        { Deaths: > 0 } => TuningVerdict.Breaks,
+        { IsSafe: true } when Configuration is { IsComplete: true, IsVariable: false, IsTurnedOff: false } =>
+            TuningVerdict.Holds,
         _ => TuningVerdict.Open,
     };
 
     /// <summary>The result in a few sentences; null until the search is complete.</summary>
     public string? Answer { get; private set; }
+
+    private bool IsDuration => Configuration.Timeout.Unit != SettingUnit.None;
+
+    // The lowest value with a margin, as far as that is known without runs.
+    private decimal MinValue => IsDuration ? (decimal)_pause.TotalMilliseconds + Configuration.Step : 0;
+
+    // The pause that a value with a margin survives.
+    private TimeSpan SafePause => IsDuration ? _pause : LongerPause * _pause;
 
     /// <summary>Returns whether the protocol of a configuration can have replicas.</summary>
     /// <param name="configuration">The present settings.</param>
@@ -151,33 +172,49 @@ public sealed class TimeoutSearch
         var setting = Configuration.Timeout;
         var step = Configuration.Step;
         GossipNodeOptions At(int steps) => setting.WithNumber!(Configuration.Node, steps * step); // It is a number.
-        var enough = Math.Min(setting.Max, (decimal)(_trial.Pause?.TotalMilliseconds ?? 0) + 2 * step);
-        var low = (int)(setting.GetNumber!(Configuration.Node) / step);
-        var high = (int)(enough / step); // The same.
-        high = Math.Max(high, Math.Min(low + 1, (int)(setting.Max / step)));
+        var max = (int)(setting.Max / step);
+        var given = (int)(NumberOf(Configuration.Node) / step);
+        var low = Math.Max(given, (int)Math.Ceiling(MinValue / step) - 1);
+        var high = IsDuration ? Math.Min(low + 2, max) : max;
         var isSurvived = false;
-        var isWanted = Before?.Deaths > 0 && !IsCheck;
+        var isWanted = Before is { IsSafe: false } && !IsCheck;
         while (isWanted && high - low > 1)
         {
             var middle = (low + high) / 2;
             var hasDeath = false;
-            for (var seed = 1; seed <= Runs && !hasDeath; seed++)
+            foreach (var run in TryMargin(At(middle), () => hasDeath = true))
             {
-                hasDeath = TrialOf(At(middle), seed).FindFirstDeath() is not null;
-                yield return seed;
+                yield return run;
             }
 
             (low, high) = hasDeath ? (middle, high) : (low, middle);
             isSurvived |= !hasDeath;
         }
 
-        var isNeeded = isWanted && high > low;
+        var isNeeded = isWanted && high > given;
         foreach (var run in isNeeded ? Measure(At(high), isSurvived, figures => After = figures) : [])
         {
             yield return run;
         }
 
         Answer = Before is { } before ? Describe(before) : null;
+    }
+
+    private decimal NumberOf(GossipNodeOptions node) => Configuration.Timeout.GetNumber!(node); // It is a number.
+
+    // Ends with the first run that has a false death.
+    private IEnumerable<int> TryMargin(GossipNodeOptions node, Action noteDeath)
+    {
+        for (var seed = 1; seed <= Runs; seed++)
+        {
+            var death = (TrialOf(node, seed) with { Pause = SafePause }).FindFirstDeath();
+            yield return seed;
+            if (death is not null)
+            {
+                noteDeath();
+                yield break;
+            }
+        }
     }
 
     private DetectorTrial TrialOf(GossipNodeOptions node, int seed) =>
@@ -209,10 +246,18 @@ public sealed class TimeoutSearch
             }
         }
 
+        var isSafe = deaths.Count == 0 && NumberOf(node) >= MinValue;
+        var isUntried = isSafe && !isSurvived && SafePause > _pause;
+        foreach (var run in isUntried ? TryMargin(node, () => isSafe = false) : [])
+        {
+            yield return run;
+        }
+
         var first = TrialOf(node, seed: 1);
         var detection = DetectorOutcome.MedianOf(kills.Select(kill => kill.FirstDeath)) ?? TimeSpan.MaxValue;
         take(new(node, deaths.Count, detection, first.MeasureIdleBytes(), deaths.FirstOrDefault() ?? first)
         {
+            IsSafe = isSafe,
             Failover = Configuration.AllowsFailover && Configuration.FindWriteObstacle(_replicas) is null
                 ? DetectorOutcome.MedianOf(kills.Select(kill => kill.Failover)) : null,
         });
@@ -223,7 +268,7 @@ public sealed class TimeoutSearch
         var best = After ?? before;
         var key = Configuration.Key.Split('.')[^1];
         var value = Configuration.ValueOf(best.Node);
-        var pauses = $"pauses of {Seconds(_trial.Pause.GetValueOrDefault())}";
+        var pauses = $"pauses of {Seconds(_pause)}";
         var replicas = _replicas switch
         {
             0 => HasReplicas(Configuration) ? " without replicas" : "",
@@ -237,15 +282,20 @@ public sealed class TimeoutSearch
         var hasFailover = best.Failover is not null;
         var crash = hasFailover ? "When a primary crashes, writes work again" : "A crash is noticed";
         var laterCrash = hasFailover ? "When a primary crashes, writes then work again" : "A crash is then noticed";
-        var reason = ExplainShortTimeout(best);
-        var advice = (before.Deaths, best.Deaths) switch
+        var survived = $"none of {Runs} simulated {pauses} ended in a false death";
+        var change = $"{laterCrash} after {time} instead of {oldTime}.";
+        var advice = (before, best) switch
         {
-            (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death.{reason} "
-                + $"{crash} after {time}.",
-            _ when IsCheck => $"{key} is too low at {value}: {before.Deaths} of {Runs} simulated {pauses} ended in a "
-                + "false death.",
-            (_, 0) => $"Set {key} to {value}: false deaths in {Runs} simulated {pauses} fall from {before.Deaths} to "
-                + $"0.{reason} {laterCrash} after {time} instead of {oldTime}.",
+            ({ IsSafe: true }, _) => $"Keep {key} at {value}: {survived}. {crash} after {time}.",
+            ({ Deaths: > 0 }, _) when IsCheck =>
+                $"{key} is too low at {value}: {before.Deaths} of {Runs} simulated {pauses} ended in a false death.",
+            _ when IsCheck => $"{key} has no margin at {value}: {survived}, but {DescribeLack()}.",
+            ({ Deaths: 0 }, { IsSafe: true }) => $"Set {key} to {value} for a margin. With "
+                + $"{Configuration.ValueOf(before.Node)}, {survived}, but {DescribeLack()}. {change}",
+            (_, { IsSafe: true }) => $"Set {key} to {value}: false deaths in {Runs} simulated {pauses} fall from "
+                + $"{before.Deaths} to 0. {DescribeMargin()} {change}",
+            (_, { Deaths: 0 }) => $"No value of {key} has a margin: with {value}, the highest, {survived}, but "
+                + $"{DescribeLack()}. Shorten the pauses.",
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
         };
@@ -254,20 +304,16 @@ public sealed class TimeoutSearch
         return Configuration.IsComplete ? $"{caveats}{advice}{size}"
             : $"The timeout in effect is unknown. {caveats}Only if it is {Configuration.ValueOf(before.Node)}: "
                 + $"{advice}{size}";
-
-        static string Seconds(TimeSpan span) =>
-            string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#} s");
     }
 
-    private string ExplainShortTimeout(TimeoutFigures figures)
-    {
-        const int RuleOfThree = 3; // Without an event in n runs, 3/n is the upper bound with 95 % confidence.
-        var timeoutMs = Configuration.Timeout.GetNumber?.Invoke(figures.Node);
-        var isShorter = timeoutMs < (decimal?)_trial.Pause?.TotalMilliseconds;
-        return figures.Deaths == 0 && isShorter && HasReplicas(Configuration)
-            ? " The value can be shorter than the pause, because it counts from the first ping without an answer, "
-                + "and a majority of the primaries must then agree. But the runs do not rule out a false death in 1 "
-                + $"of {Runs / RuleOfThree} such pauses: to be safe, use a value above the length of the pause."
-            : "";
-    }
+    private string DescribeMargin() => IsDuration ? "For a margin, the value is above the pause."
+        : $"For a margin, the value also survives pauses of {Seconds(SafePause)}.";
+
+    private string DescribeLack() => IsDuration
+        ? $"a real one may, unless the value is {Seconds(TimeSpan.FromMilliseconds((double)Configuration.Step))} above "
+            + "the pause"
+        : $"one of {Seconds(SafePause)} did";
+
+    private static string Seconds(TimeSpan span) =>
+        string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#} s");
 }

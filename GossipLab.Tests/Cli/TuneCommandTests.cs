@@ -58,7 +58,7 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_check_of_a_timeout_names_no_other_value_and_advice_explains_one_below_the_pause()
+    public async Task A_check_of_a_timeout_names_no_other_value_and_advice_explains_its_margin()
     {
         await File.WriteAllTextAsync(_file, "cluster-node-timeout 5000\n", TestContext.Current.CancellationToken);
 
@@ -68,7 +68,7 @@ public sealed class TuneCommandTests : IDisposable
 
         Assert.StartsWith("cluster-node-timeout is too low at 5000: 100 of 100", check, StringComparison.Ordinal);
         Assert.DoesNotContain("CONFIG SET", check, StringComparison.Ordinal);
-        Assert.Contains("The value can be shorter than the pause", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("For a margin, the value is above the pause", $"{_out}", StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,6 +1,7 @@
 using Akka.Configuration;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Views.Texts;
 
 namespace GossipLab.Tests.Analysis.Detectors;
@@ -90,10 +91,12 @@ public sealed class TimeoutSearchTests
 
     [Theory]
     [InlineData("cluster-node-timeout 5000", 4, "Keep cluster-node-timeout at 5000")]
-    [InlineData("cluster-node-timeout 5000", 9, "Set cluster-node-timeout to 8500")]
-    [InlineData("akka.actor.provider = cluster", 6, "Set acceptable-heartbeat-pause to 5.5 s")]
+    [InlineData("cluster-node-timeout 5000", 9, "Set cluster-node-timeout to 9500")]
+    [InlineData("cluster-node-timeout 5000", 6, "Set cluster-node-timeout to 6500 for a margin. With 5000, none of")]
+    [InlineData("akka.actor.provider = cluster", 6, "Set acceptable-heartbeat-pause to 6.5 s")]
+    [InlineData("num_tokens: 16", 10, "Keep phi_convict_threshold at 8")]
     [InlineData("num_tokens: 16", 60, "No value of phi_convict_threshold survives pauses of 60 s: with 16")]
-    public void The_answer_is_the_shortest_timeout_without_a_false_death(string text, int pause, string answer)
+    public void The_answer_is_the_shortest_timeout_with_a_margin(string text, int pause, string answer)
     {
         var search = new TimeoutSearch(Read(text), nodes: 6, pause);
 
@@ -136,15 +139,36 @@ public sealed class TimeoutSearchTests
         Assert.Equal(replicas > 1, search.Before!.Failover is not null);
     }
 
-    // Valkey 9.1.0 with 15 + 15 nodes and the advised 16 s failed over in 1 of 8 pauses of 20 s, on a busy machine.
-    [Fact]
-    public void A_value_below_the_pause_is_given_with_the_risk_that_remains()
+    // Valkey 9.1.0 with 15 + 15 nodes and a timeout of 16 s failed over in 1 of 8 pauses of 20 s, on a busy machine.
+    // Redis 8.8.0 with 3 + 3 nodes and 5.5 s flagged 1 of 80 pauses of 6 s. No simulated run did either.
+    [Theory]
+    [InlineData(19_500, TuningVerdict.Open)]
+    [InlineData(20_000, TuningVerdict.Open)]
+    [InlineData(20_500, TuningVerdict.Holds)]
+    public void Only_a_timeout_above_the_pause_passes_a_check(int timeoutMs, TuningVerdict verdict)
     {
-        var search = new TimeoutSearch(Read("cluster-node-timeout 19500\n"), 3, pauseSeconds: 20, replicas: 1);
+        var search = new TimeoutSearch(Read($"cluster-node-timeout {timeoutMs}\n"), 3, pauseSeconds: 20, replicas: 1)
+        {
+            IsCheck = true,
+        };
 
         search.Play(() => true);
 
-        Assert.Contains("do not rule out a false death in 1 of 33", search.Answer, StringComparison.Ordinal);
+        Assert.Equal((0, verdict), (search.Before?.Deaths, search.Verdict));
+    }
+
+    [Fact]
+    public void An_advised_threshold_also_survives_a_longer_pause()
+    {
+        var search = new TimeoutSearch(Read("num_tokens: 16"), nodes: 6, pauseSeconds: 20);
+        search.Play(() => true);
+        var advised = Read(search.Configuration.LineOf(search.After!.Node)); // The default does not survive 20 s.
+        var longer = new TimeoutSearch(advised, nodes: 6, pauseSeconds: 22) { IsCheck = true };
+
+        longer.Play(() => true);
+
+        Assert.Equal((TuningVerdict.Holds, 0), (search.Verdict, longer.Before?.Deaths));
+        Assert.Equal(TuningVerdict.Open, longer.Verdict);
     }
 
     private static DetectorConfiguration Read(string text) =>

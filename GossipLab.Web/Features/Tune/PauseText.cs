@@ -18,8 +18,7 @@ internal static class PauseText
     public const string RollOut = "Use the same value on all nodes.";
 
     public const string Margin = "The runs have one pause on a calm local network. A longer pause can still end in a "
-        + "false death, so enter more than the longest one that you have seen. The timeout can be shorter than the "
-        + "pause, because detection takes longer than the timeout.";
+        + "false death, so enter more than the longest one that you have seen.";
 
     public static string Nodes(DetectorConfiguration configuration) => $"Number of {configuration.Members}";
 
