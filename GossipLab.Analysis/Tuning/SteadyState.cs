@@ -97,9 +97,10 @@ internal sealed class SteadyState
         var weight = Math.Pow(Estimate.Normal / Math.Log(Error), 2);
         var value = (weight + events) / (weight / model.Value + _days / scale);
 
-        // Two ranges that barely overlap are no exact result: a formula that is shown too high gives no lower bound.
+        // Two ranges that barely overlap are no exact result: a formula that is shown too high gives no lower bound,
+        // and one that is shown too low gives no upper bound.
         var low = model.Value > counted.High ? counted.Low : Math.Max(model.Low, counted.Low);
-        var high = Math.Max(Math.Min(model.High, counted.High), counted.Value);
+        var high = model.Value < counted.Low ? counted.High : Math.Clamp(model.High, counted.Value, counted.High);
         var perDay = basis == FalseDeathBasis.Model ? new Estimate(Math.Clamp(value, low, high), low, high) : counted;
         return new FalseDeathRate(perDay, basis, events, TimeSpan.FromDays(_days))
         {

@@ -75,6 +75,18 @@ public sealed class FalseDeathTests
     }
 
     [Fact]
+    public void A_formula_that_the_count_shows_too_low_does_not_narrow_its_upper_bound()
+    {
+        var fatal = Enumerable.Repeat(Usual with { FalseDeaths = 1 }, 8);
+        TuningRun[] runs = [.. fatal, .. Enumerable.Repeat(Usual, 352)];
+
+        var rate = new SteadyState(TuningCluster.Default, MembershipOptions.Lan, runs).FalseDeaths();
+
+        Assert.Equal(FalseDeathBasis.Model, rate.Basis);
+        Assert.Equal(28.9, rate.PerDay.High, 0.1); // The Poisson bound for 8 events in half a day.
+    }
+
+    [Fact]
     public void Deaths_are_counted_if_suspicions_end_before_gossip_has_spread()
     {
         var slow = MembershipOptions.Lan with { GossipInterval = TimeSpan.FromSeconds(20), SuspicionMultiplier = 2 };
