@@ -73,6 +73,29 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
             new(whole.PlaceOf(at).Line, 1, ConfigurationNoteKind.Warning, key, text);
     }
 
+    /// <summary>
+    /// Says how settings are read that fit a file as well as the values of several charts; null if the text shows which
+    /// it is.
+    /// </summary>
+    public static string? DescribeAssumption(FoundConfiguration found)
+    {
+        if (found is not { Names: ConfigurationSyntax.Yaml, Text.IsWhole: true, Section: null }
+            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(found.Text.Whole)) is not { } root
+            || FindValues(root) is not null || root.Entries.Any(DskitFormat.IsOfOwnFile))
+        {
+            return null;
+        }
+
+        return found.Root.Key switch
+        {
+            "" when found.Format != DskitFormat.Tempo => "is read as part of the program's own file. If these are "
+                + "values for Helm, the answer does not hold: the charts of Loki, Mimir and Cortex ignore it here",
+            "config" => "is read as a value of Cortex's chart. For any other, the answer does not hold: the charts of "
+                + "Loki, Mimir and Tempo do not take it here",
+            _ => null,
+        };
+    }
+
     /// <summary>Returns whether an entry is the block of a chart that is common to all components.</summary>
     public static bool IsMain(ConfigurationEntry entry) => entry.Key is "loki" or "mimir" or "tempo";
 

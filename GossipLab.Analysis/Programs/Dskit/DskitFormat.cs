@@ -82,6 +82,11 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             reading.AddNote(routing, ConfigurationNoteKind.Warning,
                 "is not simulated: in the runs, every member gossips with the members of all zones");
         }
+
+        if (reading.Section is { } section && DskitChart.DescribeAssumption(reading.Found) is { } assumption)
+        {
+            reading.AddNote(section, ConfigurationNoteKind.Warning, assumption);
+        }
     }
 
     public override bool HasOwnKey(ConfigurationEntry root) => root.Entries.Any(entry => Blocks.Contains(entry.Key));
@@ -180,6 +185,10 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             || (entry.Key == "storage" && entry.Named("trace").Any())
             || (entry.Key == "distributor" && entry.Named("receivers").Any())) ? Tempo : Loki;
     }
+
+    /// <summary>Returns whether a top-level entry beside the gossip settings shows the program's own file.</summary>
+    public static bool IsOfOwnFile(ConfigurationEntry entry) =>
+        entry.Key is "target" or "common" || (entry.Key != "memberlist" && Blocks.Contains(entry.Key));
 
     private static List<GossipKey> KeysOf(ConfigurationSyntax syntax) => syntax == ConfigurationSyntax.Flags
         ? [

@@ -50,4 +50,19 @@ public sealed class ChartValuesTests
         Assert.NotEmpty(read.Unread);
         Assert.Null(read.Write(read.Options with { GossipNodes = 5 }));
     }
+
+    [Theory]
+    [InlineData($"{Block}\n", true)]
+    [InlineData($"image:\n  tag: 3.5.0\n{Block}\n", true)]
+    [InlineData($"config:\n  {Block}\n", true)]
+    [InlineData($"auth_enabled: false\n{Block}\n", false)]
+    [InlineData($"{Ingesters}config:\n  {Block}\n", false)]
+    [InlineData($"traces:\n  otlp: true\n{Block}\n", false)]
+    [InlineData($"loki:\n  structuredConfig:\n    {Block}\n", false)]
+    public void A_text_that_does_not_show_its_chart_gets_a_warning_about_those_that_ignore_it(string text, bool warns)
+    {
+        var warnings = GossipConfiguration.Read(text).Notes.Where(note => note.Kind == ConfigurationNoteKind.Warning);
+
+        Assert.Equal(warns, warnings.Any(note => note.Text.Contains("the charts of Loki", StringComparison.Ordinal)));
+    }
 }
