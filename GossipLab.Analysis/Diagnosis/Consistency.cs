@@ -78,10 +78,18 @@ internal static class Consistency
             return "The gossip shows no fault, but the cluster may not serve its clients at the end of the logs.";
         }
 
-        int[] missing = [.. state.Absent.Where(one => IsUnplanned(facts, one)).Select(one => one.Member).Order()];
+        int[] missing = [.. state.Absent.Where(one => MayNotRun(facts, one)).Select(one => one.Member).Order()];
         if (missing.Length > 0)
         {
             return $"Nobody has been declared failed, but {facts.NamesOf(missing)} may not run. {Advice}";
+        }
+
+        int[] unknown = [.. state.Absent.Where(one => !IsPlanned(one)).Select(one => one.Member).Order()];
+        if (unknown.Length > 0)
+        {
+            var each = unknown.Length == 1 ? "" : "each of ";
+            return $"No fault was found, but the logs do not show that {each}{facts.NamesOf(unknown)} takes part in "
+                + "the cluster. Look at the list of members, or add newer logs.";
         }
 
         if (LoneLeaders.DescribeLasting(facts, [], state) is not null)
@@ -130,8 +138,11 @@ internal static class Consistency
         return $" {accusers} also missed {facts.NameOf(suspect.Key)}: check that it runs, and the network to it.";
     }
 
+    // Any other absence rules out health, also a kind that is added later.
+    private static bool IsPlanned(AbsentMember absent) => absent.Kind is Absence.Left or Absence.Retired;
+
     // A member that shuts down without a leave will be declared failed, unless all others end too.
-    private static bool IsUnplanned(LogFacts facts, AbsentMember absent) => absent.Kind switch
+    private static bool MayNotRun(LogFacts facts, AbsentMember absent) => absent.Kind switch
     {
         Absence.Left => !facts.About(absent.Member).Any(found => found.Kind == LogEventKind.Left)
             && facts.Authors.Any(other => OwnLines.FindFinalShutdown(facts, other) is null),

@@ -174,4 +174,13 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void An_update_of_its_tags_shows_that_a_member_may_be_back_from_its_shutdown() =>
         Assert.Contains("n3 may be back", Of("consul-log-ends-before-a-quick-restart").State!.Headline);
+
+    [Fact]
+    public void A_member_that_only_may_be_back_rules_out_health()
+    {
+        var diagnosis = Of("consul-log-ends-before-a-quick-restart");
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Contains("do not show that n3 takes part", diagnosis.Summary);
+    }
 }
