@@ -17,8 +17,8 @@ internal static class FailedHandovers
         where !StaleReplicas.IsOfPrimary(facts, timeout) && !facts.By(timeout.Author, timeout.At, facts.End)
             .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.Synchronized)
         select $"The requested failover to {facts.NameOf(timeout.Author)} timed out at {facts.TimeOf(timeout.At)}, "
-            + "so it is still a replica, and may lack writes. Do not stop its primary before INFO replication shows "
-            + "the same offset at both.").Take(MaxTold);
+            + "so it is still a replica, and may lack writes. If its primary runs, do not stop that before INFO "
+            + "replication shows the same offset at both.").Take(MaxTold);
 
     /// <summary>Returns the last such timeout, or null. A primary that stood still reports it later.</summary>
     public static LogEvent? FindLastTimeout(LogFacts facts)

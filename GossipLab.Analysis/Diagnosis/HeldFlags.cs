@@ -169,10 +169,12 @@ internal static class HeldFlags
         facts.Log.Saves.LastOf(save => save.Author == outage.Member && save.At <= outage.From) is { Line: >= 0 } last
         && facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[last.Line]) == true;
 
+    // A node that was down meanwhile clears the flag of its saved state when it starts, however old that is.
     private static LogEvent? FindLastClear(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.End, facts.End).TakeWhile(found => !found.IsFailure || found.At <= outage.To)
         .Where(found => found is { Kind: LogEventKind.Joined, IsInferred: false })
-        .DistinctBy(found => found.Author).LastOf(found => outage.Listers.Contains(found.Author));
+        .DistinctBy(found => found.Author).LastOf(found => outage.Listers.Contains(found.Author)
+            && !(facts.Next(found.Author, LogEventKind.Started, outage.End)?.At <= found.At));
 
     private static bool IsVerdict(LogEvent found) => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed;
 

@@ -290,8 +290,9 @@ public sealed class LogOutage
 
     private TimeSpan ListedUntil(ClusterLog log) => _listers.Max(lister => log.Members[lister].Last) ?? To;
 
+    // A probe that was under way can fail just after the return. That suspicion lapses like any other.
     private bool IsOver(TimeSpan now) => ReturnedAt is { } back && back > To
-        ? now - back > Moment : !IsFailed && now - To > MaxPause;
+        ? now - back > Moment : !IsOpen && now - To > MaxPause;
 
     // A verdict reaches all members of one side at once. One that probes the member later is on another side, and
     // reports another fault. That needs a sign of a partition: the member ran on, or only a few missed it.
@@ -355,7 +356,8 @@ public sealed class LogOutage
     // Members that were away themselves learn of the return later.
     private void Return(TimeSpan at)
     {
-        if ((!(ReturnedAt > To) || at - ReturnedAt <= Moment) && !HasLapsed(at))
+        var isNews = ReturnedAt > To ? at - ReturnedAt <= Moment : !(IsFailed && IsOver(at));
+        if (isNews && !HasLapsed(at))
         {
             ReturnedAt = at;
         }

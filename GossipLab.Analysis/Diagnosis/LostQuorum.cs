@@ -84,9 +84,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
         var byRemoval = gone.Select(one => one.Member).Union(away).Order()
             .ToLookup(server => WasRemovedBy(facts, server, lost - MaxRemoval));
-        return byRemoval.Count < 2 ? ""
-            : $" A server that was removed earlier has no vote, which holds for {facts.NamesOf([.. byRemoval[true]])}: "
-                + $"start {facts.NamesOf([.. byRemoval[false]])} first.";
+        return byRemoval.Count < 2 ? "" : AdviseStart(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
     }
 
     private static bool WasEverRemoved(LogFacts facts, int server) =>
@@ -112,13 +110,10 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return null;
         }
 
-        var since = facts.TimeOf(running.Max(FindFirstMissOfProcess));
-        var mayLackVote = running.Length < facts.Servers.Count
-            && (!facts.AreAllServersKnown || Array.Exists(running, server => WasEverRemoved(facts, server)));
-        var removals = !mayLackVote ? "" : " A server that was removed is no voter, so they need not be a majority of "
-            + "the voters: start all that are down.";
+        var since = running.Max(FindFirstMissOfProcess);
         var isBlockTold = causes.Any(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: null });
-        var reason = isBlockTold ? removals : DescribeTimeouts(facts, running) ?? removals;
+        var timeouts = isBlockTold ? null : DescribeTimeouts(facts, running);
+        var reason = DescribeTooFewVoters(facts, running, since) ?? timeouts ?? DescribeRemovals(facts, running);
         if (TlsFailures.DescribeLasting(facts, causes) is { } errors)
         {
             reason = $" {errors}{reason}";
@@ -126,7 +121,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
         return new LostQuorum(
             $"The servers elect no leader{ConditionOf(facts)}: writes fail.",
-            $"{facts.NamesOf(running)} run, but each has found no leader from {since} on.{reason}",
+            $"{facts.NamesOf(running)} run, but each has found no leader from {facts.TimeOf(since)} on.{reason}",
             IsCertain: true);
 
         TimeSpan FindFirstMissOfProcess(int server)
@@ -140,6 +135,26 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             && facts.End - misses[server].Last() <= MaxElection
             && LeaderVacancy.FindKnown(facts, server, misses[server].First()) is null;
     }
+
+    // No repair of the network helps then: only a leader can add a server again.
+    private static string? DescribeTooFewVoters(LogFacts facts, int[] running, TimeSpan since)
+    {
+        var removed = facts.Servers.FindAll(server => WasRemovedBy(facts, server, since));
+        int[] idle = [.. running.Intersect(removed)];
+        int[] needed = [.. facts.Servers.Except(running).Except(removed)];
+        var isTooFew = idle.Length > 0 && needed.Length > 0 && running.Length - idle.Length <= needed.Length;
+        return isTooFew ? AdviseStart(facts, idle, needed) : null;
+    }
+
+    private static string DescribeRemovals(LogFacts facts, int[] running) => running.Length < facts.Servers.Count
+        && (!facts.AreAllServersKnown || Array.Exists(running, server => WasEverRemoved(facts, server)))
+            ? " A server that was removed is no voter, so they need not be a majority of the voters: start all that "
+                + "are down."
+            : "";
+
+    private static string AdviseStart(LogFacts facts, int[] removed, int[] needed) =>
+        $" A server that was removed earlier has no vote, which holds for {facts.NamesOf(removed)}: "
+        + $"start {facts.NamesOf(needed)} first.";
 
     // A candidate asks each server for its vote, and a connection takes 10 s to time out.
     private static string? DescribeTimeouts(LogFacts facts, int[] running)

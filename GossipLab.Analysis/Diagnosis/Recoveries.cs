@@ -111,9 +111,7 @@ internal static class Recoveries
         let since = facts.About(one.Member, start.GetValueOrDefault(), facts.End)
         where since.Any(found => found.Kind == LogEventKind.Following)
             && !since.Any(found => found is { Kind: LogEventKind.Joined, IsInferred: false })
-        let doubt = WasForgotten(facts, one) ? "seem to" : "may instead"
-        select $"The others {doubt} have forgotten {facts.NameOf(one.Member)}: if CLUSTER NODES lacks it there, "
-            + "add it with CLUSTER MEET.";
+        select ExplainUncleared(facts, one);
 
     /// <summary>Returns whether a node was told to forget a member since that has been absent.</summary>
     public static bool WasForgotten(LogFacts facts, AbsentMember absent) =>
@@ -186,13 +184,29 @@ internal static class Recoveries
             && !facts.Within(from, facts.End).Any(found => found.Kind == LogEventKind.Started)
             && !facts.Within(outages.Max(one => one.End), facts.End).Any(MajorityLosses.IsRefusal);
 
-        // The old id of a node stays failed.
-        bool WasOver(LogOutage outage) => outage.End < from && (!outage.IsOpen || EndState.HasNewId(facts, outage));
+        // A node that is still flagged, such as a replaced primary or an old id, counts toward no majority.
+        bool WasOver(LogOutage outage) => outage.End < from
+            && (!outage.IsOpen || outage.IsListed || EndState.HasNewId(facts, outage));
     }
 
     /// <summary>Returns whether the end of an outage is only inferred, so that no line has cleared the flag.</summary>
     public static bool IsUncleared(LogFacts facts, LogOutage outage) => !outage.IsOpen
         && facts.About(outage.Member, outage.End, outage.End).Any(found => found.IsInferred);
+
+    private static string ExplainUncleared(LogFacts facts, AbsentMember absent)
+    {
+        var name = facts.NameOf(absent.Member);
+        var attempt = facts.By(absent.Member).LastOf(found => found.Kind is LogEventKind.PrimaryUnreachable
+            or LogEventKind.PrimaryRefused or LogEventKind.Synchronized or LogEventKind.Started);
+        if (attempt is { Kind: LogEventKind.PrimaryUnreachable } failed)
+        {
+            return $"{name} got no connection to its primary at {facts.TimeOf(failed.At)}, and no other node reports "
+                + "its return: check the network.";
+        }
+
+        var doubt = WasForgotten(facts, absent) ? "seem to" : "may instead";
+        return $"The others {doubt} have forgotten {name}: if CLUSTER NODES lacks it there, add it with CLUSTER MEET.";
+    }
 
     // A node that is cut off misses all others, and still counts the reports from an earlier failure of one of them.
     // It passes that verdict on to its own side.

@@ -186,7 +186,11 @@ internal static class Removals
     public static bool MayBeForced(LogFacts facts, List<LogEvent> leaves)
     {
         return leaves.TrueForAll(leave => leave.Author != leave.Subject)
-            && (IsDoubtful(facts, leaves[^1]) || leaves.TrueForAll(WasAuthorAway));
+            && (IsDoubtful(facts, leaves[^1]) || leaves.TrueForAll(WasAuthorAway) || IsUnshared());
+
+        // A real leave is in the member's own log, and reaches all others.
+        bool IsUnshared() => facts.Log.Members[leaves[0].Subject].HasLog && facts.Authors.Count > 2
+            && leaves.TrueForAll(leave => leave.Author == leaves[0].Author);
 
         bool WasAuthorAway(LogEvent leave) => facts.By(leave.Author, leave.At - Waking, leave.At + Waking)
             .Any(found => found.Kind == LogEventKind.Refutation);

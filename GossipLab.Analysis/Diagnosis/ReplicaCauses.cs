@@ -159,7 +159,7 @@ internal static class ReplicaCauses
         { Kind: not FaultKind.FailoverBlocked } or { Problems: not [{ Kind: LogEventKind.ElectionLost }, ..] } => null,
         _ when FailedHandovers.IsOfEarlierFailover(facts, cause.Problems[^1]) =>
             "A replica tries again by itself four times cluster-node-timeout after its last attempt.",
-        { Period.Until: null } => $"{VoteAdvice} FORCE needs the same votes. {usual}",
+        { Period.Until: null } => $"{VoteAdvice} {usual}",
         _ => $"That is over, so force no failover now. {VoteAdvice}",
     };
 
@@ -168,9 +168,7 @@ internal static class ReplicaCauses
     {
         foreach (var member in facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle))
         {
-            var reason = HasNeverReplicated(facts, member)
-                ? "It has not replicated since its start, and such a replica by default does not take over by itself."
-                : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
+            var reason = ExplainIdleness(facts, member);
             var advice = LastCopies.HasStartedEmpty(facts, member)
                 ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
                     + "replica, which may be empty."
@@ -366,6 +364,19 @@ internal static class ReplicaCauses
         found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted;
 
     // An election follows the verdict on a primary within about a second.
+    private static string ExplainIdleness(LogFacts facts, int member)
+    {
+        if (HasNeverReplicated(facts, member))
+        {
+            return "It has not replicated since its start, and such a replica by default does not take over by itself.";
+        }
+
+        var copy = facts.By(member).LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+        return facts.Log.Candidacies.Any(one => one.Author == member && !(one.At < copy?.At))
+            ? $"It has asked for votes. {VoteAdvice}"
+            : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
+    }
+
     private static bool IsIdle(LogFacts facts, int member)
     {
         var state = facts.By(member).LastOf(found => MajorityLosses.IsRefusal(found)

@@ -222,8 +222,9 @@ internal static class RedisLog
             + "restarted shows whom it misses. Run CLUSTER MEET there with the new address of each of those. Then "
             + "check master_link_status on each replica.",
         [FaultKind.FailoverBlocked] = "Bring the primary back if it is still down and has its data: an empty one makes "
-            + "the replica drop its keys. Otherwise run CLUSTER FAILOVER FORCE on the replica, or TAKEOVER without a "
-            + "majority; what it has not replicated is lost. Check its DBSIZE first: after a restart it can be empty.",
+            + "the replica drop its keys. Otherwise check the DBSIZE of the replica, which can be empty after a "
+            + "restart, and run CLUSTER FAILOVER FORCE there. That needs the votes of a majority of the primaries: if "
+            + "it cannot get them, use TAKEOVER. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it gets no data, and may be unable to take over.",
         [FaultKind.PlannedFailover] =

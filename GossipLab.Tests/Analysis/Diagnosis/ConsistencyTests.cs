@@ -14,13 +14,13 @@ public sealed class ConsistencyTests
         Assert.Contains(state, Of(log).State?.Text);
 
     [Theory]
-    [InlineData("consul-all-killed-three-back", "c3 and c5")]
-    [InlineData("redis-failover-then-two-frozen", "r2 and r3")]
-    public void Members_that_owe_a_line_may_be_down(string log, string names)
+    [InlineData("consul-all-killed-three-back", "c3 and c5 have written nothing since")]
+    [InlineData("redis-failover-then-two-frozen", "at least one of r2 and r3 runs again")]
+    public void Members_that_owe_a_line_may_be_down(string log, string state)
     {
         var diagnosis = Of(log);
 
-        Assert.Contains($"{names} have written nothing since", diagnosis.State?.Text);
+        Assert.Contains(state, diagnosis.State?.Text);
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
     }
 

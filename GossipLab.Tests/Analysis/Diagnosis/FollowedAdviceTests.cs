@@ -183,4 +183,37 @@ public sealed class FollowedAdviceTests
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
         Assert.Contains("do not show that n3 takes part", diagnosis.Summary);
     }
+
+    // After the repair of the network, the cluster still had no leader. It had one 6 s after the start of n2.
+    [Fact]
+    public void No_repair_of_the_network_comes_first_if_the_server_behind_it_has_no_vote()
+    {
+        var text = Of("consul-removed-server-behind-a-cut-and-a-kill").State!.Text;
+
+        Assert.Contains("has no vote, which holds for n1: start n2 first", text);
+        Assert.DoesNotContain("repair that first", text);
+    }
+
+    // One of the two primaries that were left had its port of the cluster bus blocked, and FORCE timed out.
+    [Fact]
+    public void A_replica_that_has_asked_for_votes_is_sent_to_the_cluster_bus()
+    {
+        var note = Assert.Single(Of("redis-replica-lacks-a-vote").Notes, one => one.StartsWith("The replica n4"));
+
+        Assert.Contains("reaches their port of the cluster bus", note);
+        Assert.Contains("if it cannot get them, use TAKEOVER", note);
+    }
+
+    [Fact]
+    public void A_replica_without_a_route_is_not_taken_for_forgotten()
+    {
+        var headline = Of("valkey-restart-without-a-network").State!.Headline;
+
+        Assert.EndsWith("check the network.", headline);
+        Assert.DoesNotContain("forgotten", headline);
+    }
+
+    [Fact]
+    public void A_primary_that_is_still_flagged_cannot_have_brought_the_majority_back() => Assert.Contains(
+        "at least one of n2 and n3 runs again", Of("redis-two-frozen-beside-a-replaced-primary").State!.Headline);
 }

@@ -12,7 +12,7 @@ public sealed class HandoverTests
         var diagnosis = Of("redis-manual-failover-times-out");
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
-        Assert.Contains("Do not stop its primary", Assert.Single(diagnosis.Cautions));
+        Assert.Contains("If its primary runs, do not stop that", Assert.Single(diagnosis.Cautions));
     }
 
     // In the recording, n4 lacked 309 of 409 keys.

@@ -1,0 +1,25 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A member can report what has long been so. Recorded from Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class LateLineTests
+{
+    [Fact]
+    public void A_probe_that_fails_just_after_a_return_does_not_join_two_failures()
+    {
+        var titles = Of("consul-clients-see-a-late-probe").Incidents.Select(one => one.Title);
+
+        Assert.Equal(
+            ["n2 was listed as failed for 1 s", "n2 was listed as failed for 50 s"],
+            titles.Where(title => title.StartsWith("n2", StringComparison.Ordinal)).Select(one => one.Split('.')[0]));
+    }
+
+    [Fact]
+    public void A_saved_flag_that_is_cleared_at_a_start_does_not_lengthen_an_incident() =>
+        Assert.Contains("until 16:25:32", $"{Of("redis-saved-flag-is-cleared-at-a-start").Incidents[0].Period}");
+
+    [Fact]
+    public void A_leave_that_only_one_other_log_has_can_be_a_removal() => Assert.Contains(
+        "n1 has left, or has failed and was removed", Of("consul-tails-with-a-leave-in-one-log").State!.Headline);
+}
