@@ -12,7 +12,7 @@ public sealed class ProtocolFolderTests
         string[] aboutDetector = ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs"];
         string[] aboutAkkasHeartbeats =
             ["15-who-may-declare.yaml", "16-the-accuser-who-slept.yaml", "AkkaFormat.cs", "TunePreset.cs"];
-        string[] quotingTheRingOfDskit = ["DskitLog.cs"];
+        string[] quotingTheRingOfDskit = ["DskitLog.cs", "DskitRing.cs"];
         string[] allowed = ["ProtocolCatalog.cs", .. aboutDetector, .. aboutAkkasHeartbeats, .. quotingTheRingOfDskit];
 
         var naming = ProductFiles().Where(

@@ -83,6 +83,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
                 "is not simulated: in the runs, every member gossips with the members of all zones");
         }
 
+        DskitRing.CheckTimeouts(reading);
         if (reading.Section is { } section && DskitChart.DescribeAssumption(reading.Found) is { } assumption)
         {
             reading.AddNote(section, ConfigurationNoteKind.Warning, assumption);
@@ -100,6 +101,12 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         {
             yield return new(whole.PlaceOf(store.Index).Line, 1, ConfigurationNoteKind.Warning, store.Value,
                 "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
+        }
+        else if (DskitRing.FindOtherStore(members[0].Root) is { } other)
+        {
+            yield return new(members[0].Found.Text.PlaceOf(other.KeyAt).Line, 1, ConfigurationNoteKind.Warning,
+                $"store: {other.Value}", "keeps the ring of the ingesters without gossip, so these settings do not "
+                + "affect it");
         }
 
         foreach (var note in DskitChart.FindUndeployed(members))

@@ -6,10 +6,6 @@ internal static class DskitProgram
     private const string Probes =
         "The probes are fixed: one every 5 s, with a timeout of 2 s and without a ping over TCP.";
 
-    private const string Ring = "The bandwidth is that of membership only. The ring is gossiped too, and adds far "
-        + "more: about 13 kB/s per node with 12 members (computed from dskit's source). The ring and "
-        + "zone_aware_routing are not simulated.";
-
     /// <summary>Loki, Mimir and Cortex, which have the same defaults.</summary>
     public static ProgramDefinition Loki { get; } = new("loki", "Loki")
     {
@@ -17,7 +13,7 @@ internal static class DskitProgram
         OtherKeys = ["mimir", "cortex"],
         Settings = DskitFormat.Loki,
         SettingsNote = Probes,
-        OtherTraffic = Ring,
+        OtherTraffic = DskitRing.Limits,
         Log = DskitLog.Format,
     };
 
@@ -26,7 +22,7 @@ internal static class DskitProgram
     {
         Settings = DskitFormat.Tempo,
         SettingsNote = Probes,
-        OtherTraffic = Ring,
+        OtherTraffic = DskitRing.Limits,
         Log = DskitLog.Format,
     };
 }
