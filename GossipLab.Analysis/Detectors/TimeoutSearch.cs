@@ -97,8 +97,14 @@ public sealed class TimeoutSearch
         _ => TuningVerdict.Open,
     };
 
-    /// <summary>The result in a few sentences; null until the search is complete.</summary>
-    public string? Answer { get; private set; }
+    /// <summary>The advice, after any doubt that can make it false; null until the search is complete.</summary>
+    public string? Headline { get; private set; }
+
+    /// <summary>The reasons and the cost of the advice; null until the search is complete.</summary>
+    public string? Details { get; private set; }
+
+    /// <summary>The headline and the details as one text; null until the search is complete.</summary>
+    public string? Answer => Headline is null ? null : $"{Headline} {Details}";
 
     private bool IsDuration => Configuration.Timeout.Unit != SettingUnit.None;
 
@@ -197,7 +203,10 @@ public sealed class TimeoutSearch
             yield return run;
         }
 
-        Answer = Before is { } before ? Describe(before) : null;
+        if (Before is { } before)
+        {
+            (Headline, Details) = Describe(before);
+        }
     }
 
     private decimal NumberOf(GossipNodeOptions node) => Configuration.Timeout.GetNumber!(node); // It is a number.
@@ -263,10 +272,11 @@ public sealed class TimeoutSearch
         });
     }
 
-    private string Describe(TimeoutFigures before)
+    private (string Headline, string Details) Describe(TimeoutFigures before)
     {
         var best = After ?? before;
         var key = Configuration.Key.Split('.')[^1];
+        var given = Configuration.ValueOf(before.Node);
         var value = Configuration.ValueOf(best.Node);
         var pauses = $"pauses of {Seconds(_pause)}";
         var replicas = _replicas switch
@@ -276,7 +286,7 @@ public sealed class TimeoutSearch
             _ => $" with {_replicas} replicas each",
         };
         var origin = _replicas > 0 && Configuration.LacksReplicas ? ", as you have entered" : "";
-        var size = $" This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
+        var size = $"This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
         var time = Seconds(best.Failover ?? best.Detection);
         var oldTime = Seconds(before.Failover ?? before.Detection);
         var hasFailover = best.Failover is not null;
@@ -284,26 +294,29 @@ public sealed class TimeoutSearch
         var laterCrash = hasFailover ? "When a primary crashes, writes then work again" : "A crash is then noticed";
         var survived = $"none of {Runs} simulated {pauses} ended in a false death";
         var change = $"{laterCrash} after {time} instead of {oldTime}.";
-        var advice = (before, best) switch
+        var (advice, reason) = (before, best) switch
         {
-            ({ IsSafe: true }, _) => $"Keep {key} at {value}: {survived}. {crash} after {time}.",
-            ({ Deaths: > 0 }, _) when IsCheck =>
+            ({ IsSafe: true }, _) => ($"Keep {key} at {value}: {survived}.", $"{crash} after {time}. "),
+            ({ Deaths: > 0 }, _) when IsCheck => (
                 $"{key} is too low at {value}: {before.Deaths} of {Runs} simulated {pauses} ended in a false death.",
-            _ when IsCheck => $"{key} has no margin at {value}: {survived}, but {DescribeLack()}.",
-            ({ Deaths: 0 }, { IsSafe: true }) => $"Set {key} to {value} for a margin. With "
-                + $"{Configuration.ValueOf(before.Node)}, {survived}, but {DescribeLack()}. {change}",
-            (_, { IsSafe: true }) => $"Set {key} to {value}: false deaths in {Runs} simulated {pauses} fall from "
-                + $"{before.Deaths} to 0. {DescribeMargin()} {change}",
-            (_, { Deaths: 0 }) => $"No value of {key} has a margin: with {value}, the highest, {survived}, but "
-                + $"{DescribeLack()}. Shorten the pauses.",
-            _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
-                + "false death. Shorten the pauses.",
+                ""),
+            _ when IsCheck => ($"{key} has no margin at {value}: {survived}, but {DescribeLack()}.", ""),
+            ({ Deaths: 0 }, { IsSafe: true }) => ($"Set {key} to {value} for a margin.",
+                $"With {given}, {survived}, but {DescribeLack()}. {change} "),
+            (_, { IsSafe: true }) => (
+                $"Set {key} to {value}: false deaths in {Runs} simulated {pauses} fall from {before.Deaths} to 0.",
+                $"{DescribeMargin()} {change} "),
+            (_, { Deaths: 0 }) => (
+                $"No value of {key} has a margin: with {value}, the highest, {survived}, but {DescribeLack()}.",
+                "Shorten the pauses. "),
+            _ => ($"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
+                + "false death.", "Shorten the pauses. "),
         };
         var sentences = Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
         var caveats = string.Concat(sentences.Select(caveat => $"{caveat} "));
-        return Configuration.IsComplete ? $"{caveats}{advice}{size}"
-            : $"The timeout in effect is unknown. {caveats}Only if it is {Configuration.ValueOf(before.Node)}: "
-                + $"{advice}{size}";
+        var headline = Configuration.IsComplete ? $"{caveats}{advice}"
+            : $"The timeout in effect is unknown. {caveats}Only if it is {given}: {advice}";
+        return (headline, $"{reason}{size}");
     }
 
     private string DescribeMargin() => IsDuration ? "For a margin, the value is above the pause."
