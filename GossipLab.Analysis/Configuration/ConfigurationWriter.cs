@@ -17,6 +17,13 @@ internal static class ConfigurationWriter
     /// <param name="options">The new settings.</param>
     public static string? WriteAll(IReadOnlyList<SettingReading> members, MembershipOptions options)
     {
+        // A service that does not inherit the settings shows only once its own differ from them.
+        var written = WriteEach(members, options);
+        return written is null || UnreadSettings.FindOverride(MembersIn(written, members[0])).Any() ? null : written;
+    }
+
+    private static string? WriteEach(IReadOnlyList<SettingReading> members, MembershipOptions options)
+    {
         if (members is [var only])
         {
             return Write(only, options, isAlone: true);

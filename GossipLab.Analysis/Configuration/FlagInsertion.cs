@@ -62,8 +62,8 @@ internal static class FlagInsertion
         }
 
         var before = CommentMask.Apply(text).AsSpan(0, model.KeyAt - 2);
-        var isWord = before is [.., ' ' or '\t'] && before.TrimEnd() is not ([] or [.., ',' or '['] or [.., ' ', '-']
-            or [.., '\n', '-'] or ['-']);
+        var isWord = before is [.., ' ' or '\t' or '\n']
+            && before.TrimEnd() is not ([] or [.., ',' or '['] or [.., ' ', '-'] or [.., '\n', '-'] or ['-']);
         return isWord ? new TextEdit(model.KeyAt, 0, $"{name} {value} --") : null;
     }
 

@@ -70,7 +70,7 @@ internal static partial class UnreadSettings
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
-            .. workloads.Take(1), .. rules.FindUnconfigured(members),
+            .. workloads.Take(1), .. rules.FindUnconfigured(members), .. FindOverride(members),
         ];
     }
 
@@ -84,6 +84,19 @@ internal static partial class UnreadSettings
     public static string? FindFlagVariable(string plain) => FlagVariable().Matches(plain).Take(MaxLines)
         .Select(found => found.Groups["name"].Value)
         .FirstOrDefault(name => !plain.Contains($"{name}=", StringComparison.Ordinal));
+
+    /// <summary>Returns a warning if a service of a compose file does not get the settings that were read.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static IEnumerable<ConfigurationNote> FindOverride(List<SettingReading> members)
+    {
+        var first = members[0].Found;
+        return ComposeAliases.FindDifference(first.Text.Whole, IsSame) is { } line
+            ? [Warn(line, "", ComposeAliases.Warning)] : [];
+
+        bool IsSame(string resolved) =>
+            GossipConfiguration.Read(resolved, members[0].Pool, first.Choice) is { IsValid: true, Unread: [] } other
+            && other.Groups.Select(one => one.Options).ToHashSet().SetEquals(members.Select(one => one.Options));
+    }
 
     private static IEnumerable<(int Line, string Text)> WordsOf(string[] lines) =>
         lines.SelectMany((line, index) => Word().Matches(line).Select(word => (index + 1, word.Value)));

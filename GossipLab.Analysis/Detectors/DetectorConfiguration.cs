@@ -174,7 +174,7 @@ public sealed partial class DetectorConfiguration
         var found = ConfigurationFinder.Find(text, _own[0].Found.Choice with { Format = _format }, out _);
         var again = MemberSelection.Of(found).ConvertAll(Read);
         var isRight = again.TrueForAll(member => member.Error is null)
-            && again.Select(member => member.Node).SequenceEqual(wanted);
+            && again.Select(member => member.Node).SequenceEqual(wanted) && FindOverride(again) is null;
         return isRight ? text : null;
     }
 
@@ -194,7 +194,7 @@ public sealed partial class DetectorConfiguration
         var unread = FindUnreadLine(members);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
             : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all)
-                ?? FindDetachedFlags(members[0]);
+                ?? FindDetachedFlags(members[0]) ?? FindOverride(all);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -237,6 +237,18 @@ public sealed partial class DetectorConfiguration
     private static string? FindDetachedFlags(FoundConfiguration found) =>
         found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } line
             ? $"Line {line}: {ContinuedCommands.Warning}." : null;
+
+    private static string? FindOverride(List<Member> members)
+    {
+        var first = members[0].Found;
+        return ComposeAliases.FindDifference(first.Text.Whole, IsSame) is { } line
+            ? $"Line {line}: {ComposeAliases.Warning}." : null;
+
+        bool IsSame(string resolved) =>
+            GossipConfiguration.Read(resolved, GossipPool.Lan, first.Choice with { Format = first.Format })
+                is { Detector: { IsComplete: true, Error: null } other }
+            && other._all.Select(one => one.Node).ToHashSet().SetEquals(members.Select(one => one.Node));
+    }
 
     // The last line that sets a value wins.
     private static bool HasLaterInclude(Member member) => member.Found.Syntax != ConfigurationSyntax.Flags

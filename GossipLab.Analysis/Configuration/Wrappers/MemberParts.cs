@@ -15,7 +15,8 @@ internal static partial class MemberParts
         rest = [];
 
         // With an alias, a service takes its settings from another place.
-        if (root.Named("services").LastOrDefault() is not { Entries.Count: > 1 } block || Alias().IsMatch(text.Text))
+        if (root.Named("services").LastOrDefault() is not { Entries.Count: > 1 } block
+            || ComposeAliases.AreIn(CommentMask.Apply(text.Text)))
         {
             return [];
         }
@@ -132,9 +133,6 @@ internal static partial class MemberParts
     [GeneratedRegex("""^\s*(?:$|(?:- +)?["']?--?\w|(?:- +|["'])\S*\s*$|\w+(?:\+=|="?\$))""",
         RegexOptions.NonBacktracking)]
     private static partial Regex Continuation();
-
-    [GeneratedRegex(@"[:-] +\[?\*\w", RegexOptions.NonBacktracking)]
-    private static partial Regex Alias();
 
     // Without its tag: members can have different versions.
     [GeneratedRegex("""\bimage: *["']?(?<name>(?:[^\s"']*/)?[^\s"':@]+)""", RegexOptions.NonBacktracking)]

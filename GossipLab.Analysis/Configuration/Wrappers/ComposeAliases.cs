@@ -1,0 +1,166 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>
+/// Resolves the aliases of a compose file. Settings are read and written where they stand, which does not show the
+/// services that get them. So such a file counts only if it reads the same with each service written out.
+/// </summary>
+internal sealed partial class ComposeAliases
+{
+    /// <summary>What to say about the line of the first alias if the two forms differ.</summary>
+    public const string Warning = "with its aliases resolved, a service may run with other settings. Give the output "
+        + "of docker compose config";
+
+    private const int MaxDepth = 8;
+    private const int MaxEntries = 100_000;
+    private const string Merge = "<<";
+
+    private readonly string _text;
+    private readonly Dictionary<string, ConfigurationEntry> _anchors = [];
+    private readonly StringBuilder _resolved = new();
+    private int _entries;
+
+    private ComposeAliases(string text) => _text = text;
+
+    private bool IsTooLarge => _entries > MaxEntries || _resolved.Length > GossipConfiguration.MaxLength;
+
+    /// <summary>Returns the line of the first alias if a text reads differently without its aliases.</summary>
+    /// <param name="whole">Any text.</param>
+    /// <param name="isSame">Says whether a text without aliases has the settings that were read, and no doubt.</param>
+    /// <returns>Null if it reads the same, or is no compose file with aliases.</returns>
+    public static int? FindDifference(string whole, Func<string, bool> isSame)
+    {
+        if (!whole.Contains("services:", StringComparison.Ordinal)
+            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is not { } root
+            || !root.Named("services").Any())
+        {
+            return null;
+        }
+
+        // Settings can also stand in an extension that no service uses.
+        var alias = Alias().Match(CommentMask.Apply(whole));
+        if ((alias.Success ? alias.Index : root.Entries.FirstOrDefault(IsExtension)?.KeyAt) is not { } at)
+        {
+            return null;
+        }
+
+        var resolved = new ComposeAliases(whole).Resolve(root);
+        return resolved is not null && isSame(resolved) ? null : EmbeddedText.Of(whole).PlaceOf(at).Line;
+    }
+
+    /// <summary>Returns whether a text without comments has an alias of YAML.</summary>
+    public static bool AreIn(string plain) => Alias().IsMatch(plain);
+
+    private static bool IsExtension(ConfigurationEntry entry) => entry.Key.StartsWith("x-", StringComparison.Ordinal);
+
+    // Returns null if the result is too large, or would have to be resolved again.
+    private string? Resolve(ConfigurationEntry root)
+    {
+        AddAnchors(root);
+        foreach (var entry in root.Entries.Where(entry => !IsExtension(entry)))
+        {
+            Write(entry, depth: 0);
+        }
+
+        // What remains is an item of a list, or has no anchor.
+        var resolved = Alias().Replace(_resolved.ToString(), alias => alias.Groups["lead"].Value + WordOf(alias));
+        var isResolved = !IsTooLarge && !AreIn(resolved)
+            && ConfigurationFinder.ReadYaml(TemplateMask.Apply(resolved))?.Entries.Any(IsExtension) == false;
+        return isResolved ? resolved : null;
+    }
+
+    private void AddAnchors(ConfigurationEntry block)
+    {
+        foreach (var entry in block.Entries)
+        {
+            if (Anchor().Match(entry.Value) is { Success: true } anchor)
+            {
+                _anchors[anchor.Groups["name"].Value] = entry;
+            }
+
+            AddAnchors(entry);
+        }
+    }
+
+    private string WordOf(Match alias)
+    {
+        var name = alias.Groups["name"].Value;
+        var word = _anchors.TryGetValue(name, out var anchor) ? Anchor().Replace(anchor.Value, "") : "";
+        _entries += word.Length;
+        return word.Length == 0 || IsTooLarge ? name : word;
+    }
+
+    private void Write(ConfigurationEntry entry, int depth)
+    {
+        if (IsTooLarge)
+        {
+            return;
+        }
+
+        var source = entry.Value is ['*', .. var name] ? _anchors.GetValueOrDefault(name, entry) : entry;
+        var value = Anchor().Replace(ValueOf(source), "");
+        var margin = new string(' ', 2 * depth);
+        _resolved.Append(margin).Append(entry.Key).Append(':');
+        var isMapping = value.AsSpan().TrimStart(" \r") is ['\n' or '#', ..]
+            && source.Entries is [{ Key.Length: > 0 }, ..];
+        if (!isMapping || depth == MaxDepth)
+        {
+            _resolved.Append(' ').Append(value.Replace("\n", $"\n{margin}", StringComparison.Ordinal)).Append('\n');
+            return;
+        }
+
+        _resolved.Append('\n');
+        foreach (var inner in Merged(source, depth).DistinctBy(inner => inner.Key))
+        {
+            Write(inner, depth + 1);
+        }
+    }
+
+    // The own entries come first, since they override the merged ones.
+    private IEnumerable<ConfigurationEntry> Merged(ConfigurationEntry block, int depth)
+    {
+        _entries += 1 + block.Entries.Count;
+        var merged =
+            from merge in block.Named(Merge)
+            from alias in Name().Matches(ValueOf(merge))
+            where depth < MaxDepth && !IsTooLarge && _anchors.ContainsKey(alias.Groups["name"].Value)
+            from entry in Merged(_anchors[alias.Groups["name"].Value], depth + 1)
+            select entry;
+        return block.Entries.Where(entry => entry.Key != Merge).Concat(merged);
+    }
+
+    // Returns all after the colon of a key, with the lines that belong to it. A list need not be indented.
+    private string ValueOf(ConfigurationEntry entry)
+    {
+        var column = entry.KeyAt - (_text.AsSpan(0, entry.KeyAt).LastIndexOf('\n') + 1);
+        var start = Math.Min(_text.IndexOf(':', entry.KeyAt + entry.Key.Length) + 1, _text.Length);
+        var end = EndOfLine(start);
+        while (end < _text.Length)
+        {
+            var line = _text.AsSpan((end + 1)..EndOfLine(end + 1));
+            var indent = line.IndexOfAnyExcept(" \r");
+            if (indent >= 0 && line[indent] != '#' && (indent < column || (indent == column && line[indent] != '-')))
+            {
+                break;
+            }
+
+            end += line.Length + 1;
+        }
+
+        return _text[start..end].TrimStart(' ');
+    }
+
+    private int EndOfLine(int at) => _text.IndexOf('\n', at) is >= 0 and var end ? end : _text.Length;
+
+    [GeneratedRegex(@"(?<lead>[:-] +\[?)\*(?<name>\w[\w.-]*)", RegexOptions.NonBacktracking)]
+    private static partial Regex Alias();
+
+    [GeneratedRegex(@"\*(?<name>[\w.-]+)", RegexOptions.NonBacktracking)]
+    private static partial Regex Name();
+
+    [GeneratedRegex(@"^&(?<name>[\w.-]+) *", RegexOptions.NonBacktracking)]
+    private static partial Regex Anchor();
+}
