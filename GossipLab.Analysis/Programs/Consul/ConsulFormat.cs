@@ -156,6 +156,7 @@ internal sealed partial class ConsulFormat : GossipFormat
             (?<quote>["'])?(?<first>\s*[{a-z])
         |(?:^|[^\w-])--?hcl(?:=|[ \t]+)(?<quote>["'])
         |(?<open>["'])--?hcl=
+        |\n[ ]*-[ ]+--?hcl=(?<first>[a-z])
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.NonBacktracking)]
     private static partial Regex Variable();
 

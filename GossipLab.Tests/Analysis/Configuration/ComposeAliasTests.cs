@@ -54,6 +54,17 @@ public sealed class ComposeAliasTests
         Assert.Equal(counts, read.Write(read.Options with { GossipInterval = TimeSpan.FromSeconds(1) }) is not null);
     }
 
+    // As Docker Compose 5.5.1 prints a command.
+    [Fact]
+    public void A_piece_of_configuration_is_read_from_an_item_without_quotes()
+    {
+        var read = GossipConfiguration.Read("services:\n  a:\n    command:\n      - agent\n"
+            + "      - -hcl=gossip_lan { gossip_nodes = 5 }\n    image: consul\n");
+
+        Assert.Empty(read.Unread);
+        Assert.Equal(5, read.Options.GossipNodes);
+    }
+
     [Fact]
     public void A_file_is_not_written_if_only_then_a_member_would_differ()
     {
