@@ -62,7 +62,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         running.AddRange(Recoveries.FindStillFlagged(facts, absent));
         absent = [.. absent.ExceptBy(running.Select(one => one.Member), one => one.Member), .. running];
         var listed = LastEvidence.FindListed(facts, absent);
-        absent.AddRange(listed);
+        absent = [.. absent.ExceptBy(listed.Select(one => one.Member), one => one.Member), .. listed];
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
         absent.AddRange(Removals.FindReaped(facts, absent));
         return Describe(facts, causes, ReplacedServers.Mark(facts, Witnesses.Date(facts, absent)), listed);

@@ -19,12 +19,13 @@ internal static class LastEvidence
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(60);
 
     /// <summary>Returns the other members that a member which takes part still lists as failed.</summary>
+    /// <remarks>That tells more than the silence of a log, so silent members count among the others.</remarks>
     public static List<AbsentMember> FindListed(LogFacts facts, List<AbsentMember> absent)
     {
         var named = absent.Select(one => one.Member).ToHashSet();
         return
         [
-            .. FindVerdicts(facts, named)
+            .. FindVerdicts(facts, [.. absent.Where(one => one.Kind != Absence.Silent).Select(one => one.Member)])
                 .Where(outage => outage.Listers.Except(named).Any(lister => !HasTakenBack(facts, lister, outage)))
                 .DistinctBy(outage => outage.Member)
                 .Select(outage => new AbsentMember(

@@ -17,6 +17,11 @@ internal static class MemberReturns
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
         var returns = Of(cause).FindAll(outage => !IsWithinSide(facts, cause, outage));
+        if (cause is { Kind: FaultKind.Partition, Period.Until: not null })
+        {
+            return WithEarlierRepair(facts, cause, returns);
+        }
+
         int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
         int[] rest = [.. cause.Members.Except(back)];
         var isPartition = cause.Kind == FaultKind.Partition;
@@ -26,8 +31,7 @@ internal static class MemberReturns
         }
 
         var at = returns.Max(outage => outage.End);
-        var were = back.Length == 1 ? "was" : "were";
-        var title = $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {facts.TimeOf(at)}";
+        var title = DescribeReturn(facts, cause, back, at);
         if (!isPartition)
         {
             return cause with { Title = $"{title}.", Returned = back };
@@ -42,6 +46,27 @@ internal static class MemberReturns
             Returned = back,
             Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
         };
+    }
+
+    // A member that ends during a cut returns only with its next start, which can be long after the repair.
+    private static LikelyCause WithEarlierRepair(LogFacts facts, LikelyCause cut, List<LogOutage> returns)
+    {
+        var starts = returns.ToLookup(outage => facts.Next(outage.Member, LogEventKind.Started, outage.From)
+            is { } start && start.At <= outage.End && start.At >= cut.Period.Until - Recoveries.Spreading);
+        var at = starts[false].Max(outage => (TimeSpan?)outage.End);
+        if (!starts[true].Any() || at is not { } back || cut.Period.Until - back <= 2 * Recoveries.Spreading)
+        {
+            return cut;
+        }
+
+        int[] early = [.. starts[false].Select(outage => outage.Member).Distinct().Order()];
+        return cut with { Title = $"{DescribeReturn(facts, cut, early, back)}, so the cut may have ended then." };
+    }
+
+    private static string DescribeReturn(LogFacts facts, LikelyCause cause, int[] back, TimeSpan at)
+    {
+        var were = back.Length == 1 ? "was" : "were";
+        return $"{cause.Title} {facts.NamesOf(back)} {were} reached again by {facts.TimeOf(at)}";
     }
 
     // A member that restarts behind a cut returns only to its own side.

@@ -224,6 +224,13 @@ internal static class Onsets
             return accepted.At;
         }
 
+        // A node that ends while it is flagged, as behind a cut, is not missed again.
+        if (cause is { Kind: FaultKind.StoppedProcess, Problems: [{ Kind: LogEventKind.Started } start] }
+            && RefusingPrimaries.FindFirstBeforeRestart(facts, start) is { } refusal && refusal.At < from - Moment)
+        {
+            return refusal.At;
+        }
+
         var own = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
         if (own.Count == 0 || IsRefusedAt(facts, own[0].Member, from))
         {

@@ -154,13 +154,10 @@ internal static class RaftPort
             yield break;
         }
 
+        // Once the block is shown, trouble of the gossip with a third member hides none of its other signs.
+        timeouts = listed.FindAll(one => timeouts.Contains(one) || !GossipTrouble.IsBetween(facts, one, MaxPause));
         var members = FindEnds(timeouts);
-
-        // Once the block is shown, a new suspicion of a third member does not take back its latest signs.
-        var last = listed.Last(one => one == timeouts[^1] || (!GossipTrouble.IsBetween(facts, one, MaxPause)
-            && timeouts.Exists(known => known.Concerns(one.Author) && known.Concerns(one.Subject))));
-
-        last = FindLastRequest(facts, timeouts, last);
+        var last = FindLastRequest(facts, timeouts, timeouts[^1]);
 
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         var isOneWay = members.Length > 1 && timeouts.TrueForAll(one => one.Subject == timeouts[0].Subject);

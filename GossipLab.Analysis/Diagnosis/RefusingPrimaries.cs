@@ -71,6 +71,19 @@ internal static class RefusingPrimaries
             && verdict.At - first.At <= MaxUntilFlag ? first : null;
     }
 
+    /// <summary>Returns the first refusal of a primary in the silence before its restart; null for none.</summary>
+    public static LogEvent? FindFirstBeforeRestart(LogFacts facts, LogEvent start)
+    {
+        if (facts.Log.Members[start.Author].FindSilenceBefore(start.At - Moment) is not { } silence
+            || silence.To < start.At - Moment)
+        {
+            return null;
+        }
+
+        return facts.Within(silence.From, silence.To).FirstOf(found => found.Kind == LogEventKind.PrimaryRefused
+            && ReplicationPeers.NamedThen(facts, found, start.Author));
+    }
+
     /// <summary>
     /// Returns the first refusal of a member that was missed well before it; otherwise null. The end of a process
     /// closes its connections at once, so it had hung or was cut off first. A replica that was away tells nothing.

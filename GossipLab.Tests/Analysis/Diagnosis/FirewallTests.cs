@@ -104,4 +104,14 @@ public sealed class FirewallTests
     [Fact]
     public void A_block_of_the_second_pool_that_outlasts_a_partition_is_in_the_headline() => Assert.EndsWith(
         "are listed as failed in the WAN pool.", Of("consul-wan-blocked-during-a-partition").State?.Headline);
+
+    [Fact]
+    public void The_fault_of_a_client_hides_none_of_the_servers_with_a_blocked_port()
+    {
+        var diagnosis = Of("consul-raft-blocked-at-all-beside-a-wrong-key");
+
+        var block = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.BlockedRaft);
+        Assert.Contains("between n1, n2 and n3", block.Title);
+        Assert.Empty(diagnosis.Others);
+    }
 }

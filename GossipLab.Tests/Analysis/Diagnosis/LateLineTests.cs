@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -22,4 +23,23 @@ public sealed class LateLineTests
     [Fact]
     public void A_leave_that_only_one_other_log_has_can_be_a_removal() => Assert.Contains(
         "n1 has left, or has failed and was removed", Of("consul-tails-with-a-leave-in-one-log").State!.Headline);
+
+    [Fact]
+    public void A_later_election_does_not_weaken_a_verdict_to_the_silence_of_a_log()
+    {
+        var diagnosis = Of("consul-client-killed-in-a-cut-then-an-election");
+        var bars = OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == "n6");
+
+        Assert.Contains("n6 is listed as failed", diagnosis.State!.Headline);
+        Assert.Contains(bars, bar => bar.Kind == OutageBarKind.Failed && bar.To == diagnosis.State.At);
+    }
+
+    [Fact]
+    public void A_late_restart_keeps_the_times_of_the_crash_and_of_the_repair()
+    {
+        var incidents = Of("redis-primary-killed-in-a-cut-and-started-later").Incidents;
+
+        Assert.EndsWith("n5 was reached again by 16:57:44, so the cut may have ended then.", incidents[0].Title);
+        Assert.StartsWith("since 16:57:34 at the latest", $"{incidents[1].Period}");
+    }
 }
