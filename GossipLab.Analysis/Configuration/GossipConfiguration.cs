@@ -87,6 +87,9 @@ public sealed class GossipConfiguration
     /// </summary>
     public IReadOnlyList<ConfigurationNote> Unread { get; private init; } = [];
 
+    /// <summary>What an answer takes for granted about the text around the settings; null if there is none.</summary>
+    public string? Assumption => _reading?.Found.Assumption;
+
     /// <summary>The program that the caller named; null if it was recognized.</summary>
     public ProgramDefinition? Chosen { get; private init; }
 

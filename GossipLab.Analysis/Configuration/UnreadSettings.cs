@@ -61,6 +61,16 @@ internal static partial class UnreadSettings
             templates = templates.Append(Warn(conditional, "", "a template can leave this line out. Render it first"));
         }
 
+        if (Conditions.Find(plain, set) is { } skipped)
+        {
+            templates = templates.Append(Warn(skipped, "", Conditions.Warning));
+        }
+
+        if (Manifests.FindUnused(members.ConvertAll(one => one.Found)) is { } unused)
+        {
+            workloads = workloads.Append(Warn(unused, "", Manifests.UnusedWarning));
+        }
+
         if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
             && ContinuedCommands.FindDetached(members[0].Found.Text.Whole) is { } detached)
         {

@@ -118,6 +118,9 @@ public sealed partial class DetectorConfiguration
     /// <summary>The difference between two values of the timeout that are worth trying.</summary>
     public decimal Step => _format.Step;
 
+    /// <summary>What an answer takes for granted about the text around the settings; null if there is none.</summary>
+    public string? Assumption => _own[0].Found.Assumption;
+
     /// <summary>The line of each member with these settings.</summary>
     internal IReadOnlyList<int> Lines => _own.ConvertAll(member => member.Timeout is { } entry
         ? member.Found.Text.PlaceOf(entry.KeyAt).Line : member.Found.Line);
@@ -194,7 +197,7 @@ public sealed partial class DetectorConfiguration
         var unread = FindUnreadLine(members);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
             : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all)
-                ?? FindDetachedFlags(members[0]) ?? FindOverride(all);
+                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members) ?? FindOverride(all);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -230,9 +233,17 @@ public sealed partial class DetectorConfiguration
             }
         }
 
-        return TemplateMask.FindConditional(CommentMask.Apply(members[0].Found.Text.Whole), lines) is { } line
-            ? $"A template can leave line {line} out: render it first." : null;
+        var plain = CommentMask.Apply(members[0].Found.Text.Whole);
+        if (TemplateMask.FindConditional(plain, lines) is { } line)
+        {
+            return $"A template can leave line {line} out: render it first.";
+        }
+
+        return Conditions.Find(plain, lines) is { } skipped ? $"Line {skipped}: {Conditions.Warning}." : null;
     }
+
+    private static string? FindUnusedFile(List<FoundConfiguration> members) =>
+        Manifests.FindUnused(members) is { } line ? $"Line {line}: {Manifests.UnusedWarning}." : null;
 
     private static string? FindDetachedFlags(FoundConfiguration found) =>
         found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } line

@@ -293,10 +293,10 @@ public sealed class TimeoutSearch
         var crash = hasFailover ? "When a primary crashes, writes work again" : "A crash is noticed";
         var laterCrash = hasFailover ? "When a primary crashes, writes then work again" : "A crash is then noticed";
         var survived = $"none of {Runs} simulated {pauses} ended in a false death";
-        var change = $"{laterCrash} after {time} instead of {oldTime}.";
+        var change = $"{laterCrash} after a median of {time} instead of {oldTime}.";
         var (advice, reason) = (before, best) switch
         {
-            ({ IsSafe: true }, _) => ($"Keep {key} at {value}: {survived}.", $"{crash} after {time}. "),
+            ({ IsSafe: true }, _) => ($"Keep {key} at {value}: {survived}.", $"{crash} after a median of {time}. "),
             ({ Deaths: > 0 }, _) when IsCheck => (
                 $"{key} is too low at {value}: {before.Deaths} of {Runs} simulated {pauses} ended in a false death.",
                 ""),
@@ -316,7 +316,8 @@ public sealed class TimeoutSearch
         var caveats = string.Concat(sentences.Select(caveat => $"{caveat} "));
         var headline = Configuration.IsComplete ? $"{caveats}{advice}"
             : $"The timeout in effect is unknown. {caveats}Only if it is {given}: {advice}";
-        return (headline, $"{reason}{size}");
+        var assumption = Configuration.IsComplete ? Configuration.Assumption : null;
+        return (headline, $"{reason}{size} {assumption}".TrimEnd());
     }
 
     private string DescribeMargin() => IsDuration ? "For a margin, the value is above the pause."

@@ -24,6 +24,9 @@ public sealed record ConfigurationChange(
     /// <summary>The first sign that members run with other settings than were judged; null if there is none.</summary>
     public ConfigurationNote? Unread { get; init; }
 
+    /// <summary>What the answer takes for granted about the text around the settings; null if there is none.</summary>
+    public string? Assumption { get; init; }
+
     /// <summary>Returns the change of a valid configuration.</summary>
     /// <param name="configuration">The configuration.</param>
     /// <param name="options">The other settings.</param>
@@ -35,6 +38,7 @@ public sealed record ConfigurationChange(
         return new(options, configuration.ChangesTo(options), text, diff)
         {
             Unread = configuration.Unread is [var first, ..] ? first : null,
+            Assumption = configuration.Assumption,
         };
     }
 

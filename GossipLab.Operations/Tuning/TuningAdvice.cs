@@ -49,6 +49,10 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             advice = new("Members may run with other settings than were read.",
                 $"Line {unread.Line}: {sign}.\nOnly if those that were read are in effect: {advice.AsParagraph()}");
         }
+        else if (change.Assumption is { } assumption)
+        {
+            advice = advice with { Reason = $"{advice.Reason} {assumption}" };
+        }
 
         if (picture.Plan.OtherTraffic is { } other)
         {

@@ -11,7 +11,7 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 internal sealed partial class ComposeAliases
 {
     /// <summary>What to say about the line of the first alias if the two forms differ.</summary>
-    /// <remarks>Docker Compose 5.5.1 resolves the aliases, but also prints the extensions that they came from.</remarks>
+    /// <remarks>Docker Compose 5.5.1 resolves the aliases, but also prints the extensions.</remarks>
     public const string Warning = "with its aliases resolved, a service may run with other settings. Give the output "
         + "of docker compose config, without its keys that begin with x-";
 

@@ -6,16 +6,17 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 /// <summary>The workloads in manifests of Kubernetes. Each gets only the files of the objects that it names.</summary>
 internal static partial class Manifests
 {
+    /// <summary>What to say about the line that <see cref="FindUnused"/> returns.</summary>
+    public const string UnusedWarning = "no workload here names the object with this file. Give the one that the "
+        + "members mount";
+
     /// <summary>Returns the first line of each workload that runs members, but has none of their settings.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
     /// <param name="others">The further files of the text.</param>
     public static IEnumerable<int> FindUnconfigured(List<FoundConfiguration> members, List<FoundConfiguration> others)
     {
         var whole = EmbeddedText.Of(members[0].Text.Whole);
-        var plain = CommentMask.Apply(whole.Text);
-        int[] starts = [0, .. Separator().Matches(plain).Select(separator => separator.Index)];
-        var ends = starts.Skip(1).Append(plain.Length);
-        var objects = starts.Zip(ends, (start, end) => new Part(start, plain[start..end])).ToList();
+        var objects = ObjectsOf(whole.Text);
         var configured = objects.FindAll(part => members.Exists(part.Contains));
         var further = objects.FindAll(part => others.Exists(part.Contains));
         if (configured.Exists(part => part.Name.Length == 0))
@@ -30,6 +31,34 @@ internal static partial class Manifests
         bool StartsMember(string text) =>
             members[0].Format.FindInCommand(EmbeddedText.Of(text), text, FlagReader.Read(text)).Any();
     }
+
+    /// <summary>Returns the line of a configuration that no workload beside it names; null for none.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static int? FindUnused(IReadOnlyList<FoundConfiguration> members)
+    {
+        var objects = ObjectsOf(members[0].Text.Whole);
+        var workloads = objects.FindAll(part => Kind().IsMatch(part.Text));
+        if (workloads.Count == 0)
+        {
+            return null;
+        }
+
+        var files = objects.FindAll(part => part.Name.Length > 0 && Store().IsMatch(part.Text));
+        return members.FirstOrDefault(member => !member.Text.IsWhole
+            && files.Find(file => file.Contains(member)) is { } file
+            && !workloads.Exists(workload => workload.Uses(file)))?.Line;
+    }
+
+    private static List<Part> ObjectsOf(string whole)
+    {
+        var plain = CommentMask.Apply(whole);
+        int[] starts = [0, .. Separator().Matches(plain).Select(separator => separator.Index)];
+        var ends = starts.Skip(1).Append(plain.Length);
+        return [.. starts.Zip(ends, (start, end) => new Part(start, plain[start..end]))];
+    }
+
+    [GeneratedRegex(@"^kind: +(?:ConfigMap|Secret)\b", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Store();
 
     [GeneratedRegex("^---", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Separator();

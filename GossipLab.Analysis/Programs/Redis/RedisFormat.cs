@@ -104,6 +104,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "Only Bitnami's images read the variable with the extra flags. Put them into the command.";
         }
 
+        if (ConfiguresOneRole(plain))
+        {
+            return "redisLeader and redisFollower do not name the same additionalRedisConfig, so their nodes can have "
+                + "different timeouts. Roles change with each failover: give both the same.";
+        }
+
         if (MemberParts.FindWithoutCommand(members).FirstOrDefault() is { } service)
         {
             return $"The service in line {service.PlaceOf(0).Line} has the same image, but neither a command nor these "
@@ -196,6 +202,16 @@ internal sealed partial class RedisFormat : TimeoutFormat
         }
 
         return text.Text.Contains(Key, StringComparison.Ordinal) ? ReadWhole(text) : null;
+    }
+
+    // The operator of Opstree gives each of its two StatefulSets only the file of its own block.
+    private static bool ConfiguresOneRole(string plain)
+    {
+        var spec = ConfigurationFinder.ReadYaml(TemplateMask.Apply(plain))?.FindParent("redisLeader", "redisFollower");
+        return spec is not null && FileOf("redisLeader") != FileOf("redisFollower");
+
+        string? FileOf(string role) => spec.Named(role).SelectMany(block => block.Named("redisConfig"))
+            .SelectMany(block => block.Named("additionalRedisConfig")).LastOrDefault()?.Value;
     }
 
     private static bool HasOwnEntrypoint(string plain) =>

@@ -115,7 +115,7 @@ public sealed class TimeoutSearchTests
 
         search.Play(() => true);
 
-        Assert.Matches(@"writes then work again after 1\d(\.\d)? s instead of [78](\.\d)? s\. "
+        Assert.Matches(@"writes then work again after a median of 1\d(\.\d)? s instead of [78](\.\d)? s\. "
             + @"This is for 3 primaries with 1 replica each\.$", search.Answer);
         Assert.Equal(6, search.After?.Example.Nodes);
         Assert.NotNull(search.Configuration.Write(search.After!.Node)); // Checked above.

@@ -42,6 +42,7 @@ public sealed record TunePreset(string Name, string Text, GossipPool Pool = Goss
         new("Serf agent, WAN", Serf("wan")),
         new("Serf agent, local", Serf("local")),
         new("Loki, Mimir or Cortex", """
+            target: all
             memberlist:
               gossip_interval: 200ms
               gossip_nodes: 3
