@@ -40,6 +40,10 @@ internal static class FailedHandovers
             + "recover. It tries again four times cluster-node-timeout after its first attempt." : "";
     }
 
+    /// <summary>Returns sentences if a replica took over after a verdict that no other node has; or empty.</summary>
+    public static string DescribeOldVerdict(LogFacts facts, LogEvent won) => Recoveries.FollowsOldVerdict(facts, won)
+        ? " No other log has a verdict then. So it may have acted on an old one, and replaced a healthy primary." : "";
+
     /// <summary>Returns whether an attempt that has expired is that of an earlier failover, won by another.</summary>
     /// <remarks>Redis 8.8.0 keeps the time of the attempt when the replica begins to follow the winner.</remarks>
     public static bool IsOfEarlierFailover(LogFacts facts, LogEvent expiry) =>

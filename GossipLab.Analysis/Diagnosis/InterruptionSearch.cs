@@ -397,11 +397,12 @@ internal static class InterruptionSearch
     private static string DescribeEnded(LogFacts facts, List<Report> same)
     {
         var all = Summarize(same);
-        var whole = IsWide(facts, same) ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
+        var isOfOldVerdict = same is [var only] && Recoveries.FollowsOldVerdict(facts, only.First);
+        var whole = IsWide(facts, same) && !isOfOldVerdict ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
 
         // A primary that is flagged because of old suspicions has served all the time.
-        var mayBeHealthy = facts.AllOutages.Any(outage => (outage.From - all.From).Duration() <= SameEnd
-            && Recoveries.FindLossBefore(facts, outage) is not null);
+        var mayBeHealthy = isOfOldVerdict || facts.AllOutages.Any(outage =>
+            (outage.From - all.From).Duration() <= SameEnd && Recoveries.FindLossBefore(facts, outage) is not null);
         var before = IsCertain(same) && !mayBeHealthy
             ? RefusalPeriods.DescribeTimeBefore(facts, same.First(IsForAll).First)
             : RefusalPeriods.DescribeRefusedReplicas(facts, all.From);

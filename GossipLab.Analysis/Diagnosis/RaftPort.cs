@@ -284,8 +284,10 @@ internal static class RaftPort
             return [];
         }
 
+        // A member with a fault of its own can report the failure after the removal.
         return from server in facts.Servers.Except(facts.Log.RaftExclusions.Select(found => found.Author))
-               let before = facts.About(server, TimeSpan.MinValue, vacancy.From).LastOrDefault(IsChange)
+               let before = facts.About(server, TimeSpan.MinValue, vacancy.From)
+                   .LastOrDefault(found => IsChange(found) && !found.IsFailure)
                let last = facts.About(server).LastOrDefault(IsChange)
                where before is { Kind: LogEventKind.Left, IsForced: true } && last.Kind == LogEventKind.Joined
                select Removals.FindFirstReport(facts, before);

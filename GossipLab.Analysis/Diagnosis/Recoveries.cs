@@ -82,6 +82,16 @@ internal static class Recoveries
         ];
     }
 
+    /// <summary>Returns whether a line follows a verdict that only its author gets, although other nodes run.</summary>
+    /// <remarks>A new verdict reaches all nodes at once. A node that wakes up reads messages of any age.</remarks>
+    public static bool FollowsOldVerdict(LogFacts facts, LogEvent line)
+    {
+        var near = facts.Within(line.At - Moment, line.At + Moment).ToLookup(found => found.Author == line.Author);
+        return near[true].Any(found => found.Kind is LogEventKind.Failed or LogEventKind.LateVerdict)
+            && near[false].Any() && !near[false].Any(found => found.IsFailure
+                || MajorityLosses.WasUnavailable(facts.By(found.Author), line.At));
+    }
+
     /// <summary>Returns whether no recent line shows that a node which was back still runs.</summary>
     public static bool IsQuiet(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last > Spreading
         && !facts.About(member, facts.End - Spreading, facts.End).Any(found => found.Kind == LogEventKind.Joined);

@@ -128,7 +128,8 @@ internal static class ReplicaCauses
         {
             var isEmptied = facts.By(member, own[^1].At, won.At).Any(one => one.Kind == LogEventKind.LoadedNothing);
             var loss = isEmptied ? ", after it had flushed its data and loaded 0 keys" : "";
-            title = $"At first, {title} It took over at {facts.TimeOf(won.At)}{loss}.";
+            title = $"At first, {title} It took over at {facts.TimeOf(won.At)}{loss}."
+                + FailedHandovers.DescribeOldVerdict(facts, won);
         }
         else if (end is null)
         {

@@ -51,6 +51,7 @@ internal static class StaleReplicas
     public static IEnumerable<string> DescribeHanging(LogFacts facts, List<LikelyCause> causes, EndState state) =>
         from shard in FindLostShards(facts, state)
         where causes.Exists(cause => cause.Kind == FaultKind.StoppedOrHung && cause.Affected.Contains(shard.Replica))
+            || state.Absent.Any(one => one.Member == shard.Replica && one.Kind == Absence.ListedAsFailed)
         select $"If {facts.NameOf(shard.Replica)} only hangs, its memory may have the only copy of the shard. It drops "
             + $"that if {facts.NameOf(shard.Primary)} is started without its keys: copy and check the data files "
             + "before you restart either.";
@@ -74,7 +75,7 @@ internal static class StaleReplicas
 
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent
-        where replica.Kind is Absence.Down or Absence.Left
+        where replica.Kind is Absence.Down or Absence.Left or Absence.ListedAsFailed
         let followed = FindPrimary(facts, replica.Member, facts.End)
         from primary in state.Absent
         where primary.Member == followed && primary.Kind is Absence.Down or Absence.Left

@@ -50,6 +50,11 @@ internal static class Witnesses
         {
             FaultKind.Partition => absence is not (null or Absence.Down or Absence.Left),
             FaultKind.Unknown => absence is not null,
+
+            // Only the replica itself reports these, so nothing shows them once it is gone.
+            FaultKind.FailoverBlocked or FaultKind.ReplicationBroken =>
+                absence is not (Absence.Down or Absence.Left or Absence.Silent or Absence.ListedAsFailed)
+                || state.Absent.Any(one => one.Member == member && one.RanUntil is not null),
             _ => true,
         };
     }

@@ -216,4 +216,14 @@ public sealed class FollowedAdviceTests
     [Fact]
     public void A_primary_that_is_still_flagged_cannot_have_brought_the_majority_back() => Assert.Contains(
         "at least one of n2 and n3 runs again", Of("redis-two-frozen-beside-a-replaced-primary").State!.Headline);
+
+    [Fact]
+    public void A_replica_that_fails_no_longer_waits_to_take_over_but_may_still_have_the_only_copy()
+    {
+        var diagnosis = Of("valkey-waiting-replica-is-killed");
+
+        var waiting = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.FailoverBlocked);
+        Assert.Equal(IncidentStatus.Unknown, waiting.Period.Status);
+        Assert.Contains(diagnosis.Cautions, caution => caution.Contains("the only copy", StringComparison.Ordinal));
+    }
 }

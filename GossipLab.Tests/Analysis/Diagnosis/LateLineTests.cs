@@ -3,7 +3,7 @@ using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>A member can report what has long been so. Recorded from Consul 1.7.3 and Redis 8.8.0.</summary>
+/// <summary>Lines can come long after their cause. Recorded from Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
 public sealed class LateLineTests
 {
     [Fact]
@@ -42,4 +42,18 @@ public sealed class LateLineTests
         Assert.EndsWith("n5 was reached again by 16:57:44, so the cut may have ended then.", incidents[0].Title);
         Assert.StartsWith("since 16:57:34 at the latest", $"{incidents[1].Period}");
     }
+
+    [Fact]
+    public void A_node_that_wakes_up_and_acts_on_an_old_verdict_shows_no_outage_of_the_cluster()
+    {
+        var diagnosis = Of("valkey-woken-primary-deposes-its-successor");
+
+        Assert.Equal("n1 could not serve commands for 0.1 s, at 17:22:45.", diagnosis.Interruptions[^1].Text);
+        Assert.EndsWith("and replaced a healthy primary.", diagnosis.Incidents[^1].Title);
+    }
+
+    [Fact]
+    public void A_verdict_after_a_removal_does_not_hide_that_the_server_has_no_vote() => Assert.Contains(
+        Of("consul-removed-server-starts-beside-a-frozen-one").Notes,
+        note => note.StartsWith("n2 was removed at 17:15:53, and has returned", StringComparison.Ordinal));
 }
