@@ -26,6 +26,9 @@ internal sealed class RedisNodeList(string address)
     // An answer takes milliseconds.
     private const long MaxPingMs = 5_000;
 
+    // A replica confirms what it has received every second.
+    private const int MaxLagSeconds = 5;
+
     // Garnet's times are ticks of .NET, which are far above all times in ms since 1970.
     private const long MinTicks = 1L << 55;
 
@@ -73,7 +76,7 @@ internal sealed class RedisNodeList(string address)
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
             Doubt = refusal ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
-                ?? DescribeLostReplica(nodes, self),
+                ?? DescribeLostReplica(nodes, self) ?? DescribeLag(self),
             DoubtedMember = unanswered?.Id[..NameLetters],
             MayRefuseWrites = refusal is not null && self.Slots > 0,
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
@@ -107,6 +110,20 @@ internal sealed class RedisNodeList(string address)
         return self.Slots == 0 || idle is null || replicas.Count == 0 || replicas.Exists(node => node.Primary == name)
             ? null : $"{name} has no replica, while {idle.Id[..NameLetters]} is a primary without slots. If that "
                 + "lasts, and that one should be its replica, run CLUSTER REPLICATE there.";
+    }
+
+    // The link counts as up until repl-timeout. Each replica has a line such as "slave0:ip=…,state=online,…,lag=30".
+    private string? DescribeLag(NodeLine self)
+    {
+        var lags = from line in Facts.Split('\n')
+                   where line.Contains(",state=online,", StringComparison.Ordinal)
+                   from field in line.Trim().Split(',')
+                   where field.StartsWith("lag=", StringComparison.Ordinal)
+                   select int.TryParse(field["lag=".Length..], CultureInfo.InvariantCulture, out var lag) ? lag : 0;
+        return lags.Any(lag => lag > MaxLagSeconds)
+            ? $"A replica of {self.Id[..NameLetters]} has confirmed nothing for more than {MaxLagSeconds} s, so a "
+                + "failover can lose writes. INFO replication there names it."
+            : null;
     }
 
     private bool IsLinkDown(NodeLine node) =>

@@ -77,6 +77,20 @@ public sealed class RedisNodeListTests
         Assert.Equal(isDoubtful, answer.Doubt is not null);
     }
 
+    // Redis 8.8.0 and Valkey 9.1.0 keep the link "up" for a minute after it is cut.
+    [Theory]
+    [InlineData("slave0:ip=10.0.0.4,port=6379,state=online,offset=99,lag=30\r", true)]
+    [InlineData("slave0:ip=10.0.0.4,port=6379,state=online,offset=99,lag=30,type=replica\r", true)]
+    [InlineData("slave0:ip=10.0.0.4,port=6379,state=online,offset=99,lag=1\r", false)]
+    [InlineData("slave0:ip=10.0.0.4,port=6379,state=wait_bgsave,offset=0,lag=30\r", false)]
+    public void A_replica_that_confirms_nothing_rules_out_health(string fact, bool isDoubtful)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = $"{fact}\r\n" }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
+
+        Assert.Equal(isDoubtful, answer.Doubt is not null);
+    }
+
     // The fields are those of Redis 8.8.0 and Valkey 9.1.0 while they answered OOM and NOREPLICAS.
     [Theory]
     [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:noeviction", "(OOM).")]
