@@ -34,43 +34,35 @@ internal sealed partial class ComposeAliases
     /// <returns>Null if it reads the same, or is no compose file with aliases.</returns>
     public static int? FindDifference(string whole, Func<string, bool> isSame)
     {
-        if (!whole.Contains("services:", StringComparison.Ordinal)
-            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is not { } root
-            || !root.Named("services").Any())
+        var plain = CommentMask.Apply(whole);
+        if (!Services().IsMatch(plain) || FindFirst(plain) is not { } at)
         {
             return null;
         }
 
-        // Settings can also stand in an extension that no service uses.
-        var alias = Alias().Match(CommentMask.Apply(whole));
-        if ((alias.Success ? alias.Index : root.Entries.FirstOrDefault(IsExtension)?.KeyAt) is not { } at)
-        {
-            return null;
-        }
-
-        var resolved = new ComposeAliases(whole).Resolve(root);
+        var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole));
+        var resolved = root is null ? null : new ComposeAliases(whole).Resolve(root);
         return resolved is not null && isSame(resolved) ? null : EmbeddedText.Of(whole).PlaceOf(at).Line;
     }
 
     /// <summary>Returns whether a text without comments has an alias of YAML.</summary>
     public static bool AreIn(string plain) => Alias().IsMatch(plain);
 
-    private static bool IsExtension(ConfigurationEntry entry) => entry.Key.StartsWith("x-", StringComparison.Ordinal);
+    // Settings can also stand in an extension that no service uses.
+    private static int? FindFirst(string plain) =>
+        new[] { Alias().Match(plain), Extension().Match(plain) }.FirstOrDefault(found => found.Success)?.Index;
 
-    // Returns null if the result is too large, or would have to be resolved again.
+    // Returns null if the result is too large, or if an alias is left.
     private string? Resolve(ConfigurationEntry root)
     {
         AddAnchors(root);
-        foreach (var entry in root.Entries.Where(entry => !IsExtension(entry)))
+        foreach (var entry in root.Entries.Where(entry => !Extension().IsMatch(entry.Key)))
         {
             Write(entry, depth: 0);
         }
 
-        // What remains is an item of a list, or has no anchor.
-        var resolved = Alias().Replace(_resolved.ToString(), alias => alias.Groups["lead"].Value + WordOf(alias));
-        var isResolved = !IsTooLarge && !AreIn(resolved)
-            && ConfigurationFinder.ReadYaml(TemplateMask.Apply(resolved))?.Entries.Any(IsExtension) == false;
-        return isResolved ? resolved : null;
+        var resolved = Alias().Replace(_resolved.ToString(), ResolveItem);
+        return IsTooLarge || FindFirst(CommentMask.Apply(resolved)) is not null ? null : resolved;
     }
 
     private void AddAnchors(ConfigurationEntry block)
@@ -86,12 +78,22 @@ internal sealed partial class ComposeAliases
         }
     }
 
-    private string WordOf(Match alias)
+    // An item of a list is a word, or a mapping such as a volume, which has no settings. All others stay.
+    private string ResolveItem(Match alias)
     {
-        var name = alias.Groups["name"].Value;
-        var word = _anchors.TryGetValue(name, out var anchor) ? Anchor().Replace(anchor.Value, "") : "";
-        _entries += word.Length;
-        return word.Length == 0 || IsTooLarge ? name : word;
+        var lead = alias.Groups["lead"].Value;
+        if (lead[0] != '-' || IsTooLarge || !_anchors.TryGetValue(alias.Groups["name"].Value, out var anchor))
+        {
+            return alias.Value;
+        }
+
+        _entries += anchor.Value.Length;
+        return Anchor().Replace(anchor.Value, "") switch
+        {
+            "" => $"{lead}mapping",
+            ['|' or '>', ..] => alias.Value,
+            var word => $"{lead}{word}",
+        };
     }
 
     private void Write(ConfigurationEntry entry, int depth)
@@ -156,7 +158,13 @@ internal sealed partial class ComposeAliases
 
     private int EndOfLine(int at) => _text.IndexOf('\n', at) is >= 0 and var end ? end : _text.Length;
 
-    [GeneratedRegex(@"(?<lead>[:-] +\[?)\*(?<name>\w[\w.-]*)", RegexOptions.NonBacktracking)]
+    [GeneratedRegex("^services:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Services();
+
+    [GeneratedRegex("^x-", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Extension();
+
+    [GeneratedRegex(@"(?<lead>[:,-] +|\[ *)\*(?<name>\w[\w.-]*)", RegexOptions.NonBacktracking)]
     private static partial Regex Alias();
 
     [GeneratedRegex(@"\*(?<name>[\w.-]+)", RegexOptions.NonBacktracking)]

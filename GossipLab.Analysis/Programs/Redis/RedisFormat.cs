@@ -121,7 +121,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "Further lines are added that are not read, and may set another value: check the resulting file.";
         }
 
-        var starts = plain.Split('\n').Where(line => line.Contains("-server ", StringComparison.Ordinal));
+        var starts = plain.ReplaceLineEndings("\n").Replace("\\\n", " ", StringComparison.Ordinal).Split('\n')
+            .Where(line => line.Contains("-server ", StringComparison.Ordinal));
         if (UnreadSettings.FindFlagVariable(plain) is { } variable && starts.Any(line =>
             line.LastIndexOf(variable, StringComparison.Ordinal) > line.LastIndexOf(Key, StringComparison.Ordinal)))
         {

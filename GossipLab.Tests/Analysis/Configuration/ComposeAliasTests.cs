@@ -20,6 +20,7 @@ public sealed class ComposeAliasTests
     [InlineData($"{Redis}{Timeout}{Services}")]
     [InlineData($"{Redis}{Timeout}{Services}    ports:\n    - 6379\n  c:\n    <<: [*node]\n    command: redis-cli\n")]
     [InlineData($"x-run: &run {Server} --cluster-node-timeout 30000\nservices:\n  a:\n    command: *run\n")]
+    [InlineData($"x-data: &data\n  target: /data\n{Redis}{Timeout}{Services}    volumes:\n      - *data\n")]
     public void A_timeout_that_all_nodes_inherit_is_read_and_written(string text)
     {
         var read = GossipConfiguration.Read(text).Detector!;
@@ -33,6 +34,7 @@ public sealed class ComposeAliasTests
     [InlineData($"{Redis}{Timeout}{Services}    command: redis-server /etc/redis.conf\n")]
     [InlineData($"x-node: &node\n  image: redis:8\n{Services}    command: {Server} --cluster-node-timeout 30000\n")]
     [InlineData($"{Redis}{Timeout}services:\n  a:\n    command: {Server}\n")]
+    [InlineData($"{Redis}{Timeout}services:\n  a: {{<<: *node}}\n  b:\n    command: {Server}\n")]
     public void A_timeout_that_a_node_does_not_inherit_proves_nothing(string text)
     {
         var read = GossipConfiguration.Read(text).Detector!;

@@ -24,6 +24,7 @@ public sealed class SkippedSettingTests
     [InlineData($"case $ENV in\n  staging) {Set} ;;\nesac\n{Start}", false)]
     [InlineData($"[ \"$ENV\" = staging ] && {Set}\n{Start}", false)]
     [InlineData($"if [ -d /data ]; then cd /data; fi\n{Set}\n{Start}", true)]
+    [InlineData("ExecStart=redis-server --cluster-enabled yes \\\n  --cluster-node-timeout 30000 $OPTS\n", false)]
     [InlineData($"{Task}  when: env == 'staging'\n", false)]
     [InlineData($"{Task}- service: name=redis\n  when: restart\n", true)]
     [InlineData($"{Map}{Workload}old\n", false)]
