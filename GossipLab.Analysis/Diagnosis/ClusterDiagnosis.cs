@@ -263,7 +263,7 @@ public sealed record ClusterDiagnosis
     {
         causes.AddRange(LoneLeaders.FindSplitBrains(facts));
         causes.AddRange(DemotedServers.Find(facts));
-        causes.AddRange(RaftPort.FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)));
+        RaftPort.AddBlocked(facts, causes);
         causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
         causes.AddRange(FailedStarts.Find(facts, causes));
         causes.AddRange(RaftPort.FindFailed(facts, causes));

@@ -23,8 +23,10 @@ internal static class Consistency
 
         if (silent.Length > 0)
         {
+            var port = facts.Log.Program.ReportsProbes ? ""
+                : " A node whose port of the cluster bus is blocked can be silent too.";
             return $"The logs do not tell what became of {facts.NamesOf(silent)}. Look at the processes, and whether "
-                + "their logs are complete.";
+                + $"their logs are complete.{port}";
         }
 
         if (SilentMembers.DescribeSuspected(facts, state) is not null)

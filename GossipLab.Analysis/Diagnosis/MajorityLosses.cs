@@ -19,7 +19,9 @@ internal static class MajorityLosses
         log = WithLossesDuringRefusals(WithoutVerdictsOfStart(log));
         if (!log.Events.Any(found => found.Kind == LogEventKind.Unavailable))
         {
-            return log;
+            // The failure of a replica causes no refusal, but its verdict is passed on like any other.
+            var hasFlags = !log.Program.ReportsProbes && log.Events.Any(found => found.Kind == LogEventKind.Available);
+            return hasFlags ? Recoveries.WithoutLateVerdicts(log) : log;
         }
 
         var current = Recoveries.WithoutLateVerdicts(log with { Events = Classify(log) });

@@ -141,8 +141,27 @@ internal static class RaftPort
             cause is { Kind: FaultKind.SendRefused, Period.Status: IncidentStatus.Unknown };
     }
 
-    /// <summary>Returns the servers with which connections time out without trouble of the gossip, if any.</summary>
-    public static IEnumerable<LikelyCause> FindBlocked(LogFacts facts) => LogFacts
+    /// <summary>Adds the servers with which connections time out without trouble of the gossip, if any.</summary>
+    /// <remarks>Raft notices a cut before the second pool does. Its first timeouts are the start of that cut.</remarks>
+    public static void AddBlocked(LogFacts facts, List<LikelyCause> causes)
+    {
+        foreach (var block in FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)))
+        {
+            var cut = causes.FindIndex(cause => cause is { Kind: FaultKind.BlockedRaft, Problems: [_, ..] }
+                && block.Members.All(cause.Members.Contains) && block.Period.Until is null
+                && cause.From > block.To && cause.From - block.To <= MaxDelay);
+            if (cut < 0)
+            {
+                causes.Add(block);
+            }
+            else
+            {
+                causes[cut] = causes[cut] with { Period = causes[cut].Period with { From = block.From } };
+            }
+        }
+    }
+
+    private static IEnumerable<LikelyCause> FindBlocked(LogFacts facts) => LogFacts
         .Split(facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsListed(facts, one)), MaxPauseOfBlock)
         .SelectMany(listed => FindBlocked(facts, listed));
 

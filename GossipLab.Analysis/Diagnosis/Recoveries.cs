@@ -30,6 +30,7 @@ internal static class Recoveries
         bool IsLate(LogOutage outage) => outage.Listers.Count == 1 && outage.To == outage.From
             && outages.Exists(earlier => earlier.Member == outage.Member && earlier.From < outage.From
                 && !earlier.IsOpen && (HasWaited(outage, earlier) || BeginsLog(outage, earlier)
+                    || WasOwed(outage, earlier)
                     || (outage.From - earlier.End < 2 * Spreading
                         && (WasAway(outage, earlier) || IsUnshared(outage, earlier)))));
 
@@ -42,6 +43,12 @@ internal static class Recoveries
         bool BeginsLog(LogOutage outage, LogOutage earlier) => outage.First.Kind == LogEventKind.Failed
             && outage.From - log.Members[outage.First.Author].First <= Moment
             && earlier.Listers.Except(outage.Listers).Count(other => log.Members[other].Last >= outage.From) > 1;
+
+        // TCP repeats a packet at growing intervals, so a node can get a verdict minutes after all others.
+        bool WasOwed(LogOutage outage, LogOutage earlier) => outage.First.Kind == LogEventKind.Failed
+            && outage.From - earlier.End < MaxHold && earlier.Listers.Count > 2
+            && !earlier.Listers.Overlaps(outage.Listers) && log.Members[outage.First.Author].First < earlier.From
+            && !outage.IsOpen && outage.End - outage.From < Spreading;
 
         // The only node that reports it was away when the others reported it.
         bool WasAway(LogOutage outage, LogOutage earlier) => outages.Exists(away =>

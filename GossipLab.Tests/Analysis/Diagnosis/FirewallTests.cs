@@ -114,4 +114,13 @@ public sealed class FirewallTests
         Assert.Contains("between n1, n2 and n3", block.Title);
         Assert.Empty(diagnosis.Others);
     }
+
+    [Fact]
+    public void The_first_timeouts_of_a_cut_between_two_servers_are_no_block_that_may_last()
+    {
+        var incidents = Of("consul-raft-notices-a-cut-before-the-wan-pool").Incidents;
+
+        Assert.All(incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
+        Assert.Contains(incidents, one => $"{one.Period}".StartsWith("noticed at 17:40:42, until 17:41:45"));
+    }
 }

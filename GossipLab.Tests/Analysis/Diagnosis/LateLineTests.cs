@@ -56,4 +56,9 @@ public sealed class LateLineTests
     public void A_verdict_after_a_removal_does_not_hide_that_the_server_has_no_vote() => Assert.Contains(
         Of("consul-removed-server-starts-beside-a-frozen-one").Notes,
         note => note.StartsWith("n2 was removed at 17:15:53, and has returned", StringComparison.Ordinal));
+
+    // The port of n2 was blocked when the verdict was sent. It arrived 41 s later, long after the return of n4.
+    [Fact]
+    public void A_verdict_that_one_node_gets_long_after_the_others_is_no_freeze() => Assert.DoesNotContain(
+        Of("redis-verdict-waits-behind-a-blocked-port").Incidents, one => one.Kind == FaultKind.FrozenProcess);
 }
