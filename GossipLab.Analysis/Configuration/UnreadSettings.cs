@@ -71,6 +71,11 @@ internal static partial class UnreadSettings
             workloads = workloads.Append(Warn(unused, "", Manifests.UnusedWarning));
         }
 
+        if (ComposeConfigs.FindOtherFile(members.ConvertAll(one => one.Found)) is { } mounting)
+        {
+            services = services.Append(Warn(mounting, "", ComposeConfigs.Warning));
+        }
+
         if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
             && ContinuedCommands.FindDetached(members[0].Found.Text.Whole) is { } detached)
         {

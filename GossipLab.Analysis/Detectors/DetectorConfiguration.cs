@@ -197,7 +197,8 @@ public sealed partial class DetectorConfiguration
         var unread = FindUnreadLine(members);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
             : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all)
-                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members) ?? FindOverride(all);
+                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members) ?? FindReplacement(all)
+                ?? FindOverride(all);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -242,8 +243,25 @@ public sealed partial class DetectorConfiguration
         return Conditions.Find(plain, lines) is { } skipped ? $"Line {skipped}: {Conditions.Warning}." : null;
     }
 
-    private static string? FindUnusedFile(List<FoundConfiguration> members) =>
-        Manifests.FindUnused(members) is { } line ? $"Line {line}: {Manifests.UnusedWarning}." : null;
+    private static string? FindUnusedFile(List<FoundConfiguration> members)
+    {
+        if (Manifests.FindUnused(members) is { } line)
+        {
+            return $"Line {line}: {Manifests.UnusedWarning}.";
+        }
+
+        return ComposeConfigs.FindOtherFile(members) is { } service
+            ? $"Line {service}: {ComposeConfigs.Warning}." : null;
+    }
+
+    private static string? FindReplacement(List<Member> members)
+    {
+        var values = members.Select(member => member.Timeout?.Value.Trim('"', '\'')).ToHashSet();
+        var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
+        var edit = Edit().Matches(CommentMask.Apply(whole.Text))
+            .FirstOrDefault(command => Word().Matches(command.Value).Any(word => values.Contains(word.Value)));
+        return edit is null ? null : $"Line {whole.PlaceOf(edit.Index).Line} may replace the value.";
+    }
 
     private static string? FindDetachedFlags(FoundConfiguration found) =>
         found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } line
@@ -409,6 +427,9 @@ public sealed partial class DetectorConfiguration
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Include();
+
+    [GeneratedRegex(@"\bsed\s.*", RegexOptions.NonBacktracking)]
+    private static partial Regex Edit();
 
     // The use of a variable is one word with its sign.
     [GeneratedRegex(@"(\$\{?\??)?\w+", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]

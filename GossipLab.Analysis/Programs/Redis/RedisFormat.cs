@@ -104,6 +104,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "Only Bitnami's images read the variable with the extra flags. Put them into the command.";
         }
 
+        if (members.Any(found => found.Syntax == ConfigurationSyntax.Lines) && KeptFile().IsMatch(plain))
+        {
+            return "A file from an earlier start is kept here, and can have another value: check CONFIG GET instead.";
+        }
+
         if (ConfiguresOneRole(plain))
         {
             return "redisLeader and redisFollower do not name the same additionalRedisConfig, so their nodes can have "
@@ -282,6 +287,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^ *\{\{[^}\n]*(config|extra)[^}\n]*\}\}\s*$|\bcat +[^<>\s]+ *>> *\S*\.conf\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Addition();
+
+    // A script that creates the file only if it is missing.
+    [GeneratedRegex(@"(!\s+-[efs]\s+\S*(redis|valkey)[\w-]*\.conf\b)|(-[efs]\s+\S*(redis|valkey)[\w-]*\.conf\b"
+        + @"\W*\|\|)|(\bcp\s+-n\s.*\.conf\b)", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex KeptFile();
 
     // The file is the first argument. Later ones, such as nodes.conf, are the values of flags.
     [GeneratedRegex(@"(-server|command:|args:)[\s""',\[\]\\>|-]+[\w./%${}@-]+\.conf\b"

@@ -15,6 +15,10 @@ public sealed class SkippedSettingTests
     private const string Workload = "kind: StatefulSet\nmetadata: {name: redis}\nspec:\n"
         + "  command: [redis-server, /conf/redis.conf]\n  configMap:\n    name: ";
 
+    private const string Lines = "cat > redis.conf <<EOF\ncluster-enabled yes\ncluster-node-timeout 30000\nEOF\n";
+    private const string Configs = "configs:\n  conf:\n    content: |\n      cluster-node-timeout 30000\nservices:\n";
+    private const string Service = "    image: redis:8\n    command: redis-server /etc/redis.conf\n";
+    private const string Mount = "    configs:\n      - source: conf\n        target: ";
     private const string Role = "    redisConfig:\n      additionalRedisConfig: conf\n";
     private const string Leaders = $"kind: RedisCluster\nspec:\n  redisLeader:\n{Role}";
 
@@ -31,6 +35,13 @@ public sealed class SkippedSettingTests
     [InlineData($"{Map}{Workload}conf\n", true)]
     [InlineData($"{Map}{Leaders}", false)]
     [InlineData($"{Map}{Leaders}  redisFollower:\n{Role}", true)]
+    [InlineData($"{Lines}redis-server redis.conf\n", true)]
+    [InlineData($"[ -f redis.conf ] || {Lines}redis-server redis.conf\n", false)]
+    [InlineData($"{Lines}sed -i \"s/30000/$WAIT/\" redis.conf\nredis-server redis.conf\n", false)]
+    [InlineData($"{Configs}  a:\n{Service}{Mount}/etc/redis.conf\n", true)]
+    [InlineData($"{Configs}  a:\n{Service}{Mount}/tmp/redis.conf\n", false)]
+    [InlineData($"{Configs}  a:\n{Service}{Mount}/etc/redis.conf\n  b:\n{Service}", false)]
+    [InlineData($"{Configs}  a:\n{Service}", false)]
     public void A_timeout_counts_only_if_nothing_in_the_text_keeps_it_from_a_node(string text, bool counts)
     {
         var read = GossipConfiguration.Read(text).Detector!;
