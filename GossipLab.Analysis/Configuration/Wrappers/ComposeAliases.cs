@@ -16,17 +16,19 @@ internal sealed partial class ComposeAliases
         + "of docker compose config, without its keys that begin with x-";
 
     private const int MaxDepth = 8;
-    private const int MaxEntries = 100_000;
     private const string Merge = "<<";
+
+    // Aliases can repeat a part of the text any number of times. This limits the characters and entries that are read.
+    private const int MaxRead = 4 * GossipConfiguration.MaxLength;
 
     private readonly string _text;
     private readonly Dictionary<string, ConfigurationEntry> _anchors = [];
     private readonly StringBuilder _resolved = new();
-    private int _entries;
+    private int _read;
 
     private ComposeAliases(string text) => _text = text;
 
-    private bool IsTooLarge => _entries > MaxEntries || _resolved.Length > GossipConfiguration.MaxLength;
+    private bool IsTooLarge => _read > MaxRead || _resolved.Length > GossipConfiguration.MaxLength;
 
     /// <summary>Returns the line of the first alias if a text reads differently without its aliases.</summary>
     /// <param name="whole">Any text.</param>
@@ -87,7 +89,7 @@ internal sealed partial class ComposeAliases
             return alias.Value;
         }
 
-        _entries += anchor.Value.Length;
+        _read += anchor.Value.Length;
         return Anchor().Replace(anchor.Value, "") switch
         {
             "" => $"{lead}mapping",
@@ -125,7 +127,7 @@ internal sealed partial class ComposeAliases
     // The own entries come first, since they override the merged ones.
     private IEnumerable<ConfigurationEntry> Merged(ConfigurationEntry block, int depth)
     {
-        _entries += 1 + block.Entries.Count;
+        _read += 1 + block.Entries.Count;
         var merged =
             from merge in block.Named(Merge)
             from alias in Name().Matches(ValueOf(merge))
@@ -153,6 +155,7 @@ internal sealed partial class ComposeAliases
             end += line.Length + 1;
         }
 
+        _read += end - start;
         return _text[start..end].TrimStart(' ');
     }
 
