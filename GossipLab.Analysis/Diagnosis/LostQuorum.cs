@@ -148,8 +148,8 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
     private static string DescribeRemovals(LogFacts facts, int[] running) => running.Length < facts.Servers.Count
         && (!facts.AreAllServersKnown || Array.Exists(running, server => WasEverRemoved(facts, server)))
-            ? " A server that was removed is no voter, so they need not be a majority of the voters: start all that "
-                + "are down."
+            ? " If one of them was removed earlier, it is no voter: start all that are down. Also check the port of "
+                + "Raft between those that run."
             : "";
 
     private static string AdviseStart(LogFacts facts, int[] removed, int[] needed) =>

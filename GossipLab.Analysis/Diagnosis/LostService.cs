@@ -8,8 +8,8 @@ internal static class LostService
         + "on a replica whose DBSIZE shows the keys.";
 
     private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
-        + "them again, first a primary that has its data. If its replica runs and has the keys (DBSIZE), but holds no "
-        + "election, run CLUSTER FAILOVER FORCE there instead.";
+        + "them again, first a primary that has its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE "
+        + "on a replica that has the keys (DBSIZE): it can lack the last writes, and the primary then drops them.";
 
     private const int MaxListed = 3;
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);

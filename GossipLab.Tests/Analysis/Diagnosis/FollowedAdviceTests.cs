@@ -226,4 +226,10 @@ public sealed class FollowedAdviceTests
         Assert.Equal(IncidentStatus.Unknown, waiting.Period.Status);
         Assert.Contains(diagnosis.Cautions, caution => caution.Contains("the only copy", StringComparison.Ordinal));
     }
+
+    // FORCE on the replica, which had all keys but old values, rolled back the shard of a primary that was intact.
+    [Fact]
+    public void A_failover_is_forced_only_if_the_data_of_the_primary_is_lost() => Assert.Contains(
+        Of("redis-stale-replica-beside-an-intact-primary").Incidents,
+        one => one.Advice.Contains("Only if that is lost for good, run CLUSTER FAILOVER FORCE"));
 }
