@@ -309,8 +309,8 @@ internal sealed class IncidentSearch(LogFacts facts)
             Outages = outages,
             For =
             [
-                facts.Cite($"That is in the log of {facts.NamesOf(listers)}.",
-                    found => found.Subject == member && found.IsFailure && found.At >= outages[0].From),
+                facts.Cite($"That is in the log of {facts.NamesOf(listers)}.", found => found.Subject == member
+                    && found.IsFailure && found.At >= outages[0].From && (isOpen || found.At <= outages[^1].End)),
             ],
         };
     }

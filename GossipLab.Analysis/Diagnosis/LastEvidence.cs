@@ -291,8 +291,10 @@ internal static class LastEvidence
 
     private static bool MayLast(LogFacts facts, LogEvent suspicion)
     {
+        // A node that gets a vote, or that another one begins to follow, runs.
         if (facts.Log.Members[suspicion.Subject].Last > suspicion.At - Moment
-            || facts.About(suspicion.Subject, suspicion.At, facts.End).Any(found => found.Kind == LogEventKind.Joined))
+            || facts.About(suspicion.Subject, suspicion.At, facts.End)
+                .Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Mentioned))
         {
             return false;
         }

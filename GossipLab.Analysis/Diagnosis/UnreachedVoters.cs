@@ -49,12 +49,27 @@ internal static class UnreachedVoters
                 && found.Author == same.Last().Author && same.Last().Kind == LogEventKind.RaftRefused);
             var since = LogFacts.Split(same, ProblemPeriod.Pause)[^1]
                 .FindAll(found => !(found.At <= back?.At) && !(found.At <= reached?.At));
-            if (since is [var first, .., var last] && last.At - first.At >= MinSpan && facts.End - last.At <= MaxPause
+            if (since is [var first, .., var last] && last.At - first.At >= MinSpan && MayLast(facts, first, last)
                 && !known.Contains(voter) && !IsMissedByGossip(facts, voter, first.At))
             {
                 yield return (voter, since);
             }
         }
+    }
+
+    // Timeouts also end when their author does. Only a leader that reaches the port shows that it is open again.
+    private static bool MayLast(LogFacts facts, LogEvent first, LogEvent last)
+    {
+        if (facts.End - last.At <= MaxPause)
+        {
+            return true;
+        }
+
+        var hasEnded = facts.By(last.Author, first.At, facts.End).Any(OwnLines.IsStartOrStop);
+        var wasMissed = facts.OutagesOf(last.Author)
+            .Any(outage => outage.From <= first.At && (outage.IsOpen || outage.End >= first.At));
+        return hasEnded && !wasMissed && last.Kind == LogEventKind.RaftTimeout
+            && !facts.Log.RaftConnections.Any(found => found.Subject == last.Subject && found.At > last.At - MaxPause);
     }
 
     // A process that runs after its last crash, or that only the catalog refuses, is a witness like any other.
