@@ -76,6 +76,11 @@ internal static partial class UnreadSettings
             services = services.Append(Warn(mounting, "", ComposeConfigs.Warning));
         }
 
+        if (MemberParts.FindExtending([.. members.Concat(others).Select(one => one.Found)]) is { } extending)
+        {
+            services = services.Append(Warn(extending, "", MemberParts.ExtendsWarning));
+        }
+
         if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
             && ContinuedCommands.FindDetached(members[0].Found.Text.Whole) is { } detached)
         {

@@ -154,7 +154,12 @@ public sealed partial class DetectorConfiguration
 
     /// <summary>Returns how a running cluster gets the timeout of some settings.</summary>
     /// <param name="node">The settings.</param>
-    public string RollOut(GossipNodeOptions node) => _format.RollOut(ValueOf(node), CommentMask.Apply(Text));
+    public string RollOut(GossipNodeOptions node)
+    {
+        var steps = _format.RollOut(ValueOf(node), CommentMask.Apply(Text));
+        var hasLonger = _all.Except(_own).Any(member => NumberOf(member.Node) > NumberOf(node));
+        return hasLonger ? $"{steps} Leave out those that have a longer timeout." : steps;
+    }
 
     /// <summary>
     /// Returns the file in which every member with a shorter timeout has a new one. It is read again, and must differ
@@ -248,6 +253,11 @@ public sealed partial class DetectorConfiguration
         if (Manifests.FindUnused(members) is { } line)
         {
             return $"Line {line}: {Manifests.UnusedWarning}.";
+        }
+
+        if (MemberParts.FindExtending(members) is { } extending)
+        {
+            return $"Line {extending}: {MemberParts.ExtendsWarning}.";
         }
 
         return ComposeConfigs.FindOtherFile(members) is { } service

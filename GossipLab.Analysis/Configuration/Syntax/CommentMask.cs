@@ -1,11 +1,17 @@
+using System.Text.RegularExpressions;
+
 namespace GossipLab.Analysis.Configuration.Syntax;
 
 /// <summary>
 /// Hides the comments of a text whose language is not known: <c>#</c> and <c>//</c> at the start of a word and outside
-/// of quotes, <c>;</c> at the start of a line, and <c>/* … */</c>.
+/// of quotes, <c>;</c> at the start of a line, and <c>/* … */</c>. The copy that kubectl keeps of a manifest in an
+/// annotation has no effect either, and is hidden too.
 /// </summary>
-internal static class CommentMask
+internal static partial class CommentMask
 {
+    /// <summary>The name of the annotation in which kubectl keeps its copy.</summary>
+    public const string LastApplied = "kubectl.kubernetes.io/last-applied-configuration";
+
     /// <summary>Returns a text of the same length in which comments are blank.</summary>
     public static string Apply(string text)
     {
@@ -38,6 +44,14 @@ internal static class CommentMask
             isLineStart = letter == '\n' || (isLineStart && char.IsWhiteSpace(letter));
         }
 
+        if (text.Contains(LastApplied, StringComparison.Ordinal))
+        {
+            foreach (var copy in Copy().Matches(text).Select(found => found.Groups["copy"]))
+            {
+                Blank(masked.AsSpan(copy.Index, copy.Length));
+            }
+        }
+
         return new string(masked);
     }
 
@@ -64,4 +78,8 @@ internal static class CommentMask
             }
         }
     }
+
+    // kubectl writes it as one line of JSON.
+    [GeneratedRegex(LastApplied + @": *\|[-+]?\r?\n +(?<copy>\{.*)", RegexOptions.NonBacktracking)]
+    private static partial Regex Copy();
 }

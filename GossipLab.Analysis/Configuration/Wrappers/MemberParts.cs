@@ -6,6 +6,10 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 /// <summary>Divides a text that starts several members: into services, or into command lines.</summary>
 internal static partial class MemberParts
 {
+    /// <summary>What to say about the line that <see cref="FindExtending"/> returns.</summary>
+    public const string ExtendsWarning = "this service extends another, and may run with other settings. Give the "
+        + "output of docker compose config";
+
     /// <summary>Returns the services of a compose file; empty if they cannot be read one by one.</summary>
     /// <param name="text">The text.</param>
     /// <param name="root">Its structure.</param>
@@ -48,6 +52,12 @@ internal static partial class MemberParts
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     public static IEnumerable<EmbeddedText> FindWithoutCommand(IReadOnlyList<FoundConfiguration> members) =>
         FindSkipped(members).Where(service => !Command().IsMatch(service.Text));
+
+    /// <summary>Returns the line of a service that can be a member by its key extends; null for none.</summary>
+    /// <param name="members">The configurations of one program in one text; at least one.</param>
+    public static int? FindExtending(IReadOnlyList<FoundConfiguration> members) => Services(members[0].Text.Whole)
+        .Where(service => !members.Any(one => Has(service, one)))
+        .FirstOrDefault(service => Extends().IsMatch(service.Text) && !Image().IsMatch(service.Text))?.PlaceOf(0).Line;
 
     /// <summary>
     /// Returns the command lines of a text; empty if it has only one. A new one begins on a line that does not continue
@@ -128,6 +138,9 @@ internal static partial class MemberParts
 
     [GeneratedRegex(@"\b(?:command|entrypoint)\b", RegexOptions.NonBacktracking)]
     private static partial Regex Command();
+
+    [GeneratedRegex(@"^[^#\n]*\bextends:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Extends();
 
     // An empty line, a flag, a value in a list, or more words for a variable.
     [GeneratedRegex("""^\s*(?:$|(?:- +)?["']?--?\w|(?:- +|["'])\S*\s*$|\w+(?:\+=|="?\$))""",

@@ -37,7 +37,7 @@ internal static partial class Wrapper
                 end = NextLine(text.Text, end);
             }
 
-            if (end > start)
+            if (end > start && !found.ValueSpan.Contains(CommentMask.LastApplied, StringComparison.Ordinal))
             {
                 yield return (text.Lines(start, end), found.Value);
             }

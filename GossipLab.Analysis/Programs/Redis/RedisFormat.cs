@@ -99,9 +99,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
     {
         var plain = CommentMask.Apply(members[0].Text.Whole);
-        if (OfficialImage().IsMatch(plain) && ExtraFlags().IsMatch(plain) && !ExtraFlagsInUse().IsMatch(plain))
+        if (FindIgnoredVariable(plain) is { } ignored)
         {
-            return "Only Bitnami's images read the variable with the extra flags. Put them into the command.";
+            return $"The image here does not read the variable {ignored}. Put its flags into the command.";
         }
 
         if (members.Any(found => found.Syntax == ConfigurationSyntax.Lines) && KeptFile().IsMatch(plain))
@@ -220,6 +220,23 @@ internal sealed partial class RedisFormat : TimeoutFormat
             .SelectMany(block => block.Named("additionalRedisConfig")).LastOrDefault()?.Value;
     }
 
+    // A variable with flags counts if the text uses it, or if the entrypoint of its image does.
+    private static string? FindIgnoredVariable(string plain)
+    {
+        var images = Image().Matches(plain).Select(found => found.Groups["name"].Value).ToList();
+        var names = FlagsInVariable().Matches(plain).Select(found => found.Groups["name"].Value);
+        return names.FirstOrDefault(name => images.Exists(image => Ignores(image, name))
+            && !VariableInUse().Matches(plain).Any(use => use.Groups["name"].Value == name));
+
+        static bool Ignores(string image, string name) => image switch
+        {
+            "redis" or "library/redis" => true,
+            "valkey/valkey" => name != "VALKEY_EXTRA_FLAGS",
+            "bitnami/redis" or "bitnami/redis-cluster" => name != "REDIS_EXTRA_FLAGS",
+            _ => false,
+        };
+    }
+
     private static bool HasOwnEntrypoint(string plain) =>
         (plain.Contains("image:", StringComparison.Ordinal) || plain.Contains("build:", StringComparison.Ordinal))
         && !plain.Contains("-server", StringComparison.Ordinal) && !OfficialImage().IsMatch(plain)
@@ -277,11 +294,17 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?:library/)?redis[:\s"']""", RegexOptions.NonBacktracking)]
     private static partial Regex OfficialImage();
 
-    [GeneratedRegex("REDIS_EXTRA_FLAGS.*cluster-node-timeout", RegexOptions.NonBacktracking)]
-    private static partial Regex ExtraFlags();
+    [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?<name>[\w./-]+)""", RegexOptions.NonBacktracking)]
+    private static partial Regex Image();
 
-    [GeneratedRegex(@"bitnami|\$[{(]?REDIS_EXTRA_FLAGS", RegexOptions.NonBacktracking)]
-    private static partial Regex ExtraFlagsInUse();
+    // The value is in the same line, in a block text, or under the key that Kubernetes has for it.
+    [GeneratedRegex(@"\b(?<name>[A-Z][A-Z_]+)[""']?(=|:|\s+value:)[\s""'>|]*-?\s*(--.*\s+)*(--.*)?--"
+        + "cluster-node-timeout",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FlagsInVariable();
+
+    [GeneratedRegex(@"\$[{(]?(?<name>\w+)", RegexOptions.NonBacktracking)]
+    private static partial Regex VariableInUse();
 
     // A whole line of a template, or another file that a script appends.
     [GeneratedRegex(@"^ *\{\{[^}\n]*(config|extra)[^}\n]*\}\}\s*$|\bcat +[^<>\s]+ *>> *\S*\.conf\b",

@@ -34,6 +34,8 @@ public sealed class ComposeAliasTests
     [InlineData($"{Redis}{Timeout}{Services}    command: redis-server /etc/redis.conf\n")]
     [InlineData($"x-node: &node\n  image: redis:8\n{Services}    command: {Server} --cluster-node-timeout 30000\n")]
     [InlineData($"{Redis}{Timeout}services:\n  a:\n    command: {Server}\n")]
+    [InlineData($"services:\n  a:\n    command: {Server} --cluster-node-timeout 30000\n"
+        + "  b:\n    extends: a\n    command: redis-server /etc/redis.conf\n")]
     [InlineData($"{Redis}{Timeout}services:\n  a: {{<<: *node}}\n  b:\n    command: {Server}\n")]
     public void A_timeout_that_a_node_does_not_inherit_proves_nothing(string text)
     {

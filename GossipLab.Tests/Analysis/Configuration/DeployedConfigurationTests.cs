@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Programs;
 using GossipLab.Tests.TestKit;
 
@@ -209,6 +210,43 @@ public sealed class DeployedConfigurationTests
             + $"      - REDIS_EXTRA_FLAGS=--cluster-node-timeout 30000\n{rest}";
 
         Assert.Equal(counts, GossipConfiguration.Read(text).Detector!.IsComplete);
+    }
+
+    // Sources: docker-entrypoint.sh of the images redis and valkey/valkey, and entrypoint.sh of Redis Stack.
+    [Theory]
+    [InlineData("redis:8", "REDIS_ARGS: --cluster-enabled yes", false)]
+    [InlineData("redis:8", "REDIS_ARGS: >\n        --cluster-enabled yes\n       ", false)]
+    [InlineData("redis/redis-stack-server", "REDIS_ARGS: --cluster-enabled yes", true)]
+    [InlineData("valkey/valkey:9", "REDIS_EXTRA_FLAGS: --cluster-enabled yes", false)]
+    [InlineData("valkey/valkey:9", "VALKEY_EXTRA_FLAGS: --cluster-enabled yes", true)]
+    public void A_variable_with_flags_counts_only_for_an_image_that_reads_it(string image, string flags, bool counts)
+    {
+        var text = $"services:\n  a:\n    image: {image}\n    environment:\n"
+            + $"      {flags} --cluster-node-timeout 30000\n";
+
+        Assert.Equal(counts, GossipConfiguration.Read(text).Detector!.IsComplete);
+    }
+
+    [Fact]
+    public void The_copy_that_kubectl_keeps_in_an_annotation_is_no_member()
+    {
+        const string Copy = "kind: ConfigMap\nmetadata:\n  annotations:\n"
+            + "    kubectl.kubernetes.io/last-applied-configuration: |\n"
+            + """      {"data":{"redis.conf":"cluster-enabled yes\ncluster-node-timeout 5000\n"}}""" + "\n";
+        const string File = "data:\n  redis.conf: |\n    cluster-enabled yes\n    cluster-node-timeout ";
+
+        var read = GossipConfiguration.Read($"{Copy}{File}5000\n").Detector!;
+
+        Assert.Equal($"{Copy}{File}40000\n", read.Write(ComparedDetector.RedisWith(40)));
+    }
+
+    [Fact]
+    public void The_steps_for_a_running_cluster_do_not_shorten_a_longer_timeout()
+    {
+        const string Node = "    command: redis-server --cluster-enabled yes --cluster-node-timeout";
+        var read = GossipConfiguration.Read($"services:\n  a:\n{Node} 5000\n  b:\n{Node} 30000\n").Detector!;
+
+        Assert.EndsWith("Leave out those that have a longer timeout.", read.RollOut(ComparedDetector.RedisWith(9)));
     }
 
     [Theory]
