@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using GossipLab.Analysis.Programs;
 using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Membership;
@@ -77,7 +78,8 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
             }
         }
 
-        if (await SpeaksTlsAsync(address, cancel))
+        var speaksTls = await SpeaksTlsAsync(address, cancel);
+        if (speaksTls is true)
         {
             return ReachProblem.Other("the member uses TLS, as Alertmanager does with --cluster.tls-config; GossipLab "
                 + "cannot watch such a cluster");
@@ -90,15 +92,32 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
 
         var marked = new PollQuestion([StreamMark, .. question], MemberlistCodec.MaxBytes);
         var second = await PollConnection.AskAsync(connections, address, marked, cancel);
-        return MemberlistCodec.TryReadListStart(second.Bytes, MemberlistCodec.MaxBytes) is null ? null
-            : ReachProblem.Other("the member uses the transport of dskit, as Loki, Mimir, Tempo and Cortex do; "
+        if (MemberlistCodec.TryReadListStart(second.Bytes, MemberlistCodec.MaxBytes) is not null)
+        {
+            return ReachProblem.Other("the member uses the transport of dskit, as Loki, Mimir, Tempo and Cortex do; "
                 + "GossipLab cannot watch such a cluster. Its page /memberlist lists the members");
+        }
+
+        return speaksTls is false ? null
+            : ReachProblem.Other("the member closed the connection without an answer, and a test for TLS timed out");
     }
 
-    private async Task<bool> SpeaksTlsAsync(string address, CancellationToken cancel)
+    // Returns null if the test does not end in time.
+    private async Task<bool?> SpeaksTlsAsync(string address, CancellationToken cancel)
     {
+        // The certificate is refused in any case, so no authority is loaded from this machine or from the network.
+        var options = new SslClientAuthenticationOptions
+        {
+            TargetHost = "",
+            CertificateChainPolicy = new X509ChainPolicy
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+                DisableCertificateDownloads = true,
+            },
+        };
         var hasCertificate = false;
-        await PollConnection.AskAsync(connections, address, new PollQuestion([], 0)
+        var reply = await PollConnection.AskAsync(connections, address, new PollQuestion([], 0)
         {
             Encrypt = async (stream, late) =>
             {
@@ -107,11 +126,11 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
                     hasCertificate = certificate is not null;
                     return false;
                 });
-                await secure.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "" }, late);
+                await secure.AuthenticateAsClientAsync(options, late);
                 return stream;
             },
         }, cancel);
-        return hasCertificate;
+        return !hasCertificate && reply.Problem?.Kind == ReachProblemKind.TimedOut ? null : hasCertificate;
     }
 
     private PollAnswer Read(byte[] bytes, IPEndPoint? endpoint)

@@ -91,8 +91,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
             _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
             _ when facts is { MissingServers: > 0, Failed.Count: > 0 } => (VerdictKind.Down,
-                $"At least {Servers(facts.MissingServers)} missing, and at least {Share(down, all, "is", "are")} "
-                + "down or cut off."),
+                $"At least {Share(down, all, "is", "are")} down or cut off. At least {Servers(facts.MissingServers)} "
+                + "missing, which can be the same fault."),
 
             // A server can also be missing because it runs as a client now.
             { Down.Count: 0, Silent.Count: 0 } when facts.MissingServers > 0 =>
@@ -219,12 +219,16 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string? MissingNote(ClusterFacts facts, int missing)
     {
+        if (facts is { MissingServers: > 0, Failed.Count: > 0 })
+        {
+            return $"The list does not tell the role of {Join(facts.Failed)}. If a server that bootstrap_expect counts "
+                + "is not among the failed members, the cluster has more members than counted here.";
+        }
+
         if (facts.MissingServers > 0)
         {
             var overlap = facts switch
             {
-                { Failed.Count: > 0 } =>
-                    " Members that are down can be among them. If not, the cluster has more members than counted here.",
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
                     $" A server that has left or was removed counts as missing: {Join(facts.LeftServers)}.",

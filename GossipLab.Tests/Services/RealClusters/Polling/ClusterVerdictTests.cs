@@ -127,10 +127,11 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { FailedNames = ["old"] };
 
         Assert.Equal(
-            "Down: At least 2 servers are missing, and at least 2 of 5 members are down or cut off. The members take "
-                + "for failed: old. Servers that answer: 1 of 3. Unless Raft has removed missing ones, that is no "
-                + "majority: ask for the leader. The cluster lists 2 fewer servers than its bootstrap_expect. "
-                + "Members that are down can be among them. If not, the cluster has more members than counted here.",
+            "Down: At least 2 of 5 members are down or cut off. At least 2 servers are missing, which can be the same "
+                + "fault. The members take for failed: old. Servers that answer: 1 of 3. Unless Raft has removed "
+                + "missing ones, that is no majority: ask for the leader. The list does not tell the role of old. If a "
+                + "server that bootstrap_expect counts is not among the failed members, the cluster has more members "
+                + "than counted here.",
             TextOf(Round([server], answering: server)));
     }
 
@@ -140,7 +141,7 @@ public sealed class ClusterVerdictTests
         var server = Third with { Servers = new ServerGroup("dc1", 2) };
         _answer = _answer with { FailedNames = ["old"] };
 
-        Assert.StartsWith("Down: At least 1 server is missing, and at least 1 of 4 members is down or cut off.",
+        Assert.StartsWith("Down: At least 1 of 4 members is down or cut off. At least 1 server is missing, which",
             TextOf(Round([server], answering: server)), StringComparison.Ordinal);
     }
 

@@ -77,13 +77,30 @@ public sealed class MemberlistQueryTests : IDisposable
         using var certificate = new CertificateRequest("CN=peer", key, HashAlgorithmName.SHA256)
             .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue);
 
+        // This loads the authorities of the machine, which must not count toward the time for the answer.
+        var options = new SslServerAuthenticationOptions
+        {
+            ServerCertificateContext = SslStreamCertificateContext.Create(certificate, null, offline: true),
+        };
+
         var asking = PollRig.Memberlist().AskAsync($"{_listener.LocalEndpoint}", Cancel);
         (await _listener.AcceptTcpClientAsync(Cancel)).Dispose();
         using var second = await _listener.AcceptTcpClientAsync(Cancel);
         await using var secure = new SslStream(second.GetStream());
-        await secure.AuthenticateAsServerAsync(certificate).ConfigureAwait(
+        await secure.AuthenticateAsServerAsync(options, Cancel).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
         Assert.StartsWith("the member uses TLS", (await asking).Problem?.Text);
+    }
+
+    [Fact]
+    public async Task A_test_for_TLS_that_does_not_end_blames_no_label()
+    {
+        var asking = PollRig.Memberlist().AskAsync($"{_listener.LocalEndpoint}", Cancel);
+        (await _listener.AcceptTcpClientAsync(Cancel)).Dispose();
+        using var unanswered = await _listener.AcceptTcpClientAsync(Cancel);
+        (await _listener.AcceptTcpClientAsync(Cancel)).Dispose();
+
+        Assert.EndsWith("a test for TLS timed out", (await asking).Problem?.Text);
     }
 }
