@@ -60,7 +60,10 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
         var start = present.AsSpan().StartsWith(mark) ? mark.Length : 0;
         if (!present.AsSpan(start).SequenceEqual(expected))
         {
-            throw new FormatException($"{path}: was changed during the search, or is not UTF-8; nothing was written");
+            var reason = before.Contains(Rune.ReplacementChar.ToString(), StringComparison.Ordinal)
+                || present is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..]
+                    ? "is not UTF-8: convert it, or enter the settings by hand" : "was changed during the search";
+            throw new FormatException($"{path}: {reason}; nothing was written");
         }
 
         OutputFile.Overwrite(file, [.. mark.AsSpan(0, start), .. Encoding.UTF8.GetBytes(after)]);

@@ -84,9 +84,12 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
         }
 
         var rollOut = search.After is { IsSafe: true } ? detector.RollOut(best.Node) : null;
-        var addition = best.IsSafe ? detector.FindAddition(best.Node) : null;
+        var addition = best.IsSafe && !WillWrite(search) ? detector.FindAddition(best.Node) : null;
         return string.Join('\n', new[] { search.Answer, addition, rollOut }.OfType<string>());
     }
+
+    private bool WillWrite(TimeoutSearch search) =>
+        Writes && search.After is { } after && search.Configuration.Write(after.Node) is not null;
 
     // The longest timeout that any member needs is written for all that have a shorter one.
     private string Write(List<TimeoutSearch> searches)

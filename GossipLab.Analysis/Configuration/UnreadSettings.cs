@@ -84,7 +84,7 @@ internal static partial class UnreadSettings
         if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
             && ContinuedCommands.FindDetached(members[0].Found.Text.Whole) is { } detached)
         {
-            settings = settings.Prepend(Warn(detached, "", ContinuedCommands.Warning));
+            settings = settings.Prepend(Warn(detached.Line, "", detached.Warning));
         }
 
         return

@@ -274,8 +274,8 @@ public sealed partial class DetectorConfiguration
     }
 
     private static string? FindDetachedFlags(FoundConfiguration found) =>
-        found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } line
-            ? $"Line {line}: {ContinuedCommands.Warning}." : null;
+        found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } lost
+            ? $"Line {lost.Line}: {lost.Warning}." : null;
 
     private static string? FindOverride(List<Member> members)
     {

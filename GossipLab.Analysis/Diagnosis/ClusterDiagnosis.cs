@@ -251,6 +251,7 @@ public sealed record ClusterDiagnosis
     private static List<LikelyCause> CrossCheck(LogFacts facts, List<LikelyCause> causes)
     {
         var amended = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
+        amended = amended.ConvertAll(cause => FrozenProcesses.WithEarlierFailure(facts, causes, cause));
         amended = amended.ConvertAll(PartitionEnds.WithBound);
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));

@@ -27,6 +27,23 @@ internal static class FrozenProcesses
         && cause.Outages.All(outage => outage.Member != member || outage.From < refutation.At)
             ? refutation.At : null;
 
+    /// <summary>Adds to a freeze a failure without a cause that began earlier in the same silence of its log.</summary>
+    /// <remarks>A witness with a fault of its own can miss the member much later than the others.</remarks>
+    public static LikelyCause WithEarlierFailure(LogFacts facts, List<LikelyCause> causes, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.FrozenProcess, Members: [var member], Period.Until: { } until }
+            || facts.Log.Members[member].FindSilenceBefore(cause.Period.From) is not { } silence)
+        {
+            return cause;
+        }
+
+        var earlier = facts.OutagesOf(member).Except(causes.SelectMany(one => one.Outages)).FirstOrDefault(outage =>
+            outage is { IsFailed: true, IsOpen: false } && outage.From > silence.From
+            && outage.Contains(cause.Period.From) && outage.End <= until + Settling);
+        return earlier is null ? cause
+            : cause with { Outages = [earlier, .. cause.Outages], Period = cause.Period with { From = earlier.From } };
+    }
+
     private static Explanation? FindAmong(LogFacts facts, IEnumerable<LogOutage> all)
     {
         var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.

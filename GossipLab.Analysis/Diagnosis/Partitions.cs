@@ -437,6 +437,16 @@ internal static class Partitions
             .Select(outage => outage.IsOpen ? facts.End : outage.End).Append(to).Max();
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down)
             .Where(member => !LogCoverage.JoinsAfter(facts, member, repair)).ToArray();
+
+        // Of equal sides, one that a member joins after its restart is the larger one.
+        if (side.Length == others.Length && facts.Log.Program.ReportsProbes)
+        {
+            int[] away = [.. down.Except(side).Distinct()];
+            var joined = FindCompanions(facts, side, away, problems);
+            others = [.. others.Union(FindCompanions(facts, others, away, problems).Except(joined)).Order()];
+            side = [.. side.Union(joined).Order()];
+        }
+
         var isSmaller = PartitionSides.IsSmaller(facts, side, others);
         var (smaller, larger) = isSmaller
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);

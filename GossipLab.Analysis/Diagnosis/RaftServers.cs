@@ -78,14 +78,25 @@ internal static class RaftServers
 
     /// <summary>Says that a server which others miss still leads; null if none does.</summary>
     /// <remarks>A leader that reaches no majority steps down within seconds.</remarks>
-    public static string? DescribeMissedLeader(LogFacts facts, EndState state) => (
+    public static string? DescribeMissedLeader(LogFacts facts, List<LikelyCause> causes, EndState state) => (
         from absent in state.Absent
         where absent.Kind is Absence.Unreached or Absence.ListedAsFailed && !facts.Log.IsFiltered
         let last = facts.Log.Members[absent.Member].Last.GetValueOrDefault()
         let election = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired)
         where election?.Author == absent.Member && Leads(facts, absent.Member) && last - absent.Since.At > MaxLease
         select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
-            + "side had the quorum.").FirstOrDefault();
+            + $"side had the quorum.{DescribeOtherSide(facts, causes, absent.Member)}").FirstOrDefault();
+
+    private static string DescribeOtherSide(LogFacts facts, List<LikelyCause> causes, int leader)
+    {
+        int[] others =
+        [
+            .. causes.Where(cause => cause.Kind == FaultKind.Partition && cause.Affected.Contains(leader))
+                .SelectMany(cut => DividedViews.LastingOf(facts, leader).SelectMany(outage => outage.Accusers)
+                    .Except(cut.Members)).Distinct().Order(),
+        ];
+        return others.Length == 0 ? "" : $" The side without it has {facts.NamesOf(others)}.";
+    }
 
     /// <summary>Returns whether a member or the leader has returned since that member last missed one.</summary>
     /// <remarks>If the leader has not changed, the member then learns of it, and writes no line about that.</remarks>

@@ -181,7 +181,7 @@ internal static class StateRemarks
             yield return $"Data may have been lost, last at {facts.TimeOf(facts.DataWarnings.Max(one => one.At))}.";
         }
 
-        if (RaftServers.DescribeMissedLeader(facts, state) is { } leader)
+        if (RaftServers.DescribeMissedLeader(facts, causes, state) is { } leader)
         {
             yield return leader;
         }
@@ -211,7 +211,7 @@ internal static class StateRemarks
             return $"{which} incident is still going on{Whom(ongoing.SelectMany(one => one.Affected))}.";
         }
 
-        faults.AddRange(others.Where(one => !hasFailure && one.Members.Except(absent).Any()));
+        faults.AddRange(others.Where(one => (!hasFailure || one.IsStated) && one.Members.Except(absent).Any()));
         var recent = faults.FindAll(IsRecent);
         var whom = Whom(recent.SelectMany(one => one.Members.Except(one.Returned)));
         return recent.Max(one => one.Period.LastSeen) is { } last

@@ -17,6 +17,7 @@ internal static class UnreachedVoters
     public static List<LikelyCause> FindStopped(LogFacts facts, List<LikelyCause> causes) =>
     [
         .. from attempts in FindAttempts(facts, causes, facts.Log.RaftRefusals)
+           where attempts.Lines[^1].At - attempts.Lines[0].At >= MinSpan
            where IsOutsideGossip(facts, attempts.Voter, attempts.Lines[^1])
            select DescribeStopped(facts, attempts.Voter, attempts.Lines),
     ];
@@ -49,13 +50,17 @@ internal static class UnreachedVoters
                 && found.Author == same.Last().Author && same.Last().Kind == LogEventKind.RaftRefused);
             var since = LogFacts.Split(same, ProblemPeriod.Pause)[^1]
                 .FindAll(found => !(found.At <= back?.At) && !(found.At <= reached?.At));
-            if (since is [var first, .., var last] && last.At - first.At >= MinSpan && MayLast(facts, first, last)
+            if (since is [var first, ..] and [.., var last] && IsLong(facts, first, last) && MayLast(facts, first, last)
                 && !known.Contains(voter) && !IsMissedByGossip(facts, voter, first.At))
             {
                 yield return (voter, since);
             }
         }
     }
+
+    // A leader waits longer after each refusal, so a short log has few. It would report a connection that succeeds.
+    private static bool IsLong(LogFacts facts, LogEvent first, LogEvent last) => last.At - first.At >= MinSpan
+        || (last.Kind == LogEventKind.RaftRefused && facts.Log.Members[last.Author].Last - first.At >= MinSpan);
 
     // Timeouts also end when their author does. Only a leader that reaches the port shows that it is open again.
     private static bool MayLast(LogFacts facts, LogEvent first, LogEvent last)
@@ -139,6 +144,9 @@ internal static class UnreachedVoters
                 + RaftServers.DescribeSignOfRepair(facts, attempts[^1].At),
             Advice = "Look whether that server runs, and whether its port in the quoted lines is open for TCP."
                 + ownSide,
+
+            // No fault of another member causes a refusal. On a shared host, the peer can be any of its members.
+            IsStated = attempts[^1].Kind == LogEventKind.RaftRefused && facts.MembersAtHostOf(attempts[^1]).Count() < 2,
             From = attempts[0].At,
             To = attempts[^1].At,
             Period = new IncidentPeriod(attempts[0].At, Until: null) { LastSeen = attempts[^1].At },

@@ -42,8 +42,13 @@ public sealed record ConfigurationChange(
         };
     }
 
-    private static List<string> Compare(string before, string after)
+    /// <summary>Returns the changed lines of a text in the form of <see cref="Diff"/>; empty if none differs.</summary>
+    /// <param name="before">The old text.</param>
+    /// <param name="after">The new text.</param>
+    public static IReadOnlyList<string> Compare(string before, string after)
     {
+        ArgumentNullException.ThrowIfNull(before);
+        ArgumentNullException.ThrowIfNull(after);
         var lines = InlineDiffBuilder.Diff(before.TrimEnd(), after.TrimEnd(), ignoreWhiteSpace: false).Lines;
         var shown = Enumerable.Range(0, lines.Count).Where(index => lines[index].Type != ChangeType.Unchanged)
             .SelectMany(index => Enumerable.Range(index - Context, 2 * Context + 1))

@@ -131,6 +131,7 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await visit.Find("pause-seconds").FillAsync("8");
         await visit.Find("pause-submit").ClickAsync();
         await Expect(visit.Find("pause-answer")).ToContainTextAsync("Set cluster-node-timeout to 8500");
+        await Expect(visit.Find("tune-diff").Locator("ins")).ToHaveTextAsync("+cluster-node-timeout 8500");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
 
         await visit.Find("pause-answer").GetByRole(AriaRole.Link).First.ClickAsync();

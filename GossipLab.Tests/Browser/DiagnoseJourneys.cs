@@ -158,6 +158,7 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("diagnose-effect-now")).ToContainTextAsync("c1 and c2 knew no server");
         await Expect(visit.Page.Locator("[data-testid=diagnose-effect-now] ~ details").First).ToBeVisibleAsync();
+        await Expect(visit.Find("diagnose-advice").First).ToBeVisibleAsync();
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         Faults.AssertNone(visit.Errors);
     }

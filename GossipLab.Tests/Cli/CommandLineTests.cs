@@ -288,6 +288,17 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public void A_file_that_is_not_UTF_8_is_not_said_to_have_changed()
+    {
+        var path = Put("redis.conf", "");
+        File.WriteAllBytes(path, [.. "# caf"u8, 0xE9]);
+
+        var error = Assert.Throws<FormatException>(() => ConfigurationFile.Replace(path, File.ReadAllText(path), ""));
+
+        Assert.Contains("is not UTF-8: convert it", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_sweep_whose_runs_cannot_be_stored_finishes_with_a_warning()
     {
         var file = Put("s.json", SweepJson.Write(SweepRig.FanOuts(4, 20, 1)));

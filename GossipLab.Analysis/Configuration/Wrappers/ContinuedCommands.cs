@@ -8,12 +8,22 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 /// </summary>
 internal static partial class ContinuedCommands
 {
-    /// <summary>What to say about such a line, after its number.</summary>
-    public const string Warning = "a shell ends the command before this line, so the program does not get these flags. "
-        + "End each line before it with a backslash, and put no comment in between";
+    private const string Warning = "a shell ends the command before this line, so the program does not get these "
+        + "flags. End each line before it with a backslash, and put no comment in between";
 
-    /// <summary>Returns the number of the first such line; null if there is none.</summary>
-    public static int? FindDetached(string whole)
+    /// <summary>Returns the first line with such flags or with <see cref="ShellArguments"/>; null for none.</summary>
+    /// <returns>The number of the line, and what to say about it after that.</returns>
+    public static (int Line, string Warning)? FindDetached(string whole)
+    {
+        if (FindAfterEnd(whole) is { } line)
+        {
+            return (line, Warning);
+        }
+
+        return ShellArguments.FindUnpassed(whole) is { } unpassed ? (unpassed, ShellArguments.Warning) : null;
+    }
+
+    private static int? FindAfterEnd(string whole)
     {
         var skipsComments = UnitOrDockerfile().IsMatch(whole);
         var lines = whole.Split('\n').Select((text, index) => (Text: text.TrimEnd('\r'), Number: index + 1))

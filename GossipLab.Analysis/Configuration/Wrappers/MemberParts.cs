@@ -37,6 +37,11 @@ internal static partial class MemberParts
         && ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is { } root
             ? Services(EmbeddedText.Of(whole), root, out _) : [];
 
+    /// <summary>Returns the services in which nothing was read.</summary>
+    /// <param name="members">The configurations of one program in one text; at least one.</param>
+    public static IEnumerable<EmbeddedText> FindUnread(IReadOnlyList<FoundConfiguration> members) =>
+        Services(members[0].Text.Whole).Where(service => !members.Any(one => Has(service, one)));
+
     /// <summary>Returns the services that have the image of a member, but in which nothing was read.</summary>
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     public static IEnumerable<EmbeddedText> FindSkipped(IReadOnlyList<FoundConfiguration> members)
@@ -55,8 +60,7 @@ internal static partial class MemberParts
 
     /// <summary>Returns the line of a service that can be a member by its key extends; null for none.</summary>
     /// <param name="members">The configurations of one program in one text; at least one.</param>
-    public static int? FindExtending(IReadOnlyList<FoundConfiguration> members) => Services(members[0].Text.Whole)
-        .Where(service => !members.Any(one => Has(service, one)))
+    public static int? FindExtending(IReadOnlyList<FoundConfiguration> members) => FindUnread(members)
         .FirstOrDefault(service => Extends().IsMatch(service.Text) && !Image().IsMatch(service.Text))?.PlaceOf(0).Line;
 
     /// <summary>

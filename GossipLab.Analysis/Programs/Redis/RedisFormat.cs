@@ -121,6 +121,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
                 + "flags. If it is a node, give it those of the others. If not, name its command too.";
         }
 
+        if (MemberParts.FindUnread(members).FirstOrDefault(one => ClusterImage().IsMatch(one.Text)) is { } node)
+        {
+            return $"The service in line {node.PlaceOf(0).Line} has an image for a cluster, but no timeout was read "
+                + "for it. If it is a node, give it that of the others.";
+        }
+
         if (Addition().IsMatch(plain, Math.Max(0, plain.LastIndexOf(Key, StringComparison.Ordinal))))
         {
             return "Further lines are added that are not read, and may set another value: check the resulting file.";
@@ -296,6 +302,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?<name>[\w./-]+)""", RegexOptions.NonBacktracking)]
     private static partial Regex Image();
+
+    [GeneratedRegex(@"image:.*(redis|valkey)-cluster([:@\s""']|$)",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex ClusterImage();
 
     // The value is in the same line, in a block text, or under the key that Kubernetes has for it.
     [GeneratedRegex(@"\b(?<name>[A-Z][A-Z_]+)[""']?(=|:|\s+value:)[\s""'>|]*-?\s*(--.*\s+)*(--.*)?--"

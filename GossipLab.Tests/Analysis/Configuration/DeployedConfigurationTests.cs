@@ -227,6 +227,34 @@ public sealed class DeployedConfigurationTests
         Assert.Equal(counts, GossipConfiguration.Read(text).Detector!.IsComplete);
     }
 
+    [Theory]
+    [InlineData("command: sh -c \"redis-server --cluster-enabled yes\" FLAG", false)]
+    [InlineData("command: sh -c redis-server FLAG", false)]
+    [InlineData("command: [sh, -c, \"redis-server --cluster-enabled yes\", \"FLAG\"]", false)]
+    [InlineData("command: [\"sh\", \"-c\"]\nargs:\n- exec redis-server --cluster-enabled yes\n- FLAG", false)]
+    [InlineData("args:\n- |\n  exec redis-server\n- FLAG\ncommand:\n- /bin/bash\n- -ec", false)]
+    [InlineData("entrypoint: [sh, -c]\ncommand: redis-server FLAG", false)]
+    [InlineData("command: sh -c \"redis-server --save \"\" FLAG\"", true)]
+    [InlineData("command: [sh, -c]\nargs:\n- exec redis-server FLAG", true)]
+    [InlineData("command: [sh, -c]\nargs:\n- >\n  exec redis-server\n  FLAG", true)]
+    [InlineData("command: [sh, -c, 'exec redis-server \"$0\" \"$@\"']\nargs:\n- FLAG", true)]
+    [InlineData("probe:\n  command: [sh, -c]\nargs:\n- redis-server\n- FLAG", true)]
+    public void Flags_count_only_within_the_script_of_a_shell(string container, bool counts)
+    {
+        var text = $"image: redis:8\n{container.Replace("FLAG", "--cluster-node-timeout 30000")}\n";
+
+        Assert.Equal(counts, GossipConfiguration.Read(text).Detector!.IsComplete);
+    }
+
+    [Fact]
+    public void A_node_with_another_image_and_no_timeout_is_not_left_out()
+    {
+        const string Text = "services:\n  a:\n    image: redis:8\n"
+            + "    command: redis-server --cluster-node-timeout 30000\n  b:\n    image: bitnami/redis-cluster:7.2\n";
+
+        Assert.StartsWith("The service in line 5", Assert.Single(GossipConfiguration.Read(Text).Detector!.Caveats));
+    }
+
     [Fact]
     public void The_copy_that_kubectl_keeps_in_an_annotation_is_no_member()
     {

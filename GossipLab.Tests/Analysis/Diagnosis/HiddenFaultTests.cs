@@ -26,6 +26,34 @@ public sealed class HiddenFaultTests
     }
 
     [Fact]
+    public void A_freeze_that_one_witness_notices_late_is_one_incident()
+    {
+        var diagnosis = Of("consul-freeze-beside-blocked-udp");
+
+        var freeze = Assert.Single(diagnosis.Incidents, one => one.Title.Contains("n3 was"));
+        Assert.Equal(FaultKind.FrozenProcess, freeze.Kind);
+        Assert.StartsWith("noticed at 17:15:59", diagnosis.Describe(freeze));
+    }
+
+    [Fact]
+    public void A_server_that_restarts_within_a_cut_counts_for_the_side_that_it_joins()
+    {
+        var diagnosis = Of("consul-restarted-server-joins-one-of-two-equal-sides");
+
+        Assert.EndsWith("n2 and n4 are not reached (noticed at 20:23:05).", diagnosis.State!.Headline);
+        Assert.Contains("n2 and n4 on one side, n1, n3 and n5 on the other", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void One_refused_connection_of_the_leader_shows_a_voter_that_rotated_logs_do_not_name()
+    {
+        var diagnosis = Of("consul-dead-voter-beside-a-freeze-after-a-rotation");
+
+        Assert.Contains("Another incident was still seen at 20:24:33, involving 10.9.0.3", diagnosis.State!.Headline);
+        Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("n1 could not reach the Raft peer at 10.9.0.3"));
+    }
+
+    [Fact]
     public void A_node_that_has_got_a_vote_is_no_longer_possibly_failing() =>
         Assert.DoesNotContain("possibly failing", Of("valkey-election-after-a-cut-and-a-rotation").State!.Headline);
 

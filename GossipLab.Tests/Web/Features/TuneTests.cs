@@ -48,6 +48,18 @@ public sealed class TuneTests : MudContext
         });
 
     [Fact]
+    public void The_heat_map_says_what_its_cells_change_beside_the_axes()
+    {
+        var options = Consul.Options with { ProbeInterval = Consul.Options.ProbeTimeout };
+        var ledger = new TuningLedger(Lossy.Value.Plan with { Options = options });
+        var cell = Lossy.Value.Ranked[0] with { Candidate = ledger.Candidates.First(one => one.IsOnGrid) };
+
+        var scope = TuneText.HeatScope(Lossy.Value with { Plan = ledger.Plan, Ranked = [cell] });
+
+        Assert.StartsWith("Unlike your settings, all cells have: probe timeout 250ms.", scope);
+    }
+
+    [Fact]
     public void The_answer_is_one_sentence_a_diff_and_the_figures_before_and_after()
     {
         var answer = RenderAnswer(Lossy.Value, Consul);

@@ -177,6 +177,7 @@ internal static class DiagnoseTestIds
     public const string State = "diagnose-state";
     public const string EffectNow = "diagnose-effect-now";
     public const string Incident = "diagnose-incident";
+    public const string Advice = "diagnose-advice";
     public const string Matrix = "diagnose-matrix";
     public const string Timeline = "diagnose-timeline";
     public const string ShownTime = "diagnose-shown-time";

@@ -220,6 +220,26 @@ internal static class TuneText
 
     public static string HeatMiddle(double limit) => $"near {TuningFigures.Number(limit)}";
 
+    // The grid lies around the nearest settings that the search tries, which need not be the given ones.
+    public static string? HeatScope(TuningPicture picture)
+    {
+        var plan = picture.Plan;
+        if (picture.Ranked.FirstOrDefault(one => one.Candidate.IsOnGrid)?.Candidate.Options is not { } cell)
+        {
+            return null;
+        }
+
+        var changed = TuningPlan.Varied.Except([plan.Axes.Column, plan.Axes.Row])
+            .Where(setting => setting.Differs(cell, plan.Options)).ToList();
+        string?[] sentences =
+        [
+            changed.Count == 0 ? null : $"Unlike your settings, all cells have: {Settings(cell, changed)}.",
+            picture is { HasAnswer: true, Best.Candidate: { IsOnGrid: false, Index: > 0 } }
+                ? "The settings of the answer lie outside of this map." : null,
+        ];
+        return sentences.Any(sentence => sentence is not null) ? string.Join(' ', sentences.OfType<string>()) : null;
+    }
+
     public static string HeatKey(TuningPicture picture) =>
         (picture.Ranked.Any(one => one.FalseDeaths.Basis == FalseDeathBasis.Model) ? "Rare deaths: model. " : "")
         + "Stripes: the settings break another limit. Each cell opens one of its runs.";
