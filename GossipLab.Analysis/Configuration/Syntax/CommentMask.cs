@@ -5,7 +5,8 @@ namespace GossipLab.Analysis.Configuration.Syntax;
 /// <summary>
 /// Hides the comments of a text whose language is not known: <c>#</c> and <c>//</c> at the start of a word and outside
 /// of quotes, <c>;</c> at the start of a line, and <c>/* … */</c>. The copy that kubectl keeps of a manifest in an
-/// annotation has no effect either, and is hidden too.
+/// annotation has no effect either, nor has a command that a later part of a unit of systemd clears.
+/// Both are hidden too.
 /// </summary>
 internal static partial class CommentMask
 {
@@ -52,7 +53,33 @@ internal static partial class CommentMask
             }
         }
 
+        if (text.Contains("ExecStart=", StringComparison.Ordinal))
+        {
+            BlankClearedCommands(text, masked);
+        }
+
         return new string(masked);
+    }
+
+    // Source: systemd.service(5). "systemctl cat" prints a unit and then its overrides.
+    private static void BlankClearedCommands(string text, char[] masked)
+    {
+        var commands = new List<Match>();
+        foreach (Match line in UnitLine().Matches(text))
+        {
+            if (line.Groups["command"].Success)
+            {
+                commands.Add(line);
+                continue;
+            }
+
+            if (line.Groups["reset"].Success)
+            {
+                commands.ForEach(command => Blank(masked.AsSpan(command.Index, command.Length)));
+            }
+
+            commands.Clear();
+        }
     }
 
     private static bool IsApostrophe(string text, int at) => at > 0 && char.IsLetter(text[at - 1]);
@@ -78,6 +105,10 @@ internal static partial class CommentMask
             }
         }
     }
+
+    [GeneratedRegex(@"^((?<reset>ExecStart=\r?$)|(?<command>ExecStart=(.*\\\r?\n)*.*)|# /\S*\.service\r?$)",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex UnitLine();
 
     // kubectl writes it as one line of JSON.
     [GeneratedRegex(LastApplied + @": *\|[-+]?\r?\n +(?<copy>\{.*)", RegexOptions.NonBacktracking)]

@@ -8,10 +8,11 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 /// </summary>
 internal static partial class ContinuedCommands
 {
-    private const string Warning = "a shell ends the command before this line, so the program does not get these "
+    /// <summary>What to say about such a line, after its number.</summary>
+    public const string Warning = "a shell ends the command before this line, so the program does not get these "
         + "flags. End each line before it with a backslash, and put no comment in between";
 
-    /// <summary>Returns the first line with such flags or with <see cref="ShellArguments"/>; null for none.</summary>
+    /// <summary>Returns the first line with such flags or with others that get lost; null for none.</summary>
     /// <returns>The number of the line, and what to say about it after that.</returns>
     public static (int Line, string Warning)? FindDetached(string whole)
     {
@@ -20,7 +21,8 @@ internal static partial class ContinuedCommands
             return (line, Warning);
         }
 
-        return ShellArguments.FindUnpassed(whole) is { } unpassed ? (unpassed, ShellArguments.Warning) : null;
+        return ShellArguments.FindUnpassed(whole) is { } unpassed
+            ? (unpassed, ShellArguments.Warning) : CommandBlocks.FindMistake(whole);
     }
 
     private static int? FindAfterEnd(string whole)

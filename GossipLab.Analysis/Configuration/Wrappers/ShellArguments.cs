@@ -23,15 +23,25 @@ internal static partial class ShellArguments
     public static int? FindUnpassed(string whole)
     {
         var plain = CommentMask.Apply(whole);
+        var keys = Key().Matches(plain).Take(MaxShells).ToList();
         foreach (var shell in Shell().Matches(plain).Take(MaxShells))
         {
-            if (FindScript(plain, shell) is not { } start)
+            // The script is the next word, or else the first of the further arguments of the same container.
+            var after = shell.Index + shell.Length;
+            var word = Word().Match(plain, after, plain.Length - after);
+            var further = FindFurther(plain, keys, shell);
+            if ((word.Success ? word.Index + word.Length - 1 : further) is not { } start)
             {
                 continue;
             }
 
             var end = EndOfScript(plain, start);
             var flag = Flag().Match(plain, end, plain.Length - end);
+            if (!flag.Success && word.Success && further is { } first && !Word().IsMatch(plain.AsSpan(end)))
+            {
+                flag = FirstFlag().Match(plain, first, plain.Length - first);
+            }
+
             if (flag.Success && !Parameter().IsMatch(plain.AsSpan(start..end)))
             {
                 return EmbeddedText.Of(whole).PlaceOf(flag.Index + flag.Length - 1).Line;
@@ -41,17 +51,11 @@ internal static partial class ShellArguments
         return null;
     }
 
-    // The script is the next word, or else the first one under the key for arguments of the same container.
-    private static int? FindScript(string plain, Match shell)
+    // Returns where the arguments begin that a container appends to the command with a shell; null if it has none.
+    private static int? FindFurther(string plain, List<Match> keys, Match shell)
     {
-        var end = shell.Index + shell.Length;
-        if (Word().Match(plain, end, plain.Length - end) is { Success: true } word)
-        {
-            return word.Index + word.Length - 1;
-        }
-
-        var keys = Key().Matches(plain).Take(MaxShells).ToList();
-        if (keys.FindLast(key => key.Index < shell.Index) is not { } own)
+        if (keys.FindLast(key => key.Index + key.Length <= shell.Index) is not { } own
+            || own.Groups["name"].Value == "args" || plain.AsSpan((own.Index + own.Length)..shell.Index).Contains(':'))
         {
             return null;
         }
@@ -110,6 +114,9 @@ internal static partial class ShellArguments
 
     [GeneratedRegex($@"\A{Gap}{Quote}--?[a-z]", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex Flag();
+
+    [GeneratedRegex($@"\A([|>]-?\s+)?{Quote}--?[a-z]", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FirstFlag();
 
     [GeneratedRegex(@"\$\{?[@*0-9]", RegexOptions.NonBacktracking)]
     private static partial Regex Parameter();

@@ -234,6 +234,14 @@ public sealed class DeployedConfigurationTests
     [InlineData("command: [\"sh\", \"-c\"]\nargs:\n- exec redis-server --cluster-enabled yes\n- FLAG", false)]
     [InlineData("args:\n- |\n  exec redis-server\n- FLAG\ncommand:\n- /bin/bash\n- -ec", false)]
     [InlineData("entrypoint: [sh, -c]\ncommand: redis-server FLAG", false)]
+    [InlineData("entrypoint: [sh, -c, \"redis-server --cluster-enabled yes\"]\ncommand: [\"FLAG\"]", false)]
+    [InlineData("command:\n- sh\n- -c\n- |\n  redis-server --cluster-enabled yes\n    FLAG", false)]
+    [InlineData("command: [sh, -c]\nargs:\n- >\n  redis-server --cluster-enabled yes\n    FLAG", false)]
+    [InlineData("command: [sh, -c]\nargs:\n- >\n  redis-server\n  # --port 7000\n  FLAG", false)]
+    [InlineData("command: >\n  redis-server\n  # --port 7000\n  FLAG", false)]
+    [InlineData("command: |\n  redis-server\n  FLAG", true)]
+    [InlineData("command: [sh, -c]\nargs:\n- |\n  # Don't wait\n  redis-server \\\n    FLAG", true)]
+    [InlineData("command: [bash, -c]\nargs:\n- |\n  A=(\n    FLAG\n  )\n  redis-server \"${A[@]}\"", true)]
     [InlineData("command: sh -c \"redis-server --save \"\" FLAG\"", true)]
     [InlineData("command: [sh, -c]\nargs:\n- exec redis-server FLAG", true)]
     [InlineData("command: [sh, -c]\nargs:\n- >\n  exec redis-server\n  FLAG", true)]
@@ -253,6 +261,17 @@ public sealed class DeployedConfigurationTests
             + "    command: redis-server --cluster-node-timeout 30000\n  b:\n    image: bitnami/redis-cluster:7.2\n";
 
         Assert.StartsWith("The service in line 5", Assert.Single(GossipConfiguration.Read(Text).Detector!.Caveats));
+    }
+
+    [Fact]
+    public void A_command_that_an_override_of_systemd_clears_is_no_member()
+    {
+        const string Start = "ExecStart=/usr/bin/redis-server --cluster-enabled yes";
+        const string Text = $"[Service]\n{Start} --cluster-node-timeout 30000\n[Service]\nExecStart=\n{Start}\n";
+
+        var read = Assert.Single(GossipConfiguration.Read(Text).Groups).Detector!;
+
+        Assert.Equal("15000", read.ValueOf(read.Node));
     }
 
     [Fact]
