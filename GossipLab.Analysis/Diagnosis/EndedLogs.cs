@@ -12,6 +12,23 @@ internal static class EndedLogs
     private static readonly TimeSpan MaxQuiet = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Ending = StoppedProcesses.Ending;
 
+    // An agent of Consul that is cut off tries the others again every 30 s.
+    private static readonly TimeSpan MaxQuietInCut = TimeSpan.FromSeconds(45);
+
+    /// <summary>Asks first whether a member runs that is missed for another reason, and has long been silent.</summary>
+    public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident)
+    {
+        if (incident is not { Kind: FaultKind.Partition or FaultKind.Unknown, Affected: [var member], Outages: [_, ..] }
+            || facts.Log.Members[member].Last is not { } last || facts.End - last <= MaxQuietInCut
+            || OwnLines.FindFinalShutdown(facts, member) is not null)
+        {
+            return incident;
+        }
+
+        var first = $"The log of {facts.NameOf(member)} ends at {facts.TimeOf(last)}: look whether its process runs.";
+        return incident with { Advice = $"{first} {incident.Advice}" };
+    }
+
     /// <summary>Returns whether the log of a member ends before credible witnesses miss it for good.</summary>
     /// <remarks>A log that is older than those of the accusers may be in another time zone.</remarks>
     public static bool ShowsEnd(LogFacts facts, LogOutage outage)

@@ -40,6 +40,13 @@ internal static class FailedHandovers
             + "recover. It tries again four times cluster-node-timeout after its first attempt." : "";
     }
 
+    /// <summary>Returns whether a replica was replicating again when it lost an election that it had begun.</summary>
+    /// <remarks>A replica keeps the flag of a primary that is back for longer than the voters do.</remarks>
+    public static bool HadPrimaryAgain(LogFacts facts, LogEvent loss) => loss.Kind == LogEventKind.ElectionLost
+        && facts.By(loss.Author, loss.At - MaxElection, loss.At)
+            .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost)
+            is { Kind: LogEventKind.Synchronized };
+
     /// <summary>Returns sentences if a replica took over after a verdict that no other node has; or empty.</summary>
     public static string DescribeOldVerdict(LogFacts facts, LogEvent won) => Recoveries.FollowsOldVerdict(facts, won)
         ? " No other log has a verdict then. So it may have acted on an old one, and replaced a healthy primary." : "";

@@ -34,7 +34,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     private static readonly Func<LogFacts, Explanation?>[] Remaining =
     [
         OverloadedMembers.Find, PacketLosses.Find, StreamCauses.BlockedTcp, StreamCauses.LargePackets,
-        ImpairedObservers.FindBlocked,
+        ImpairedObservers.FindBlocked, ShortCutOffs.Find,
     ];
 
     private List<ProblemPeriod> _skipped = [];

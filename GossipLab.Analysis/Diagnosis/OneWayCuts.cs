@@ -36,8 +36,8 @@ internal static class OneWayCuts
         && !facts.By(outage.Member, outage.From, EndOf(facts, outage)).Any(OwnLines.IsStartOrStop)
         && !HasCompanion(facts, outage);
 
-    // Members that the others lose at the same time can be one side of a partition.
-    private static bool HasCompanion(LogFacts facts, LogOutage outage) => facts.Outages.Any(other =>
+    /// <summary>Returns whether the others lose a further member then, which can be on the same side.</summary>
+    public static bool HasCompanion(LogFacts facts, LogOutage outage) => facts.Outages.Any(other =>
         other is { IsFailed: true, First.IsSecondPool: false } && other.Member != outage.Member
         && (other.From - outage.From).Duration() <= 3 * Lead && other.Accusers.Overlaps(outage.Accusers));
 
@@ -60,8 +60,6 @@ internal static class OneWayCuts
     {
         var member = outage.Member;
         var name = facts.NameOf(member);
-        var from = outage.From - Lead;
-        var to = EndOf(facts, outage) + Lead;
         int[] refuters = [.. refutations.Select(found => found.Author).Distinct().Order()];
         var cause = new LikelyCause(FaultKind.Partition, [member])
         {
@@ -73,21 +71,24 @@ internal static class OneWayCuts
             For =
             [
                 facts.Cite($"{name} and the others got no answer from each other.", found =>
-                    found.Kind == LogEventKind.Suspicion && IsOfCut(found)),
+                    found.Kind == LogEventKind.Suspicion && IsOfCut(facts, outage, found)),
                 facts.Cite($"{facts.NamesOf(refuters)} refuted its accusations at once, the last at "
                     + $"{facts.TimeOf(refutations[^1].At)}. It refuted none of theirs in that time.",
                     refutations.Contains),
             ],
             Against = [new("An announced address that no longer leads to it causes the same lines.", [])],
         };
-        return new Explanation(cause, IsOfCut);
-
-        // What others report too is no result of its own fault.
-        bool IsOfCut(LogEvent found) => found.At >= from && found.At <= to && !found.IsJoin
-            && found.Kind is not (LogEventKind.Started or LogEventKind.OnlyTcpAnswered)
-            && (found.Subject == member || (found.Author == member && !IsMissedByOthers(found)));
-
-        bool IsMissedByOthers(LogEvent found) => facts.OutagesOf(found.Subject)
-            .Any(other => other.Contains(found.At) && other.Accusers.Any(accuser => accuser != member));
+        return new Explanation(cause, found => IsOfCut(facts, outage, found));
     }
+
+    /// <summary>Returns whether a line is a result of a cut between the member of an outage and all others.</summary>
+    public static bool IsOfCut(LogFacts facts, LogOutage outage, LogEvent found) =>
+        found.At >= outage.From - Lead && found.At <= EndOf(facts, outage) + Lead && !found.IsJoin
+        && found.Kind is not (LogEventKind.Started or LogEventKind.OnlyTcpAnswered)
+        && (found.Subject == outage.Member
+            || (found.Author == outage.Member && !IsMissedByOthers(facts, outage.Member, found)));
+
+    /// <summary>Returns whether others report the subject of a member's line too, which then has a fault.</summary>
+    public static bool IsMissedByOthers(LogFacts facts, int member, LogEvent found) => facts.OutagesOf(found.Subject)
+        .Any(other => other.Contains(found.At) && other.Accusers.Any(accuser => accuser != member));
 }

@@ -186,7 +186,7 @@ internal static class OwnLines
             return WithAge(facts, cause);
         }
 
-        var told = turns.Take(MaxTold).ToList();
+        var told = turns.Take(MaxTold).OrderBy(own => own[0].At).ToList();
         var removal = cause.Kind == FaultKind.Unknown && cause.Outages is [.., var last]
             ? Removals.FindForced(facts, last) : null;
         var sentences = told.Select(own => Describe(facts, own, isMeanwhile: isEnd || own[0].At < removal?.At));

@@ -107,6 +107,7 @@ internal static class RefusingPrimaries
     {
         if (facts.Log.Program.ReportsProbes || end.Outage is not { FirstFailure: { } flag } outage
             || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed
+            || facts.Authors.Any(author => MajorityLosses.WasUnavailable(facts.By(author), closed))
             || facts.Within(closed, flag.At - Moment)
                 .Any(found => MajorityLosses.IsRefusal(found) || found.Kind == LogEventKind.Resumed))
         {

@@ -161,6 +161,8 @@ internal static class ReplicaCauses
         _ when FailedHandovers.IsOfEarlierFailover(facts, cause.Problems[^1]) =>
             "A replica tries again by itself four times cluster-node-timeout after its last attempt.",
         { Period.Until: null } => $"{VoteAdvice} {usual}",
+        _ when FailedHandovers.HadPrimaryAgain(facts, cause.Problems[^1]) =>
+            "Its primary was back by then, so no failover was needed. Force none now.",
         _ => $"That is over, so force no failover now. {VoteAdvice}",
     };
 

@@ -43,6 +43,10 @@ internal static class StateRemarks
         else if ((HasFault(causes, state) || facts.AllOutages.Count > 0) && !facts.Log.IsFiltered)
         {
             remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
+            if (state.MayLackMembers)
+            {
+                remarks = remarks.Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
+            }
         }
 
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
@@ -99,7 +103,10 @@ internal static class StateRemarks
                 .Where(member => facts.Log.Members[member] is { HasFile: true, HasLog: false })
                 .Where(member => !facts.About(member).Any()),
         ];
-        if (unseen.Length > 0 && !facts.Log.Program.ReportsProbes && !facts.Log.IsFiltered)
+
+        // A member of memberlist that runs writes a line for each failure.
+        var isTelling = !facts.Log.Program.ReportsProbes || facts.AllOutages.Any(outage => outage.IsFailed);
+        if (unseen.Length > 0 && isTelling && !facts.Log.IsFiltered)
         {
             var run = unseen.Length == 1 ? "runs: its log is" : "run: their logs are";
             yield return $"Nothing shows that {facts.NamesOf(unseen)} {run} empty.";

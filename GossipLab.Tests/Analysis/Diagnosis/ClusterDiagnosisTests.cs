@@ -244,8 +244,9 @@ public sealed class ClusterDiagnosisTests
         return end < 0 ? text[start..] : text[start..end];
     }
 
-    // Without the refutations, no line tells that client4 could send.
+    // Without the refutations, no line tells that client4 could send. It also misses too few members to seem cut off.
     private static string KilledBesideAnUnknownFault() => string.Join('\n',
         Read("sequences/consul-killed-beside-an-unknown-fault").Split('\n')
-            .Where(line => !line.Contains("(from: client4)", StringComparison.Ordinal)));
+            .Where(line => !line.Contains("(from: client4)", StringComparison.Ordinal))
+            .Where(line => !line.Contains("Suspect server1", StringComparison.Ordinal)));
 }
