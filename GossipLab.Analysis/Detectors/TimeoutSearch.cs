@@ -285,7 +285,7 @@ public sealed class TimeoutSearch
             1 => " with 1 replica each",
             _ => $" with {_replicas} replicas each",
         };
-        var origin = _replicas > 0 && Configuration.LacksReplicas ? ", as you have entered" : "";
+        var origin = _replicas > 0 && Configuration.LacksReplicas ? ", as set for this search" : "";
         var size = $"This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
         var time = Seconds(best.Failover ?? best.Detection);
         var oldTime = Seconds(before.Failover ?? before.Detection);

@@ -77,6 +77,12 @@ internal static class AbsenceSentences
             return DividedViews.WhoTries(facts, absent);
         }
 
+        if (absent.Kind == Absence.Suspected && facts.OnlyAuthor < 0
+            && facts.OutagesOf(absent.Member).LastOrDefault()?.Accusers.ToList() is [var only])
+        {
+            return $" by {facts.NameOf(only)}";
+        }
+
         if (absent.Kind != Absence.ListedAsFailed)
         {
             return "";
@@ -134,7 +140,7 @@ internal static class AbsenceSentences
                 ("has started, but has not joined", "have started, but have not joined"),
             Absence.NotRejoined =>
                 ("was started again, but has not rejoined", "were started again, but have not rejoined"),
-            Absence.Suspected => ("may still be suspected", "may still be suspected"),
+            Absence.Suspected => ($"may still be suspected{byWhom}", $"may still be suspected{byWhom}"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
             Absence.FailedEarlier => ($"is still {word}{byWhom}", $"are still {word}{byWhom}"),
             Absence.FailedInSecondPool =>

@@ -48,7 +48,8 @@ internal static class LostService
                 ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
         });
 
-        bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection));
+        bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection))
+            || (IsLastingEnd(cause) && RaftServers.FindSilentMajority(facts, state).Length > 0);
     }
 
     /// <summary>Returns sentences for the primaries that are down, with neither a failover nor a refusal.</summary>

@@ -16,7 +16,8 @@ internal static class MemberReturns
     /// <summary>Takes the members that are back out of an incident that seems to last.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
-        var returns = Of(cause).FindAll(outage => !IsWithinSide(facts, cause, outage));
+        var returns = Of(cause).FindAll(outage => !IsWithinSide(facts, cause, outage))
+            .FindAll(outage => !IsSeenOnlyByItsSide(facts, cause, outage));
         if (cause is { Kind: FaultKind.Partition, Period.Until: not null })
         {
             return WithEarlierRepair(facts, cause, returns);
@@ -73,6 +74,20 @@ internal static class MemberReturns
     private static bool IsWithinSide(LogFacts facts, LikelyCause cause, LogOutage back) =>
         cause.Kind == FaultKind.Partition && back.Listers.All(cause.Members.Contains)
         && facts.OutagesOf(back.Member).Any(outage => outage.IsOpen && outage.From < back.From);
+
+    // A member that wakes up behind a cut is found again by its own side. No join crosses the cut then.
+    private static bool IsSeenOnlyByItsSide(LogFacts facts, LikelyCause cause, LogOutage back)
+    {
+        if (cause is not { Kind: FaultKind.Partition, Period.Until: null } || !facts.Log.Program.ReportsProbes)
+        {
+            return false;
+        }
+
+        var joins = facts.Within(back.End - Moment, facts.End)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false, IsInferred: false }).ToList();
+        return joins.Exists(join => join.Subject == back.Member && join.Author != back.Member)
+            && joins.TrueForAll(join => cause.Members.Contains(join.Author) == cause.Members.Contains(join.Subject));
+    }
 
     // Without probes, nothing is repeated while a cut lasts. Later verdicts can be passed on after a repair.
     private static TimeSpan FindLastSign(LogFacts facts, LikelyCause cut, TimeSpan back)

@@ -76,6 +76,22 @@ internal static class RaftServers
             is { Kind: LogEventKind.LeadershipAcquired } won
         && facts.Next(server, LogEventKind.Started, won.At) is null;
 
+    /// <summary>Returns the missed servers that have fallen silent, if the rest is no majority; else none.</summary>
+    public static int[] FindSilentMajority(LogFacts facts, EndState state)
+    {
+        // A server that runs would soon confirm a true suspicion.
+        var areAllMissed = !facts.Servers.Except(state.Absent.Select(one => one.Member)).Any();
+        int[] silent =
+        [
+            .. state.Absent.Where(one => one.Kind is Absence.Down or Absence.ListedAsFailed
+                    || (one.Kind == Absence.Suspected && areAllMissed))
+                .Where(one => facts.Log.Members[one.Member].Last <= one.Since.At).Select(one => one.Member)
+                .Intersect(facts.Servers).Order(),
+        ];
+        var isLed = facts.Servers.Except(silent).Any(server => Leads(facts, server));
+        return HaveMajority(facts, silent) && !isLed && !facts.Log.IsFiltered ? silent : [];
+    }
+
     /// <summary>Says that a server which others miss still leads; null if none does.</summary>
     /// <remarks>A leader that reaches no majority steps down within seconds.</remarks>
     public static string? DescribeMissedLeader(LogFacts facts, List<LikelyCause> causes, EndState state) => (

@@ -158,7 +158,7 @@ internal sealed class RepeatedWarnings
     // Connections that were made before a return fail for some seconds after it.
     private static bool IsNearReturn(LogFacts facts, int author, TimeSpan at)
     {
-        return facts.AllOutages.Any(outage => IsNear(outage.Member, outage.ReturnedAt))
+        return facts.AllOutages.Any(outage => outage.IsFailed && IsNear(outage.Member, outage.ReturnedAt))
             || facts.Restarts.Any(start => IsNear(start.Author, start.At));
 
         bool IsNear(int member, TimeSpan? back) => (member == author || facts.Servers.Contains(member))

@@ -164,6 +164,10 @@ internal static class StateRemarks
             yield return $"No server has led since {facts.TimeOf(vacancy.From)}, as of {facts.TimeOf(until)}, so "
                 + "writes fail.";
         }
+        else if (RaftServers.FindSilentMajority(facts, state) is [_, ..] servers)
+        {
+            yield return $"If {facts.NamesOf(servers)} are down, too few servers remain for a quorum, and writes fail.";
+        }
 
         var saves = FailedSaves.Find(facts, state).Where(one => one.IsOngoing);
         if (saves.SelectMany(one => one.Members).ToList() is [_, ..] unsaved)

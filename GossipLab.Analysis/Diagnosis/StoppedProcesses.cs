@@ -89,7 +89,8 @@ internal static class StoppedProcesses
         const string MayRun =
             "If its log was copied before that time or rotated after it, or if the process hangs, it did not stop.";
         var requests = facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestRefused
-            && ends.Exists(end => end.Member == found.Subject && found.At >= end.From - Ending)).ToList();
+            && ends.Exists(end => end.Member == found.Subject
+                && (found.At >= end.From - Ending || found.At > facts.Log.Members[end.Member].Last))).ToList();
         if (requests.Count > 0)
         {
             return new LogEvidence($"Requests were refused, but a firewall can do that too. {MayRun}",

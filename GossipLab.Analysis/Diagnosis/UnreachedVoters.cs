@@ -85,9 +85,9 @@ internal static class UnreachedVoters
     private static int MemberOf(LogFacts facts, LogEvent attempt) =>
         facts.MembersAtHostOf(attempt).Take(2).ToList() is [var only] ? only : attempt.Subject;
 
-    // Other rules report these.
+    // Other rules report these. A suspicion alone gets no incident.
     private static bool IsMissedByGossip(LogFacts facts, int voter, TimeSpan from) =>
-        facts.OutagesOf(voter).Any(outage => outage.IsOpen || outage.To >= from)
+        facts.OutagesOf(voter).Any(outage => outage.IsFailed && (outage.IsOpen || outage.To >= from))
         || OwnLines.FindFinalShutdown(facts, voter) is not null
         || facts.About(voter, from, facts.End).Any(found => found.Kind == LogEventKind.Left);
 

@@ -54,7 +54,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
         : $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
             + "the value too.";
 
-    public override bool IsTurnedOff(string text) => ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text);
+    // The last line of a file wins.
+    public override bool IsTurnedOff(string text) => (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
+        || ClusterLine().Matches(text).LastOrDefault()?.Groups["off"].Success == true;
 
     public override bool LacksReplicas(string text) => NoReplicas().IsMatch(text);
 
@@ -102,6 +104,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
         if (FindIgnoredVariable(plain) is { } ignored)
         {
             return $"The image here does not read the variable {ignored}. Put its flags into the command.";
+        }
+
+        if (FindSecondValue(members) is { } twice)
+        {
+            return $"The container in line {twice} has the timeout in a variable and in its command, and gets only the "
+                + "one that its image puts last. Keep one of them.";
         }
 
         if (members.Any(found => found.Syntax == ConfigurationSyntax.Lines) && KeptFile().IsMatch(plain))
@@ -243,6 +251,15 @@ internal sealed partial class RedisFormat : TimeoutFormat
         };
     }
 
+    private int? FindSecondValue(IReadOnlyList<FoundConfiguration> members)
+    {
+        var whole = EmbeddedText.Of(members[0].Text.Whole);
+        var containers = MemberParts.Services(whole.Text) is [_, ..] services ? services : [whole];
+        return containers.Find(container => CommentMask.Apply(container.Text) is var plain
+            && Image().Count(plain) == 1 && FlagsInVariable().Count(plain) == 1
+            && plain.AsSpan().Count($"--{Key}") > 1)?.PlaceOf(0).Line;
+    }
+
     private static bool HasOwnEntrypoint(string plain) =>
         (plain.Contains("image:", StringComparison.Ordinal) || plain.Contains("build:", StringComparison.Ordinal))
         && !plain.Contains("-server", StringComparison.Ordinal) && !OfficialImage().IsMatch(plain)
@@ -371,6 +388,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^[ \t]*(port|replicaof|slaveof)[ \t]+\w|cluster-enabled[\s""',\\-]+no\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex ClusterOff();
+
+    [GeneratedRegex(@"^cluster-enabled[ \t]+(yes|(?<off>no))\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterLine();
 
     [GeneratedRegex(@"cluster-enabled[\s""',\\-]+yes",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]

@@ -82,7 +82,6 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Forgotten = [.. facts.Forgotten, .. facts.Removed],
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
-            Notes = [.. NotesOf(members, facts, missing).OfType<string>()],
         };
         var down = verdict.Down.Count + missing;
         var all = verdict.Expected;
@@ -128,7 +127,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                 all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
         };
         var limits = kind == VerdictKind.Healthy && facts.HasServers ? LimitsOf(NamesOf(MemberCondition.Gone)) : [];
-        return verdict with { Kind = kind, Headline = headline, Notes = [.. verdict.Notes, .. limits] };
+        var notes = verdict.NotesOf(members, facts, missing).OfType<string>();
+        return verdict with { Kind = kind, Headline = headline, Notes = [.. notes, .. limits] };
     }
 
     /// <summary>Returns the first names of a list, and the number of the others.</summary>
@@ -138,7 +138,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string[] WithAddresses(IReadOnlyList<string> names) =>
         [.. names.Select(name => Addresses?[name].FirstOrDefault() is { } address ? $"{name} ({address})" : name)];
 
-    private static string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
+    private string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
     [
         RivalNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
@@ -156,9 +156,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
             ? "Every slot has a primary that answers." : null,
-        Sentence("Primaries without a working replica:", facts.AreAllSlotsServed ? facts.Unprotected : []),
-        Sentence("Primaries without slots:", facts.AreAllSlotsServed ? facts.Idle : []),
-        Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
+        Sentence("Primaries without a working replica:",
+            WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
+        Sentence("Primaries without slots:", WithAddresses(facts.AreAllSlotsServed ? facts.Idle : [])),
+        Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
     ];
 

@@ -264,6 +264,20 @@ public sealed class DeployedConfigurationTests
     }
 
     [Fact]
+    public void A_container_with_a_timeout_in_its_command_and_in_a_variable_has_only_one_of_them()
+    {
+        const string Text = "services:\n  a:\n    image: valkey/valkey:9\n"
+            + "    command: valkey-server --cluster-node-timeout 5000\n"
+            + "    environment:\n      VALKEY_EXTRA_FLAGS: --cluster-node-timeout 30000\n";
+
+        Assert.False(GossipConfiguration.Read(Text).Detector!.IsComplete);
+    }
+
+    [Fact]
+    public void The_last_line_about_the_cluster_mode_counts() =>
+        Assert.True(GossipConfiguration.Read("cluster-enabled yes\ncluster-enabled no\n").Detector!.IsTurnedOff);
+
+    [Fact]
     public void A_command_that_an_override_of_systemd_clears_is_no_member()
     {
         const string Start = "ExecStart=/usr/bin/redis-server --cluster-enabled yes";

@@ -29,6 +29,35 @@ public sealed class SilentCauseTests
         Assert.Single(Of("redis-election-after-the-return-of-the-primary").Incidents).Advice);
 
     [Fact]
+    public void A_member_that_wakes_up_behind_a_cut_is_not_back_when_its_own_side_finds_it() => Assert.EndsWith(
+        "n3 and n5 are not reached (noticed at 17:15:12).",
+        Of("consul-woken-server-finds-its-own-side").State!.Headline);
+
+    [Fact]
+    public void A_suspicion_that_is_refuted_hides_no_timeouts_of_Raft() => Assert.EndsWith(
+        "But an incident was still seen at 21:06:57, involving n1 and n2.",
+        Of("consul-link-to-the-leader-cut-after-a-restart").State!.Headline);
+
+    [Fact]
+    public void A_member_that_alone_misses_running_ones_is_named()
+    {
+        var diagnosis = Of("consul-client-cut-off-from-the-servers-only");
+
+        Assert.Contains("n2 may still be suspected by n4", diagnosis.State!.Headline);
+        Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("Only n4 got no answer from n1 and n2"));
+    }
+
+    [Fact]
+    public void The_end_of_all_servers_is_an_outage_before_the_last_verdict()
+    {
+        var diagnosis = Of("consul-all-servers-killed-with-one-witness");
+
+        Assert.EndsWith("too few servers remain for a quorum, and writes fail.", diagnosis.State!.Headline);
+        var end = Assert.Single(diagnosis.Causes, cause => cause.Title.StartsWith("n1 probably stopped"));
+        Assert.StartsWith("Requests were refused", end.Against[0].Text);
+    }
+
+    [Fact]
     public void Starts_within_an_incident_are_told_in_their_order() => Assert.Contains(
         "Then n4 was started again at 20:47:01. Then n1 was started again at 20:47:11.",
         Of("redis-two-starts-behind-a-cut").Summary);
