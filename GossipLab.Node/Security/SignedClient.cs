@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 
 namespace GossipLab.Node.Security;
 
@@ -30,6 +31,7 @@ public sealed class SignedClient(HttpClient client, PeerCredentials known)
     /// <param name="completion">When the response counts as received.</param>
     /// <param name="cancel">Cancels the request.</param>
     /// <returns>The response. The caller disposes of it.</returns>
+    /// <exception cref="HttpRequestException">The connection could not be made, or has broken.</exception>
     public async Task<HttpResponseMessage> SendAsync(
         SignedRequest request, HttpCompletionOption completion, CancellationToken cancel)
     {
@@ -91,7 +93,15 @@ public sealed class SignedClient(HttpClient client, PeerCredentials known)
                 receiver, request.Method.Method, request.Target.PathAndQuery, (request.Body ?? default).Span));
         }
 
-        return await client.SendAsync(message, completion, cancel).ConfigureAwait(false);
+        try
+        {
+            return await client.SendAsync(message, completion, cancel).ConfigureAwait(false);
+        }
+        catch (SocketException reset)
+        {
+            // .NET 10.0 does not wrap this if the receiver resets a connection that was just made.
+            throw new HttpRequestException(HttpRequestError.ConnectionError, reset.Message, reset);
+        }
     }
 }
 

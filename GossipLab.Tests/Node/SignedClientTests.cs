@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using GossipLab.Node.Security;
 
 namespace GossipLab.Tests.Node;
@@ -20,6 +21,14 @@ public sealed class SignedClientTests
         Assert.Equal(HttpStatusCode.OK, await SendAsync(receiver, known));
 
         Assert.Equal([null, "ab", "ab"], receiver.Signatures.Select(signature => signature?.Receiver));
+    }
+
+    [Fact]
+    public async Task A_connection_that_is_reset_at_once_fails_like_any_other()
+    {
+        using var receiver = new Receiving(_ => throw new SocketException((int)SocketError.NotConnected));
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => SendAsync(receiver, PeerCredentials.None));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using GossipLab.Core.Hosting;
@@ -48,6 +49,10 @@ internal sealed class ClusterProbe(RealClusterLimits limits) : IDisposable
         catch (HttpRequestException fault)
         {
             return (null, $"{complete}: {ReachText.Of(fault)}.");
+        }
+        catch (SocketException reset)
+        {
+            return (null, $"{complete}: {ReachText.Of(reset)}.");
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
