@@ -51,21 +51,6 @@ internal static partial class UnreadSettings
                 members.ConvertAll(one => one.Found), others.ConvertAll(one => one.Found))
             where members[0].Pool == GossipPool.Lan
             select Warn(line, "", "this workload does not get the settings that were read. Give all members the same");
-        var templates =
-            from line in lines.Index()
-            where Insertion().IsMatch(line.Item)
-            select Warn(line.Index + 1, "", "a template inserts flags or settings here. Render it first");
-        var set = WordsOf(lines).Where(word => keys.Contains(word.Text)).Select(word => word.Line).ToHashSet();
-        if (TemplateMask.FindConditional(plain, set) is { } conditional)
-        {
-            templates = templates.Append(Warn(conditional, "", "a template can leave this line out. Render it first"));
-        }
-
-        if (Conditions.Find(plain, set) is { } skipped)
-        {
-            templates = templates.Append(Warn(skipped, "", Conditions.Warning));
-        }
-
         if (Manifests.FindUnused(members.ConvertAll(one => one.Found)) is { } unused)
         {
             workloads = workloads.Append(Warn(unused, "", Manifests.UnusedWarning));
@@ -87,6 +72,8 @@ internal static partial class UnreadSettings
             settings = settings.Prepend(Warn(detached.Line, "", detached.Warning));
         }
 
+        var set = WordsOf(lines).Where(word => keys.Contains(word.Text)).Select(word => word.Line).ToHashSet();
+        var templates = FindUnrendered(members, plain, set);
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
@@ -116,6 +103,31 @@ internal static partial class UnreadSettings
         bool IsSame(string resolved) =>
             GossipConfiguration.Read(resolved, members[0].Pool, first.Choice) is { IsValid: true, Unread: [] } other
             && other.Groups.Select(one => one.Options).ToHashSet().SetEquals(members.Select(one => one.Options));
+    }
+
+    // The text that the program gets can differ from the one that is read.
+    private static IEnumerable<ConfigurationNote> FindUnrendered(
+        List<SettingReading> members, string plain, HashSet<int> set)
+    {
+        foreach (var (index, _) in plain.Split('\n').Index().Where(line => Insertion().IsMatch(line.Item)))
+        {
+            yield return Warn(index + 1, "", "a template inserts flags or settings here. Render it first");
+        }
+
+        if (TemplateMask.FindConditional(plain, set) is { } conditional)
+        {
+            yield return Warn(conditional, "", "a template can leave this line out. Render it first");
+        }
+
+        if (FoldedFiles.Find(members.Select(one => one.Found)) is { } folded)
+        {
+            yield return Warn(folded, "", FoldedFiles.Warning);
+        }
+
+        if (Conditions.Find(plain, set) is { } skipped)
+        {
+            yield return Warn(skipped, "", Conditions.Warning);
+        }
     }
 
     private static IEnumerable<(int Line, string Text)> WordsOf(string[] lines) =>

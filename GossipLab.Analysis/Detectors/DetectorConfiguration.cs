@@ -255,6 +255,11 @@ public sealed partial class DetectorConfiguration
             return $"Line {line}: {Manifests.UnusedWarning}.";
         }
 
+        if (FoldedFiles.Find(members) is { } folded)
+        {
+            return $"Line {folded}: {FoldedFiles.Warning}.";
+        }
+
         if (MemberParts.FindExtending(members) is { } extending)
         {
             return $"Line {extending}: {MemberParts.ExtendsWarning}.";

@@ -107,7 +107,9 @@ internal static class Consequences
 
         var delay = won.At - loss.At;
         var time = loss.Kind == LogEventKind.PrimaryLost ? LogFacts.Duration(delay) : LogFacts.AtLeast(delay);
-        return $"{text}, and {time} after it had lost the connection to it.";
+        return ReplicationPeers.IsDropped(facts.Log, loss)
+            ? $"{text}, and {time} after it had given up a connection to it that had long been silent."
+            : $"{text}, and {time} after it had lost the connection to it.";
     }
 
     // A primary can be away for longer than a timeout before a majority agrees. Then only its replica shows the time.

@@ -1,14 +1,14 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds shutdowns on the larger side of a partition. The smaller side already misses such a member, so the reports of
-/// its own side count toward the same outage. But the shutdown is a second fault, which can cost the quorum.
+/// Finds shutdowns during a partition. The other side already misses such a member, so all reports count toward the
+/// same outage. But the shutdown is a second fault, which can cost the quorum and outlast the cut.
 /// </summary>
 internal static class HiddenShutdowns
 {
     private const int MaxIncidents = 8;
 
-    /// <summary>Returns an incident for each such shutdown that none of the causes is about.</summary>
+    /// <summary>Returns an incident for each shutdown on the larger side that none of the causes is about.</summary>
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes)
     {
         var stops = causes.Where(cause => cause.Kind == FaultKind.Partition)
@@ -18,6 +18,25 @@ internal static class HiddenShutdowns
 
         bool IsTold(LogEvent stop) => causes.Exists(cause => cause.Members.Contains(stop.Author)
             && cause.Period.From <= stop.At + StoppedProcesses.Ending && !(cause.Period.Until < stop.At));
+    }
+
+    /// <summary>Returns an incident for each member that was shut down in a cut that is over, and stays down.</summary>
+    public static List<LikelyCause> FindLasting(LogFacts facts, List<LikelyCause> causes)
+    {
+        var named = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
+        var stops = causes.Where(cause => cause is { Kind: FaultKind.Partition, Period.Until: not null })
+            .SelectMany(cut => cut.Outages.Where(outage => outage.IsOpen && cut.Members.Contains(outage.Member)))
+            .Select(outage => outage.Member).Except(named)
+            .Select(member => OwnLines.FindFinalShutdown(facts, member)).OfType<LogEvent>()
+            .Where(stop => facts.Next(stop.Author, LogEventKind.StartFailed, stop.At) is null); // That gets a note.
+        return
+        [
+            .. stops.Take(MaxIncidents).Select(stop => Describe(facts, stop) with
+            {
+                Title = $"{facts.NameOf(stop.Author)} was shut down while it was cut off, and has not come back.",
+                Advice = "No repair of the network brings it back. Start it again, unless it is meant to be gone.",
+            }),
+        ];
     }
 
     private static LikelyCause Describe(LogFacts facts, LogEvent stop)

@@ -140,11 +140,13 @@ internal static class RefusalPeriods
         int[] members = [.. chain.SelectMany(one => one.Members).Distinct().Order()];
         var from = chain[0].From;
         var until = chain.Max(one => one.Until).GetValueOrDefault();
+        var widest = chain.OrderBy(one => (one.Members.Count, one.Until - one.From)).Last();
         return new Interruption(members, from, until, IsOngoing: false)
         {
             Basis = TimeBasis.Exact,
-            Text = $"{facts.NamesOf(members)} refused commands at different times {facts.Between(from, until)}, in "
-                + $"{chain.Count} periods that overlap.",
+            Text = $"{facts.NamesOf(members)} refused commands {facts.Between(from, until)}, in {chain.Count} periods "
+                + $"that overlap. That of most nodes, {facts.NamesOf(widest.Members)}, lasted "
+                + $"{LogFacts.Duration(widest.Until.GetValueOrDefault() - widest.From)}.",
         };
     }
 

@@ -149,8 +149,10 @@ internal static class StaleReplicas
         var since = isDropped ? loss.At - ReplicationTimeout : loss.At;
 
         // While a node refuses commands, the primary may have been down without a verdict.
+        var failed = facts.By(won.Author, since, won.At).LastOf(found => found.IsFailure)?.Subject;
         var until = facts.By(won.Author, since, won.At)
-            .FirstOf(found => found.IsFailure || MajorityLosses.IsRefusal(found))?.At ?? won.At;
+            .FirstOf(found => (found.IsFailure && found.Subject == failed) || MajorityLosses.IsRefusal(found))?.At
+            ?? won.At;
         var isLong = until - since > MaxDetection && !MajorityLosses.WasUnavailable(facts.By(won.Author), since);
         if (!isLong && !HasAnsweredSince(facts, loss, won))
         {

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
 
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
@@ -10,6 +11,9 @@ internal static partial class CommandBlocks
 {
     private const string Comment = "this comment is part of the command, so the program gets it as arguments, or a "
         + "shell drops the rest. Move it out of the text";
+
+    private const string Joined = "an item of this list is one argument, so the program does not get the flags in it. "
+        + "Make each an item of its own";
 
     private const int MaxBlocks = 200;
 
@@ -38,7 +42,19 @@ internal static partial class CommandBlocks
             }
         }
 
-        return null;
+        return FindJoinedFlags(whole) is { } item ? (item, Joined) : null;
+    }
+
+    // Only a shell divides an item of a list into words.
+    private static int? FindJoinedFlags(string whole)
+    {
+        var plain = CommentMask.Apply(whole);
+        if (ShellArguments.HasShell(plain) || JoinedItem().Match(plain) is not { Success: true } item)
+        {
+            return null;
+        }
+
+        return EmbeddedText.Of(whole).PlaceOf(item.Index + item.Length - 1).Line;
     }
 
     // In a script, the comment has to share a folded line with flags that follow it.
@@ -83,6 +99,10 @@ internal static partial class CommandBlocks
 
     [GeneratedRegex(@"^\s*--?[a-z][\w.-]*([\s=]|$)", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex Flag();
+
+    [GeneratedRegex(@"\b(command|args):( *\r?\n *- [^ \n]+\r?| *\r?\n *- +[""']?--.*)* *\r?\n *- +[""']?[\w/-][^ \n]*"
+        + @"[^ \n:]( +[^ \n]+)* +--[a-z]", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex JoinedItem();
 
     [GeneratedRegex(@"sh -\w*c ", RegexOptions.NonBacktracking)]
     private static partial Regex Shell();

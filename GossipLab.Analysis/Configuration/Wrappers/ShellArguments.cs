@@ -51,6 +51,9 @@ internal static partial class ShellArguments
         return null;
     }
 
+    /// <summary>Returns whether a text without comments gives a script to a shell.</summary>
+    public static bool HasShell(string plain) => Shell().IsMatch(plain);
+
     // Returns where the arguments begin that a container appends to the command with a shell; null if it has none.
     private static int? FindFurther(string plain, List<Match> keys, Match shell)
     {

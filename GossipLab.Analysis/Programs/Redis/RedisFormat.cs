@@ -106,6 +106,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return $"The image here does not read the variable {ignored}. Put its flags into the command.";
         }
 
+        if (LateFile().IsMatch(plain))
+        {
+            return "A file stands after the flags here, so the server does not start. It must be the first argument.";
+        }
+
         if (FindSecondValue(members) is { } twice)
         {
             return $"The container in line {twice} has the timeout in a variable and in its command, and gets only the "
@@ -140,39 +145,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "Further lines are added that are not read, and may set another value: check the resulting file.";
         }
 
-        var starts = plain.ReplaceLineEndings("\n").Replace("\\\n", " ", StringComparison.Ordinal).Split('\n')
-            .Where(line => line.Contains("-server ", StringComparison.Ordinal));
-        if (UnreadSettings.FindFlagVariable(plain) is { } variable && starts.Any(line =>
-            line.LastIndexOf(variable, StringComparison.Ordinal) > line.LastIndexOf(Key, StringComparison.Ordinal)))
-        {
-            return UnreadArgument;
-        }
-
-        if (members.All(found => found is { Syntax: ConfigurationSyntax.Lines, Text.IsWhole: false, Section: null })
-            && StartsWithoutFile(plain))
-        {
-            return "No command here names the file with these lines. A server reads it only as its first argument.";
-        }
-
-        // The default is known to be in effect only if all arguments are flags with their values.
-        var unset = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
-            .Select(found => found.Text).ToList();
-        if (unset.Select(command => CommentMask.Apply(command.Text))
-            .Any(text => !FlagsFirst().IsMatch(text) || FurtherArguments().IsMatch(text)))
-        {
-            return UnreadArgument;
-        }
-
-        if (unset.Count > 0 && HasOwnEntrypoint(plain))
-        {
-            return "The entrypoint of this image can name a file with another value: check CONFIG GET instead.";
-        }
-
-        var commands = unset.Concat(MemberParts.FindSkipped(members))
-            .Select(command => CommentMask.Apply(command.Text))
-            .Where(command => !command.Contains("--sentinel", StringComparison.Ordinal));
-        return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
-            ? UnreadArgument : null;
+        return FindUnreadArgument(members, plain);
     }
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
@@ -222,6 +195,43 @@ internal sealed partial class RedisFormat : TimeoutFormat
         }
 
         return text.Text.Contains(Key, StringComparison.Ordinal) ? ReadWhole(text) : null;
+    }
+
+    private string? FindUnreadArgument(IReadOnlyList<FoundConfiguration> members, string plain)
+    {
+        var starts = plain.ReplaceLineEndings("\n").Replace("\\\n", " ", StringComparison.Ordinal).Split('\n')
+            .Where(line => line.Contains("-server ", StringComparison.Ordinal));
+        if (UnreadSettings.FindFlagVariable(plain) is { } variable && starts.Any(line =>
+            line.LastIndexOf(variable, StringComparison.Ordinal) > line.LastIndexOf(Key, StringComparison.Ordinal)))
+        {
+            return UnreadArgument;
+        }
+
+        if (members.All(found => found is { Syntax: ConfigurationSyntax.Lines, Text.IsWhole: false, Section: null })
+            && StartsWithoutFile(plain))
+        {
+            return "No command here names the file with these lines. A server reads it only as its first argument.";
+        }
+
+        // The default is known to be in effect only if all arguments are flags with their values.
+        var unset = members.Where(found => found.Syntax == ConfigurationSyntax.Flags && !HasSettings(found))
+            .Select(found => found.Text).ToList();
+        if (unset.Select(command => CommentMask.Apply(command.Text))
+            .Any(text => !FlagsFirst().IsMatch(text) || FurtherArguments().IsMatch(text)))
+        {
+            return UnreadArgument;
+        }
+
+        if (unset.Count > 0 && HasOwnEntrypoint(plain))
+        {
+            return "The entrypoint of this image can name a file with another value: check CONFIG GET instead.";
+        }
+
+        var commands = unset.Concat(MemberParts.FindSkipped(members))
+            .Select(command => CommentMask.Apply(command.Text))
+            .Where(command => !command.Contains("--sentinel", StringComparison.Ordinal));
+        return commands.Any(text => FileArgument().IsMatch(text) || UnreadSettings.FindFlagVariable(text) is not null)
+            ? UnreadArgument : null;
     }
 
     // The operator of Opstree gives each of its two StatefulSets only the file of its own block.
@@ -348,6 +358,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
         + @"|-server[""', \t]+[$/%{]|(-server[""']?\s+- +|args:[\s\[-]+)[""']?[$/%{]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex FileArgument();
+
+    [GeneratedRegex(@"-server( +[^\s;&|]+)* +--[\w-]+ +[^\s;&|<>-][^\s;&|]* +[\w./-]+\.conf\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex LateFile();
 
     // After the program, its image, or the key of a container. A script can have a variable for the program.
     [GeneratedRegex(@"(\A|-server|command:|args:|(redis|valkey)(:\S+)?|\n[ \t]*(exec )?""?\$\S+)[\s""',\[\\>|-]*--",

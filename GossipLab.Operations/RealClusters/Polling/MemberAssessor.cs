@@ -68,6 +68,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Outage = isOnlyIdle ? null : outage?.Outage,
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
             HasRivalPrimaries = answers.Where(answer => answer.Outage is null).Sum(answer => answer.OwnShare) > 1,
+            HasReplacedPrimary = answers.Sum(answer => answer.OwnShare) > 1,
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
             Sides = Array.Exists(members, one => one.Condition == MemberCondition.Healthy) ? [] : FindSides(observers),
             Forgotten = answers.Exists(answer => answer.RemovesOnlyByCommand)

@@ -180,10 +180,16 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         $"{count:N0} of {all:N0} members {(count == 1 ? singular : plural)}";
 
     // Answers are of different moments, so a slot that moves in a healthy cluster can count twice.
-    private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
-        facts.HasRivalPrimaries && members.Any(member => member is { Answers: true, HasFailed: true })
-            ? "Some slots have two primaries that both take writes (split brain). One of each pair drops its keys when "
-                + "they meet: save and copy the data of both before you repair the network." : null;
+    private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
+    {
+        _ when !members.Any(member => member is { Answers: true, HasFailed: true }) => null,
+        { HasRivalPrimaries: true } => "Some slots have two primaries that both take writes (split brain). One of each "
+            + "pair drops its keys when they meet: save and copy the data of both before you repair the network.",
+        { HasReplacedPrimary: true } => "A replica has taken over from a primary that still runs, so both claim the "
+            + "same slots. The old one drops its keys when they meet: save and copy its data before you repair the "
+            + "network.",
+        _ => null,
+    };
 
     private static string? SidesNote(ClusterFacts facts) => facts.Sides.Count is 0 or > MaxNames ? null
         : $"The members form {facts.Sides.Count} separate sides: {string.Join("; ", facts.Sides.Select(Join))}.";

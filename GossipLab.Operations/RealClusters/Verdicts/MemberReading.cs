@@ -90,6 +90,9 @@ public sealed record ClusterFacts
     /// <summary>Whether the primaries that serve requests claim more slots together than there are.</summary>
     public bool HasRivalPrimaries { get; init; }
 
+    /// <summary>Whether two members that answer claim the same slots, also if one of them refuses requests.</summary>
+    public bool HasReplacedPrimary { get; init; }
+
     /// <summary>The groups that answer, and believe only their own members alive; empty without such.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Sides { get; init; } = [];
 

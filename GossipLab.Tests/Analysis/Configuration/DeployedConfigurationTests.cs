@@ -239,6 +239,10 @@ public sealed class DeployedConfigurationTests
     [InlineData("command: [sh, -c]\nargs:\n- >\n  redis-server --cluster-enabled yes\n    FLAG", false)]
     [InlineData("command: [sh, -c]\nargs:\n- >\n  redis-server\n  # --port 7000\n  FLAG", false)]
     [InlineData("command: >\n  redis-server\n  # --port 7000\n  FLAG", false)]
+    [InlineData("command:\n- redis-server --cluster-enabled yes\n- FLAG", false)]
+    [InlineData("command: redis-server FLAG /etc/redis.conf", false)]
+    [InlineData("command: redis-server FLAG --cluster-config-file nodes.conf", true)]
+    [InlineData("command:\n- redis-server\n- --cluster-enabled yes\n- FLAG", true)]
     [InlineData("command: |\n  redis-server\n  FLAG", true)]
     [InlineData("command: [sh, -c]\nargs:\n- |\n  # Don't wait\n  redis-server \\\n    FLAG", true)]
     [InlineData("command: [bash, -c]\nargs:\n- |\n  A=(\n    FLAG\n  )\n  redis-server \"${A[@]}\"", true)]
@@ -271,6 +275,17 @@ public sealed class DeployedConfigurationTests
             + "    environment:\n      VALKEY_EXTRA_FLAGS: --cluster-node-timeout 30000\n";
 
         Assert.False(GossipConfiguration.Read(Text).Detector!.IsComplete);
+    }
+
+    [Theory]
+    [InlineData("data:\n  redis.conf: >\n    cluster-enabled yes\n")]
+    [InlineData("redis:\n  configmap: >-\n    # Slow disks\n    cluster-node-timeout 30000\n")]
+    public void A_file_whose_lines_YAML_joins_is_neither_passed_nor_written(string text)
+    {
+        var read = GossipConfiguration.Read(text).Detector!;
+
+        Assert.Contains("YAML joins the lines", Assert.Single(read.Caveats), StringComparison.Ordinal);
+        Assert.Null(read.Write(ComparedDetector.RedisWith(40)));
     }
 
     [Fact]

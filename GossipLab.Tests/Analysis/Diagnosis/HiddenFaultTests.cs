@@ -54,6 +54,21 @@ public sealed class HiddenFaultTests
     }
 
     [Fact]
+    public void A_shutdown_that_outlasts_a_cut_is_still_going_on()
+    {
+        var diagnosis = Of("redis-shutdown-outlasts-a-cut");
+
+        var lasting = Assert.Single(diagnosis.Causes, cause => cause.Period.Status == IncidentStatus.Ongoing);
+        Assert.Equal("n1 was shut down while it was cut off, and has not come back.", lasting.Title);
+        Assert.EndsWith("n2, n3, n4 and n6, lasted 26 s.", Assert.Single(diagnosis.Interruptions).Text);
+    }
+
+    [Fact]
+    public void The_flag_of_another_node_hides_no_takeover_by_a_stale_replica() => Assert.StartsWith(
+        "Data may be lost: n5 took over at 21:19:46, but had got nothing from its primary",
+        Assert.Single(Of("redis-stale-replica-takes-over-beside-a-freeze").DataWarnings));
+
+    [Fact]
     public void A_node_that_has_got_a_vote_is_no_longer_possibly_failing() =>
         Assert.DoesNotContain("possibly failing", Of("valkey-election-after-a-cut-and-a-rotation").State!.Headline);
 

@@ -311,6 +311,14 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void A_primary_that_was_replaced_behind_a_cut_has_to_be_saved_before_the_repair()
+    {
+        _answer = _answer with { OwnShare = 0.5, Outage = "it reaches only 1 of 3 primaries" };
+
+        Assert.Contains("A replica has taken over from a primary", TextOf(Round([Dead], answering: Third)));
+    }
+
+    [Fact]
     public void The_sides_of_a_partition_are_named()
     {
         PolledMember[] all = [.. Enumerable.Range(0, 4).Select(Alive)];
