@@ -64,9 +64,9 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                     .FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired);
                 vacancies.Add(new LeaderVacancy(won.Author, end, own ?? election));
             }
-            else if (isComplete && FindFreeze(facts, won, election) is { } freeze)
+            else if (isComplete && (FindFreeze(facts, won, election) ?? FindLastMiss(facts, won, election)) is { } sign)
             {
-                vacancies.Add(new LeaderVacancy(won.Author, freeze, election));
+                vacancies.Add(new LeaderVacancy(won.Author, sign, election));
             }
         }
 
@@ -166,6 +166,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             LogEventKind.LeadershipLost => "stepped down at",
             LogEventKind.Stopped => "was shut down at",
             LogEventKind.ConnectionSilent => "stood still at",
+            LogEventKind.Suspicion => "was missed and wrote nothing from",
             _ => "had ended by",
         };
         var freeze = IsSilenceVacant ? $"stood still from {facts.TimeOf(From)} at the latest, then " : "";
@@ -310,6 +311,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             yield return new LeaderVacancy(won.Author, freeze, election);
         }
     }
+
+    // No server that runs finds the end of the leader if all are down. A leader that is only cut off writes on.
+    private static LogEvent? FindLastMiss(LogFacts facts, LogEvent won, LogEvent election) => facts
+        .OutagesOf(won.Author).FirstOrDefault(outage => outage is { IsFailed: true, First.IsSecondPool: false }
+            && outage.First.Kind == LogEventKind.Suspicion && outage.From > facts.Log.Members[won.Author].Last
+            && election.Kind == LogEventKind.LeadershipAcquired && election.At - outage.From > UsualElection)?.First;
 
     // It accepted a connection without an answer, and wrote nothing from then until it had been replaced.
     private static LogEvent? FindFreeze(LogFacts facts, LogEvent won, LogEvent election)

@@ -12,7 +12,8 @@ internal static class StateRemarks
     /// <summary>Returns the state with these sentences.</summary>
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
-        var remarks = DescribeEmptyLogs(facts, state).Concat(StaleVerdicts.Describe(facts, state.Absent))
+        var remarks = DescribeEmptyLogs(facts, state).Concat(DescribeOldLogs(facts, state))
+            .Concat(StaleVerdicts.Describe(facts, state.Absent))
             .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
             .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
@@ -110,6 +111,28 @@ internal static class StateRemarks
         {
             var run = unseen.Length == 1 ? "runs: its log is" : "run: their logs are";
             yield return $"Nothing shows that {facts.NamesOf(unseen)} {run} empty.";
+        }
+    }
+
+    // The log of a member that is down is not rotated, and the verdict on it is gone with the old lines of the others.
+    private static IEnumerable<string> DescribeOldLogs(LogFacts facts, EndState state)
+    {
+        var verdict = facts.AllOutages.LastOrDefault(one => one is { First.IsSecondPool: false, Listers.Count: > 1 });
+        if (verdict is null || !facts.Log.Program.ReportsProbes || facts.Log.IsFiltered)
+        {
+            yield break;
+        }
+
+        var begin = verdict.Listers.Min(lister => facts.Log.Members[lister].First);
+        int[] old =
+        [
+            .. facts.Authors.Except(state.Absent.Select(one => one.Member))
+                .Where(author => author != verdict.Member && facts.Log.Members[author].Last < begin - Recent),
+        ];
+        if (old.Length > 0)
+        {
+            yield return $"{facts.NamesOf(old)} may be down too: the given lines end before those of the members that "
+                + $"report the failure of {facts.NameOf(verdict.Member)} begin.";
         }
     }
 

@@ -94,7 +94,8 @@ internal static class Witnesses
     private static TimeSpan? DateGone(LogFacts facts, LikelyCause incident, int member, EndState state)
     {
         var kind = state.Absent.FirstOrDefault(one => one.Member == member)?.Kind;
-        var hasLeft = kind is Absence.Left or Absence.LeftOrRemoved && incident.Kind == FaultKind.Unknown;
+        var hasLeft = kind is Absence.Left or Absence.LeftOrRemoved or Absence.LeftEarlier
+            && incident.Kind == FaultKind.Unknown;
         var isOwnWitness = incident.Kind == FaultKind.SendRefused && facts.End - incident.To <= StoppedProcesses.Ending;
         if ((kind != Absence.Removed && !hasLeft) || isOwnWitness)
         {

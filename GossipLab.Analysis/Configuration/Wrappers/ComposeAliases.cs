@@ -42,8 +42,9 @@ internal sealed partial class ComposeAliases
             return null;
         }
 
-        var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole));
-        var resolved = root is null ? null : new ComposeAliases(whole).Resolve(root);
+        var text = PlainMerge().Replace(whole, ": *${name}");
+        var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(text));
+        var resolved = root is null ? null : new ComposeAliases(text).Resolve(root);
         return resolved is not null && isSame(resolved) ? null : EmbeddedText.Of(whole).PlaceOf(at).Line;
     }
 
@@ -172,6 +173,11 @@ internal sealed partial class ComposeAliases
 
     [GeneratedRegex(@"\*(?<name>[\w.-]+)", RegexOptions.NonBacktracking)]
     private static partial Regex Name();
+
+    // Braces with a merge count as its alias if their other keys cannot change a setting.
+    [GeneratedRegex(@": +\{ *<<: *\*(?<name>[\w.-]+)( *, *(hostname|container_name|ports|networks|depends_on): *"
+        + @"(\[[^\]*\n]*\]|[\w.-]+))* *\}", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex PlainMerge();
 
     [GeneratedRegex(@"^&(?<name>[\w.-]+) *", RegexOptions.NonBacktracking)]
     private static partial Regex Anchor();

@@ -80,6 +80,16 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
     {
         var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
         var plain = CommentMask.Apply(whole.Text);
+        if (NoAddress().Match(plain) is { Success: true } off)
+        {
+            return
+            [
+                new ConfigurationNote(whole.PlaceOf(off.Index).Line, 1, ConfigurationNoteKind.Warning,
+                    "cluster.listen-address", "is empty, which turns the cluster off. No setting of the gossip has "
+                    + "an effect then"),
+            ];
+        }
+
         var services = MemberParts.FindSkipped(members.ConvertAll(one => one.Found))
             .Where(service => service.Text.Contains("--config.file", StringComparison.Ordinal))
             .Select(service => service.PlaceOf(0).Line);
@@ -145,4 +155,9 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
     // The program or its image, with all lines that continue its flags.
     [GeneratedRegex(@"\balertmanager(?::\S+)?[\s\\]+--(?:\\\r?\n|\n\s*--|.)*", RegexOptions.NonBacktracking)]
     private static partial Regex Command();
+
+    // Source: the README of Alertmanager, "Turn off high availability".
+    [GeneratedRegex("""--cluster\.listen-address(=|[= ]""|[= ]'')["']?([\s,\]]|$)""",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex NoAddress();
 }

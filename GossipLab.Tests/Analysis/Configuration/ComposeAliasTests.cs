@@ -19,6 +19,7 @@ public sealed class ComposeAliasTests
     [Theory]
     [InlineData($"{Redis}{Timeout}{Services}")]
     [InlineData($"{Redis}{Timeout}{Services}    ports:\n    - 6379\n  c:\n    <<: [*node]\n    command: redis-cli\n")]
+    [InlineData($"{Redis}{Timeout}services:\n  a: {{<<: *node}}\n  b: {{ <<: *node, ports: [\"7001:6379\"] }}\n")]
     [InlineData($"x-run: &run {Server} --cluster-node-timeout 30000\nservices:\n  a:\n    command: *run\n")]
     [InlineData($"x-data: &data\n  target: /data\n{Redis}{Timeout}{Services}    volumes:\n      - *data\n")]
     public void A_timeout_that_all_nodes_inherit_is_read_and_written(string text)
@@ -34,6 +35,7 @@ public sealed class ComposeAliasTests
     [InlineData($"{Redis}{Timeout}{Services}    command: redis-server /etc/redis.conf\n")]
     [InlineData($"x-node: &node\n  image: redis:8\n{Services}    command: {Server} --cluster-node-timeout 30000\n")]
     [InlineData($"{Redis}{Timeout}services:\n  a:\n    command: {Server}\n")]
+    [InlineData($"{Redis}{Timeout}services:\n  a: {{<<: *node}}\n  b: {{<<: *node, command: redis-server}}\n")]
     [InlineData($"services:\n  a:\n    command: {Server} --cluster-node-timeout 30000\n"
         + "  b:\n    extends: a\n    command: redis-server /etc/redis.conf\n")]
     [InlineData($"{Redis}{Timeout}services:\n  a: {{<<: *node}}\n  b:\n    command: {Server}\n")]

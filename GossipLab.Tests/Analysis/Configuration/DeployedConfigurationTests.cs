@@ -288,6 +288,17 @@ public sealed class DeployedConfigurationTests
         Assert.Null(read.Write(ComparedDetector.RedisWith(40)));
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("\"\"", false)]
+    [InlineData("\"0.0.0.0:9094\"", true)]
+    public void An_Alertmanager_without_an_address_has_no_cluster_to_check(string address, bool counts)
+    {
+        var text = $"alertmanager --cluster.listen-address={address} --cluster.peer=am2:9094";
+
+        Assert.Equal(counts, GossipConfiguration.Read(text).Unread.Count == 0);
+    }
+
     [Fact]
     public void The_last_line_about_the_cluster_mode_counts() =>
         Assert.True(GossipConfiguration.Read("cluster-enabled yes\ncluster-enabled no\n").Detector!.IsTurnedOff);

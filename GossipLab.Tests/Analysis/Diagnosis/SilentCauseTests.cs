@@ -58,6 +58,21 @@ public sealed class SilentCauseTests
     }
 
     [Fact]
+    public void The_old_log_of_a_dead_member_keeps_no_failure_going_after_a_rotation()
+    {
+        var diagnosis = Of("consul-log-of-a-dead-member-is-not-rotated");
+
+        var old = Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("n3 was listed as failed by n6."));
+        Assert.Equal(IncidentStatus.Unknown, old.Period.Status);
+        Assert.Contains("n6 may be down too", diagnosis.State!.Text);
+    }
+
+    [Fact]
+    public void The_cluster_has_no_leader_while_all_servers_are_down() => Assert.Contains(
+        Of("consul-two-of-three-killed-servers-return").Interruptions,
+        effect => effect.Text.StartsWith("The cluster had no leader for at least 15.8 s"));
+
+    [Fact]
     public void Starts_within_an_incident_are_told_in_their_order() => Assert.Contains(
         "Then n4 was started again at 20:47:01. Then n1 was started again at 20:47:11.",
         Of("redis-two-starts-behind-a-cut").Summary);
