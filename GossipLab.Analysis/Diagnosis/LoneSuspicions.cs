@@ -23,9 +23,9 @@ internal static class LoneSuspicions
         var named = incidents.Where(one => one.Period.Until is null).SelectMany(one => one.Members).ToHashSet();
         var suspicions = facts.Within(facts.End - 2 * Recent, facts.End)
             .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
-            .Where(found => !named.Contains(found.Author) && !named.Contains(found.Subject))
             .GroupBy(found => found.Subject).Where(same => same.DistinctBy(found => found.Author).Count() == 1)
-            .SelectMany(same => same).OrderBy(found => found.At);
+            .SelectMany(same => same).Where(found => !named.Contains(found.Author) && !IsAccountedFor(found))
+            .OrderBy(found => found.At);
         return
         [
             .. suspicions.GroupBy(found => found.Author).Select(own => own.ToList())
@@ -33,6 +33,12 @@ internal static class LoneSuspicions
                 .Where(own => facts.End - own[^1].At <= Recent && DidAllRun(facts, own))
                 .Take(MaxIncidents).Select(own => Describe(facts, own)),
         ];
+
+        // Other witnesses can have missed it before that time, and its own fault can be over.
+        bool IsAccountedFor(LogEvent suspicion) => named.Contains(suspicion.Subject)
+            || OneWayCuts.IsMissedByOthers(facts, suspicion.Author, suspicion)
+            || facts.By(suspicion.Subject, suspicion.At - Recent, facts.End).Any(facts.Restarts.Contains)
+            || incidents.Exists(one => one.Members.Contains(suspicion.Subject) && one.Period.Until >= suspicion.At);
     }
 
     // The only member that runs is alone with its suspicions too. One that has failed has an incident for that.

@@ -81,14 +81,15 @@ internal static class MemberlistLog
             "Others still spread the data of an earlier run of this member, and it corrects them. If this goes on "
             + "for minutes, two members have the same name."),
         new(Source, "Was able to connect to <member> but other probes failed, network may be misconfigured", ActOnIt,
-            "The member answered over TCP, but not over UDP. Open the gossip port for UDP in both directions. In "
-            + "Docker, publish it with /udp too."),
+            "The member answered over TCP, but not over UDP. Once can be a lost packet. If it repeats, open the gossip "
+            + "port for UDP in both directions. In Docker, publish it with /udp too."),
         new(Source, "Was able to connect to <member> over TCP but UDP probes failed, network may be misconfigured",
             ActOnIt,
-            "The member answered over TCP, but not over UDP. Open the gossip port for UDP in both directions. In "
-            + "Docker, publish it with /udp too."),
+            "The member answered over TCP, but not over UDP. Once can be a lost packet. If it repeats, open the gossip "
+            + "port for UDP in both directions. In Docker, publish it with /udp too."),
         new(Source, "Was able to reach <member> via TCP but not UDP", ActOnIt,
-            "The member answered over TCP, but not over UDP. Open the gossip port for UDP in both directions."),
+            "The member answered over TCP, but not over UDP. Once can be a lost packet. If it repeats, open the gossip "
+            + "port for UDP in both directions."),
         new(Source, "Failed UDP ping: <member>", Harmless,
             "One ping had no answer in time, so other members are asked to try. Only many of these lines show a "
             + "problem."),

@@ -48,6 +48,10 @@ public sealed class SilentCauseTests
     }
 
     [Fact]
+    public void A_member_is_not_alone_with_a_suspicion_that_a_later_frozen_one_has_shared() => Assert.DoesNotContain(
+        Of("consul-witness-of-killed-servers-freezes").Incidents, one => one.Title.StartsWith("Only n4"));
+
+    [Fact]
     public void The_end_of_all_servers_is_an_outage_before_the_last_verdict()
     {
         var diagnosis = Of("consul-all-servers-killed-with-one-witness");
