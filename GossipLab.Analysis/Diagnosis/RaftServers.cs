@@ -111,7 +111,7 @@ internal static class RaftServers
                 .SelectMany(cut => DividedViews.LastingOf(facts, leader).SelectMany(outage => outage.Accusers)
                     .Except(cut.Members)).Distinct().Order(),
         ];
-        return others.Length == 0 ? "" : $" The side without it has {facts.NamesOf(others)}.";
+        return others.Length == 0 ? "" : $" The partition separates it from {facts.NamesOf(others)}.";
     }
 
     /// <summary>Returns whether a member or the leader has returned since that member last missed one.</summary>

@@ -145,7 +145,7 @@ internal static class RefusalPeriods
         {
             Basis = TimeBasis.Exact,
             Text = $"{facts.NamesOf(members)} refused commands {facts.Between(from, until)}, in {chain.Count} periods "
-                + $"that overlap. That of most nodes, {facts.NamesOf(widest.Members)}, lasted "
+                + $"that overlap. In one of them, {facts.NamesOf(widest.Members)} refused commands for "
                 + $"{LogFacts.Duration(widest.Until.GetValueOrDefault() - widest.From)}.",
         };
     }

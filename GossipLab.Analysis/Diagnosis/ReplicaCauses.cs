@@ -162,7 +162,7 @@ internal static class ReplicaCauses
             "A replica tries again by itself four times cluster-node-timeout after its last attempt.",
         { Period.Until: null } => $"{VoteAdvice} {usual}",
         _ when FailedHandovers.HadPrimaryAgain(facts, cause.Problems[^1]) =>
-            "Its primary was back by then, so no failover was needed. Force none now.",
+            "Its primary was back by then, so no failover was needed. Do not force one.",
         _ => $"That is over, so force no failover now. {VoteAdvice}",
     };
 

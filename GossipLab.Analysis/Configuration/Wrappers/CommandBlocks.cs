@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Syntax;
+using static GossipLab.Analysis.Configuration.Wrappers.ContinuedCommands;
 
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
@@ -30,7 +31,7 @@ internal static partial class CommandBlocks
 
             // An item of a list is one argument, so only a script has several words there.
             var isScript = !parts["key"].Success;
-            var allowsComments = !isFolded && (isScript || block.Exists(Shell().IsMatch));
+            var allowsComments = !isFolded && (isScript || block.Exists(ShellArguments.HasShell));
             if (!allowsComments && FindComment(block, isScript) is { } comment)
             {
                 return (index + comment + 2, Comment);
@@ -38,7 +39,7 @@ internal static partial class CommandBlocks
 
             if (isScript && FindBreak(block, isFolded) is { } flag)
             {
-                return (index + flag + 2, ContinuedCommands.Warning);
+                return (index + flag + 2, Warning);
             }
         }
 
@@ -91,8 +92,6 @@ internal static partial class CommandBlocks
         return null;
     }
 
-    private static int MarginOf(string line) => line.Length - line.AsSpan().TrimStart().Length;
-
     [GeneratedRegex(@"^ *(-|(?<key>command|entrypoint):) +(?<style>[|>])[-+]? *$",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex Heading();
@@ -103,7 +102,4 @@ internal static partial class CommandBlocks
     [GeneratedRegex(@"\b(command|args):( *\r?\n *- [^ \n]+\r?| *\r?\n *- +[""']?--.*)* *\r?\n *- +[""']?[\w/-][^ \n]*"
         + @"[^ \n:]( +[^ \n]+)* +--[a-z]", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex JoinedItem();
-
-    [GeneratedRegex(@"sh -\w*c ", RegexOptions.NonBacktracking)]
-    private static partial Regex Shell();
 }

@@ -66,7 +66,8 @@ internal static partial class ContinuedCommands
     private static bool IsOfTemplate(string line) =>
         line.AsSpan().Trim() is ['{', '{' or '%' or '#', .., '}'] or ['%', '{', .., '}'] or ['<', '%', .., '>'];
 
-    private static int MarginOf(string line) => line.Length - line.AsSpan().TrimStart().Length;
+    /// <summary>Returns the indentation of a line in characters.</summary>
+    public static int MarginOf(string line) => line.Length - line.AsSpan().TrimStart().Length;
 
     [GeneratedRegex(@"^\s*--?[a-z]", RegexOptions.NonBacktracking)]
     private static partial Regex Flag();

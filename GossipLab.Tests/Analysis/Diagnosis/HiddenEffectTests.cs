@@ -47,8 +47,8 @@ public sealed class HiddenEffectTests
 
     [Fact]
     public void Servers_that_most_members_miss_can_still_have_the_quorum() => Assert.EndsWith(
-        "But s3 was the leader as of its last line at 01:57:58, so its side had the quorum. The side without it has "
-            + "c1, c2 and c3.",
+        "But s3 was the leader as of its last line at 01:57:58, so its side had the quorum. The partition separates it "
+            + "from c1, c2 and c3.",
         Of("consul-clients-are-cut-off-from-two-servers").State!.Headline);
 
     [Theory]

@@ -60,7 +60,7 @@ public sealed class HiddenFaultTests
 
         var lasting = Assert.Single(diagnosis.Causes, cause => cause.Period.Status == IncidentStatus.Ongoing);
         Assert.Equal("n1 was shut down while it was cut off, and has not come back.", lasting.Title);
-        Assert.EndsWith("n2, n3, n4 and n6, lasted 26 s.", Assert.Single(diagnosis.Interruptions).Text);
+        Assert.EndsWith("n2, n3, n4 and n6 refused commands for 26 s.", Assert.Single(diagnosis.Interruptions).Text);
     }
 
     [Fact]

@@ -21,7 +21,9 @@ public sealed class RedisSentenceTests
         Assert.Contains(
             "r2 and r3 began to refuse commands at 11:08:59, and were restarted before a line ended that.", effects);
         Assert.DoesNotContain(effects, text => text.Contains("125.9 s") || text.Contains("86 s"));
-        Assert.Contains(effects, text => text.Contains("periods that overlap. That of most nodes, "));
+        Assert.Matches(
+            @"periods that overlap\. In one of them, .+ refused commands for [\d.]+ s\.$",
+            Assert.Single(effects, text => text.Contains("overlap")));
     }
 
     [Fact]
