@@ -221,7 +221,7 @@ public sealed record ClusterDiagnosis
     {
         var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
         dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
-        dated = EndedLogs.WithAdvice(facts, dated);
+        dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
@@ -253,10 +253,11 @@ public sealed record ClusterDiagnosis
     {
         var amended = causes.ConvertAll(cause => ScatteredLosses.WithRival(facts, cause));
         amended = amended.ConvertAll(cause => FrozenProcesses.WithEarlierFailure(facts, causes, cause));
-        amended = amended.ConvertAll(PartitionEnds.WithBound);
+        amended = amended.ConvertAll(cause => PartitionEnds.WithBound(PartitionEnds.BeforeNext(causes, cause)));
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
+        amended = amended.ConvertAll(cause => PartialPartitions.WithPossibleBridge(facts, causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));
         return Consistency.WithoutContradictions(amended);
     }
@@ -308,6 +309,7 @@ public sealed record ClusterDiagnosis
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));
+        others.AddRange(CommonLosses.Find(facts, [.. causes, .. others]));
         others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
     }
 

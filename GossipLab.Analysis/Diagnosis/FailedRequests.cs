@@ -35,7 +35,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         kind is LogEventKind.RequestTimeout or LogEventKind.RequestRefused or LogEventKind.RequestStalled;
 
     /// <summary>Returns the times with such failures that none of some causes explains.</summary>
-    public static List<FailedRequests> Find(LogFacts facts, IEnumerable<LikelyCause> causes)
+    public static List<FailedRequests> Find(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
         var blocks = causes.Where(cause => cause.Kind == FaultKind.BlockedRaft).ToList();
         var attempts = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled)
@@ -43,7 +43,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
         // Without its later attempts, a time would seem to end while it lasts.
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
-            .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)));
+            .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)))
+            .Where(part => !causes.Any(cause => PartialPartitions.Explains(cause, part[^1])));
         return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
     }
 

@@ -34,7 +34,7 @@ internal sealed class FilteredLogs
     public static bool RulesOut(LogFacts facts, LikelyCause cause) => facts.Log.IsFiltered && cause.Kind
         is FaultKind.FrozenProcess or FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart
         or FaultKind.Partition or FaultKind.BlockedTcp or FaultKind.LargePackets or FaultKind.BlockedRaft
-        or FaultKind.SecondPool;
+        or FaultKind.SecondPool or FaultKind.PartialPartition;
 
     /// <summary>Returns an incident that is not said to last, because the line with its end can be missing.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause incident) =>

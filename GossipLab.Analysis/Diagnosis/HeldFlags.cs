@@ -152,6 +152,12 @@ internal static class HeldFlags
             return false;
         }
 
+        // A node that has refused commands for a flag serves again only without it, or once the slots have moved.
+        if (outage.IsOpen && outage.Listers.Any(lister => ServesDespiteFlag(facts, lister, outage)))
+        {
+            return false;
+        }
+
         var until = outage.IsOpen ? facts.End : outage.End;
         if (facts.Within(outage.From, until).FirstOf(found => found.Kind == LogEventKind.Promoted) is not { } failover)
         {
@@ -163,6 +169,10 @@ internal static class HeldFlags
             && !outage.Listers.SelectMany(lister => facts.By(lister, failover.At, lastHeld))
                 .Any(found => found.Kind == LogEventKind.Available);
     }
+
+    private static bool ServesDespiteFlag(LogFacts facts, int lister, LogOutage outage) => facts
+        .By(lister, outage.From, facts.End).TakeWhile(found => found.Kind != LogEventKind.Started)
+        .SkipWhile(found => found.Kind != LogEventKind.Unavailable).Any(found => found.Kind == LogEventKind.Available);
 
     // After a rotation, the lines of snapshots can be all that tells the role.
     private static bool SavedAsReplica(LogFacts facts, LogOutage outage) =>

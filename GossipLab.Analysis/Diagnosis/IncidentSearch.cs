@@ -25,7 +25,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
-        SecondPool.Find, SlowLoads.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
+        PartialPartitions.Find, SecondPool.Find, SlowLoads.Find, MissedMembers.CutOff, MissedMembers.Paused,
+        CrashLoops.Find, OwnReports.Crash,
         StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find, ManySides.Find,
         Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
     ];
@@ -271,8 +272,12 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {facts.NameOf(loss.Author)}, which "
                 + $"reported that first, had lost the majority at {facts.TimeOf(loss.At)}. When a cut of the network "
-                + "ends, nodes can flag healthy ones because of old suspicions. The logs do not tell which nodes were "
-                + "cut off.";
+                + "ends, nodes can flag healthy ones because of old suspicions.";
+            if (!facts.OutagesOf(loss.Author).Any(own => own.From < single.From - Moment && own.End > loss.At))
+            {
+                title += " The logs do not tell which nodes were cut off.";
+            }
+
             advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
         }
 

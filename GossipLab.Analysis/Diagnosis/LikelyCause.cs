@@ -18,6 +18,9 @@ public enum FaultKind
     /// <summary>The network was divided into two sides.</summary>
     Partition,
 
+    /// <summary>Two sides do not reach each other, but their gossip finds a way around the cut.</summary>
+    PartialPartition,
+
     /// <summary>A firewall lets TCP through, but not UDP.</summary>
     BlockedUdp,
 

@@ -116,7 +116,8 @@ internal static class LostService
     // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
     private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var ends = causes.FindAll(cause => cause.Period.Until is null && Consistency.IsEnd(cause));
+        var ends = causes.FindAll(cause =>
+            cause.Period.Until is null && Consistency.IsEnd(cause) && !WasSurvived(facts, cause, state));
         if (ends.Count == 0 || !state.MayLackMembers)
         {
             return causes;
@@ -133,7 +134,7 @@ internal static class LostService
             return causes; // What only single nodes have lost does not come back with those that are down.
         }
 
-        var blocking = unheard ?? ends[^1];
+        var blocking = unheard ?? ends.FindLast(cause => cause.Members.Any(IsEndedPrimary)) ?? ends[^1];
         var repair = unheard is null || HasTakenOverMajority(facts, unheard) ? Restart : Repair;
         if (facts.Survivors.Count > 0)
         {
@@ -144,6 +145,20 @@ internal static class LostService
         var advice = isEnded ? $"{repair} {blocking.Advice}" : $"{blocking.Advice} {repair}";
         var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
+
+        bool IsEndedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
+            && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down);
+    }
+
+    // The cluster has served with these members flagged, so their start does not end a later outage.
+    private static bool WasSurvived(LogFacts facts, LikelyCause end, EndState state)
+    {
+        var verdicts = end.Outages.Where(outage => outage.IsOpen).ToList();
+        var refusal = facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            .Min(member => facts.By(member).LastOf(MajorityLosses.IsRefusal)?.At);
+        return verdicts.Count > 0 && verdicts.TrueForAll(outage =>
+            outage.First.Kind != LogEventKind.Unheard && refusal - outage.To > Recoveries.Spreading);
     }
 
     // Only a majority reaches a verdict.

@@ -123,7 +123,7 @@ public sealed record OutageBar(
             { Kind: FaultKind.Partition } when cause.Majority != side => OutageBarKind.CutOff,
             { Kind: FaultKind.Partition } => OutageBarKind.MissedByImpaired,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,
-            { Kind: FaultKind.SendRefused } when outage.IsFailed => OutageBarKind.CutOff,
+            { Kind: FaultKind.SendRefused or FaultKind.PartialPartition } when outage.IsFailed => OutageBarKind.CutOff,
             null when !outage.IsListening && IsOfMinority(outage, outages) => OutageBarKind.MissedByImpaired,
             _ => outage.IsFailed ? OutageBarKind.Failed : OutageBarKind.Suspected,
         };

@@ -47,6 +47,22 @@ internal static class PartitionEnds
             time is not null && !(facts.Log.Members[outage.Member].Last > time + Moment);
     }
 
+    /// <summary>Ends a partition before the next one of the same members, whose first lines it has taken.</summary>
+    public static LikelyCause BeforeNext(List<LikelyCause> causes, LikelyCause cut)
+    {
+        if (cut.Kind != FaultKind.Partition)
+        {
+            return cut;
+        }
+
+        var next = causes.Where(other => other.Kind == cut.Kind && other.Members.SequenceEqual(cut.Members))
+            .Where(other => other.From > cut.From && !(other.From > cut.Period.Until))
+            .Min(other => (TimeSpan?)other.From);
+        var own = cut.Outages.Where(outage => outage.FirstFailure?.At < next).ToList();
+        return own.Count > 0 && own.TrueForAll(outage => !outage.IsOpen && outage.End <= next)
+            ? cut with { Period = cut.Period with { Until = own.Max(outage => outage.End) } } : cut;
+    }
+
     /// <summary>Marks the end of a partition as a bound. No line reports the repair, only the returns.</summary>
     public static LikelyCause WithBound(LikelyCause cause) => cause is { Kind: FaultKind.Partition, Period.Until: { } }
         ? cause with { Period = cause.Period with { MayEndEarlier = true } } : cause;

@@ -145,7 +145,10 @@ internal static class RaftPort
     /// <remarks>Raft notices a cut before the second pool does. Its first timeouts are the start of that cut.</remarks>
     public static void AddBlocked(LogFacts facts, List<LikelyCause> causes)
     {
-        foreach (var block in FindBlocked(facts).Where(cause => !ScatteredLosses.CanImitate(facts, cause)))
+        var timeouts = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts)
+            .Where(one => IsListed(facts, one) && !causes.Exists(cause => PartialPartitions.Explains(cause, one)));
+        var blocks = LogFacts.Split(timeouts, MaxPauseOfBlock).SelectMany(listed => FindBlocked(facts, listed));
+        foreach (var block in blocks.Where(cause => !ScatteredLosses.CanImitate(facts, cause)))
         {
             var cut = causes.FindIndex(cause => cause is { Kind: FaultKind.BlockedRaft, Problems: [_, ..] }
                 && block.Members.All(cause.Members.Contains) && block.Period.Until is null
@@ -160,10 +163,6 @@ internal static class RaftPort
             }
         }
     }
-
-    private static IEnumerable<LikelyCause> FindBlocked(LogFacts facts) => LogFacts
-        .Split(facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(one => IsListed(facts, one)), MaxPauseOfBlock)
-        .SelectMany(listed => FindBlocked(facts, listed));
 
     private static IEnumerable<LikelyCause> FindBlocked(LogFacts facts, List<LogEvent> listed)
     {
@@ -252,7 +251,7 @@ internal static class RaftPort
                 + "its return may not restore the majority: bring back the other servers.";
         }
 
-        if (causes.Exists(cause => cause.Kind is FaultKind.BlockedRaft or FaultKind.Partition))
+        if (causes.Exists(one => one.Kind is FaultKind.BlockedRaft or FaultKind.Partition or FaultKind.PartialPartition))
         {
             yield break;
         }

@@ -171,7 +171,8 @@ internal static class Recoveries
         var state = facts.By(outage.First.Author, TimeSpan.MinValue, outage.From)
             .LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found));
         var hears = facts.By(outage.Member, outage.From - Moment, outage.From + Moment)
-            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed);
+            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed
+                || found is { Kind: LogEventKind.Joined, IsInferred: false } && found.At <= outage.From);
         return hears && outage.First.Kind != LogEventKind.Unheard
             && state is { Kind: LogEventKind.LostMajority } loss && outage.From - loss.At > Moment ? loss : null;
     }

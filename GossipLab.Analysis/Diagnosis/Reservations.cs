@@ -17,7 +17,7 @@ internal static class Reservations
     {
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
             or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed
-            or FaultKind.TlsMismatch;
+            or FaultKind.TlsMismatch or FaultKind.PartialPartition;
         var isExclusion = incident.Kind is FaultKind.KeyMismatch or FaultKind.Rejected or FaultKind.WrongAddress;
         return incident.Period.Status switch
         {

@@ -25,8 +25,8 @@ internal static class ScatteredLosses
     public static bool CanImitate(LogFacts facts, LikelyCause cause) => cause.Kind switch
     {
         FaultKind.FrozenProcess => IsShort(facts, cause) && IsAround(facts, cause),
-        FaultKind.BlockedTcp or FaultKind.LargePackets or FaultKind.SecondPool or FaultKind.BlockedRaft =>
-            IsAround(facts, cause),
+        FaultKind.BlockedTcp or FaultKind.LargePackets or FaultKind.SecondPool or FaultKind.BlockedRaft
+            or FaultKind.PartialPartition => IsAround(facts, cause),
         _ => false,
     };
 

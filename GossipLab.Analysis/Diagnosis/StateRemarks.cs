@@ -256,8 +256,10 @@ internal static class StateRemarks
 
         bool HasName(int member) => member != facts.OnlyAuthor || !facts.Log.Members[member].IsAnonymous;
 
-        bool IsRecent(LikelyCause one) => facts.End - one.Period.LastSeen
-            <= (one is { Kind: FaultKind.Unknown or FaultKind.Rejected, Problems: [] } ? MaxRetry : Recent);
+        bool IsRecent(LikelyCause one) => facts.End - one.Period.LastSeen <= (IsOfRequests(one) ? MaxRetry : Recent);
+
+        static bool IsOfRequests(LikelyCause one) => one
+            is { Kind: FaultKind.Unknown or FaultKind.Rejected, Problems: [] } or { Kind: FaultKind.PartialPartition };
     }
 
     // Logs without their start can lack the flag that has led to the election.

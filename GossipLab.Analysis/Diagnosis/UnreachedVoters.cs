@@ -39,7 +39,7 @@ internal static class UnreachedVoters
         var blocks = causes.FindAll(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: not null });
         var attempts = lines.Where(found => !impaired.Contains(found.Author))
             .Where(found => !blocks.Exists(block => found.At <= block.To && block.Members.Any(found.Concerns)))
-            .TakeLast(MaxAttempts);
+            .TakeLast(MaxAttempts).Where(found => !causes.Exists(cause => PartialPartitions.Explains(cause, found)));
         foreach (var same in attempts.GroupBy(found => found.Subject).TakeLast(MaxVoters))
         {
             var voter = MemberOf(facts, same.Last());

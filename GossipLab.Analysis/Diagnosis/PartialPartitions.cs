@@ -1,0 +1,238 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds partial partitions: two sides do not reach each other, but a further member reaches both. It passes on their
+/// pings and their gossip, so verdicts come and go, and a return is no repair. Connections take no such detour.
+/// </summary>
+internal static class PartialPartitions
+{
+    private const int MaxFailures = 20_000;
+    private const int MinTimeouts = 2;
+    private const double MaxWithinSides = 0.05;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan DialTimeout = TimeSpan.FromSeconds(10);
+
+    // A client sends a request every 15 to 30 s, but not always to a server across the cut.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(60);
+
+    // The last verdict is refuted within this time after both sides have met.
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the first partial partition among the remaining problems.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        if (facts.Log.Program is not { ReportsProbes: true, SendsOverTcp: false })
+        {
+            return null;
+        }
+
+        var timeouts = FindTimeouts(facts, facts.Problems).Where(found => found.At >= facts.Problems[0].At - MaxPause)
+            .ToList();
+        if (timeouts.Count < MinTimeouts)
+        {
+            return null;
+        }
+
+        var verdicts = facts.AllOutages.Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
+            .ToLookup(outage => outage.Member);
+        var downtimes = verdicts.SelectMany(own => own).Where(outage => IsSilent(facts, outage))
+            .ToLookup(outage => outage.Member);
+        var failures = facts.Problems.Where(IsProbe).Concat(timeouts).OrderBy(found => found.At).TakeLast(MaxFailures)
+            .Where(found => !downtimes[found.Subject].Any(outage => Overlaps(outage, found)));
+        return Divide(facts, failures).Select(part => FindIn(facts, part, verdicts, downtimes))
+            .FirstOrDefault(found => found is not null);
+    }
+
+    /// <summary>Returns whether a partial partition accounts for a failed connection.</summary>
+    public static bool Explains(LikelyCause cause, LogEvent failure) => cause.Kind == FaultKind.PartialPartition
+        && failure.Kind is LogEventKind.RaftTimeout or LogEventKind.RequestTimeout
+        && cause.Members.Any(failure.Concerns) && failure.At >= cause.Period.From
+        && failure.At <= (cause.Period.Until ?? cause.Period.LastSeen) + DialTimeout;
+
+    /// <summary>
+    /// Takes back the end of a partition if the logs are too short to show that it has only become a partial one, but
+    /// have a sign of that: a further timeout, or the start of a member just before the sides met.
+    /// </summary>
+    public static LikelyCause WithPossibleBridge(LogFacts facts, List<LikelyCause> causes, LikelyCause cut)
+    {
+        if (cut is not { Kind: FaultKind.Partition, Period.Until: { } until } || !facts.Log.Program.ReportsProbes
+            || facts.End - until > MaxPause || FindDirectContact(facts, cut.Members, until - Aftermath) is not null
+            || causes.Exists(other => other.From > until - Moment))
+        {
+            return cut;
+        }
+
+        var late = FindTimeouts(facts, facts.Within(until, facts.End))
+            .Where(found => found.At > until + DialTimeout && Crosses(cut.Members, found))
+            .Where(found => !facts.OutagesOf(found.Subject).Any(outage => outage.IsOpen))
+            .Max(found => (TimeSpan?)found.At);
+        if (late is { } last)
+        {
+            return cut with
+            {
+                Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, but a connection between them "
+                    + $"still timed out at {facts.TimeOf(last)}, so a part of the cut can last.",
+                Period = cut.Period with { Until = null, LastSeen = last },
+            };
+        }
+
+        var start = facts.Within(until - Aftermath / 2, until).LastOf(found => found.Kind == LogEventKind.Started
+            && found.At > cut.From && !cut.Problems.Any(one => IsProbe(one) && one.Author == found.Author));
+        return start is not { Author: var member } ? cut : cut with
+        {
+            Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, just after the start of "
+                + $"{facts.NameOf(member)}. If that member reaches both, it passes on their gossip, and the cut can "
+                + "last.",
+            Period = cut.Period with { Until = null, LastSeen = cut.To },
+        };
+    }
+
+    // Those of Raft and of requests, and those of the gossip among some events. They are not in order.
+    private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, IEnumerable<LogEvent> events) => events
+        .Where(found => found is { Kind: LogEventKind.ConnectionTimeout, IsSync: true, IsSecondPool: false })
+        .Concat(facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestTimeout))
+        .Concat(facts.Log.RaftTimeouts)
+        .Where(found => found.Subject < facts.MemberCount && found.Subject != found.Author);
+
+    // A short pause ends a fault only if a leader has reached a server in it.
+    private static List<List<LogEvent>> Divide(LogFacts facts, IEnumerable<LogEvent> failures)
+    {
+        var contacts = EventIndex.AsArray(facts.Log.RaftConnections);
+        var parts = new List<List<LogEvent>>();
+        foreach (var run in LogFacts.Split(failures, MaxPause / 4))
+        {
+            if (parts is [.., [.., var last]] && run[0].At - last.At <= MaxPause
+                && !EventIndex.Within(contacts, last.At - DialTimeout / 2, run[0].At).Any())
+            {
+                parts[^1].AddRange(run);
+            }
+            else
+            {
+                parts.Add(run);
+            }
+        }
+
+        return parts;
+    }
+
+    private static Explanation? FindIn(
+        LogFacts facts, List<LogEvent> failures, ILookup<int, LogOutage> verdicts, ILookup<int, LogOutage> downtimes)
+    {
+        var side = PartitionSides.Find(facts.MemberCount, failures, []);
+        var across = failures.FindAll(found => Crosses(side, found));
+        if (failures.Count - across.Count > MaxWithinSides * failures.Count || !DoBothSuspect(facts, side, across))
+        {
+            return null;
+        }
+
+        // Across a complete cut, one end of a connection is listed as failed before that times out.
+        var unlisted = across.FindAll(found =>
+            !verdicts[found.Author].Concat(verdicts[found.Subject]).Any(outage => Overlaps(outage, found)));
+        var bridged = unlisted.FindAll(found => !IsProbe(found));
+        if (bridged.Count == 0 || unlisted[^1].At - bridged[0].At < Moment)
+        {
+            return null;
+        }
+
+        var since = bridged[0].At - DialTimeout;
+        var bridges = Enumerable.Range(0, facts.MemberCount)
+            .Except(MembersOf(across.Where(found => found.At >= bridged[0].At)))
+            .Where(member => !downtimes[member].Any(outage => Overlaps(outage, bridged[0])));
+
+        // A link that only loses packets, or that is slow, carries a connection now and then.
+        var ends = MembersOf(bridged);
+        var isConnected = facts.Within(since, across[^1].At - DialTimeout).Any(found => Crosses(side, found)
+            && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent
+            && ends.Contains(found.Author) && ends.Contains(found.Subject));
+        if (isConnected || !bridges.Any())
+        {
+            return null;
+        }
+
+        var cause = Describe(facts, side, across, bridged);
+        var members = MembersOf(across);
+        return new Explanation(cause, found => found.At >= across[0].At - DialTimeout && IsOfCut(found)
+            && !downtimes[found.Subject].Any(outage => outage.Contains(found.At)));
+
+        // The gossip carries a verdict to all members, also to those on the side of its subject.
+        bool IsOfCut(LogEvent found) => found.At <= across[^1].At + Aftermath && found.Kind switch
+        {
+            LogEventKind.Failed or LogEventKind.DeclaredFailed => members.Contains(found.Subject),
+            LogEventKind.Suspicion or LogEventKind.FailedPing or LogEventKind.ConnectionTimeout => Crosses(side, found),
+            _ => false,
+        };
+    }
+
+    // Without failed probes, only TCP may be blocked. Few fail in the first pool, where they can take a detour.
+    private static bool DoBothSuspect(LogFacts facts, HashSet<int> side, List<LogEvent> across) =>
+        across.Exists(IsProbe) && EventIndex.Within(facts.Echoes, across[0].At, across[^1].At).Concat(across)
+            .Where(found => found.Kind == LogEventKind.Suspicion && Crosses(side, found))
+            .DistinctBy(found => side.Contains(found.Author)).Count() == 2;
+
+    private static LikelyCause Describe(
+        LogFacts facts, HashSet<int> side, List<LogEvent> across, List<LogEvent> bridged)
+    {
+        int[] one = [.. side.Order()];
+        int[] other = [.. MembersOf(across).Except(side).Order()];
+        var smaller = PartitionSides.IsSmaller(facts, one, other) ? one : other;
+        var last = across[^1].At;
+        var ends = MembersOf(across.Where(found => found.At >= bridged[0].At));
+        int[] all = [.. one.Concat(other).Order()];
+        var isLink = all.Length == 2;
+        var sides = $"{facts.NamesOf(smaller)} on one side, {facts.NamesOf([.. all.Except(smaller)])} on the other";
+        var cut = isLink ? $"The network was cut between {facts.NamesOf(all)}." : $"The network was divided: {sides}.";
+        var freed = all.Except(ends).ToList();
+        var rest = freed.Count == 0 ? "" : $" From then on, no known line shows the cut at {facts.NamesOf(freed)}.";
+        var until = FindDirectContact(facts, smaller, last - DialTimeout / 2) ?? FindSilentEnd(facts, ends, last);
+        return new LikelyCause(FaultKind.PartialPartition, isLink ? all : smaller)
+        {
+            Title = $"{cut} At {facts.TimeOf(bridged[0].At)}, the cut was only partial: gossip got through, but "
+                + $"connections timed out.{rest}",
+            Advice = "Check the routes and firewall rules between the two sides, for all ports. Do not rely on the "
+                + "list of members: one that reaches both sides passes on their pings, but no requests.",
+            IsStated = true,
+            HasNoReplay = true,
+            Period = new IncidentPeriod(across[0].At, until) { LastSeen = last, MayEndEarlier = true },
+            For =
+            [
+                facts.Cite("Probes between the sides got no answer.", across, IsProbe),
+                new($"At least {LogFacts.Count(bridged.Count, "connection")} between the sides timed out while neither "
+                    + "end was listed as failed.", RaftPort.LinesOf(facts, bridged)),
+            ],
+            Against =
+            [
+                new("A member that is not named can be on either side, or reach both. A repair that has opened only "
+                    + "some ports causes the same lines.", []),
+            ],
+        };
+    }
+
+    // Raft takes no detour.
+    private static TimeSpan? FindDirectContact(LogFacts facts, IReadOnlyCollection<int> side, TimeSpan from) =>
+        facts.Log.RaftConnections.FirstOf(found => found.At >= from && Crosses(side, found))?.At;
+
+    // Members that run on without a further failure have been reaching each other.
+    private static TimeSpan? FindSilentEnd(LogFacts facts, HashSet<int> ends, TimeSpan last) =>
+        facts.End - last > ProblemPeriod.Pause && !ends.Any(end => facts.OutagesOf(end)
+            .Any(outage => outage.IsOpen && outage.From <= last + MaxPause)) ? last + MaxPause : null;
+
+    // A member that is cut off misses the others within seconds.
+    private static bool IsSilent(LogFacts facts, LogOutage outage)
+    {
+        var end = outage.IsOpen ? facts.End : outage.End - Moment;
+        var log = facts.Log.Members[outage.Member];
+        var isSilent = !(log.Last > outage.From) || log.FindSilenceBefore(outage.From)?.To >= end;
+        return log.HasFile && isSilent && end - outage.From > DialTimeout && outage.Accusers.Count > 1;
+    }
+
+    private static bool IsProbe(LogEvent found) => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false };
+
+    private static bool Overlaps(LogOutage outage, LogEvent failure) =>
+        outage.From <= failure.At && (outage.IsOpen || outage.End >= failure.At - DialTimeout + Moment);
+
+    private static bool Crosses(IReadOnlyCollection<int> side, LogEvent found) =>
+        side.Contains(found.Author) != side.Contains(found.Subject);
+
+    private static HashSet<int> MembersOf(IEnumerable<LogEvent> events) =>
+        [.. events.SelectMany(found => new[] { found.Author, found.Subject })];
+}
