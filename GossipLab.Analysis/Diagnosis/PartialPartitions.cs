@@ -120,14 +120,20 @@ internal static class PartialPartitions
     {
         var side = PartitionSides.Find(facts.MemberCount, failures, []);
         var across = failures.FindAll(found => Crosses(side, found));
-        if (failures.Count - across.Count > MaxWithinSides * failures.Count || !DoBothSuspect(facts, side, across))
+        var probingSides = across.Where(IsProbe).DistinctBy(found => side.Contains(found.Author)).Count();
+        if (probingSides < 2 || failures.Count - across.Count > MaxWithinSides * failures.Count)
         {
             return null;
         }
 
-        // Across a complete cut, one end of a connection is listed as failed before that times out.
-        var unlisted = across.FindAll(found =>
-            !verdicts[found.Author].Concat(verdicts[found.Subject]).Any(outage => Overlaps(outage, found)));
+        // Across a complete cut, one end of a connection is listed as failed before that times out. An excerpt can lack
+        // that verdict, so a line has to show that gossip has crossed.
+        var members = MembersOf(across);
+        var contact = facts.Within(across[0].At, across[^1].At).FirstOf(found => !found.IsSecondPool
+            && found.Kind is LogEventKind.Joined or LogEventKind.Refutation && Crosses(side, found)
+            && members.Contains(found.Author) && members.Contains(found.Subject));
+        var unlisted = across.FindAll(found => found.At > contact?.At + DialTimeout / 2
+            && !verdicts[found.Author].Concat(verdicts[found.Subject]).Any(outage => Overlaps(outage, found)));
         var bridged = unlisted.FindAll(found => !IsProbe(found));
         if (bridged.Count == 0 || unlisted[^1].At - bridged[0].At < Moment)
         {
@@ -150,7 +156,6 @@ internal static class PartialPartitions
         }
 
         var cause = Describe(facts, side, across, bridged);
-        var members = MembersOf(across);
         return new Explanation(cause, found => found.At >= across[0].At - DialTimeout && IsOfCut(found)
             && !downtimes[found.Subject].Any(outage => outage.Contains(found.At)));
 
@@ -162,12 +167,6 @@ internal static class PartialPartitions
             _ => false,
         };
     }
-
-    // Without failed probes, only TCP may be blocked. Few fail in the first pool, where they can take a detour.
-    private static bool DoBothSuspect(LogFacts facts, HashSet<int> side, List<LogEvent> across) =>
-        across.Exists(IsProbe) && EventIndex.Within(facts.Echoes, across[0].At, across[^1].At).Concat(across)
-            .Where(found => found.Kind == LogEventKind.Suspicion && Crosses(side, found))
-            .DistinctBy(found => side.Contains(found.Author)).Count() == 2;
 
     private static LikelyCause Describe(
         LogFacts facts, HashSet<int> side, List<LogEvent> across, List<LogEvent> bridged)
