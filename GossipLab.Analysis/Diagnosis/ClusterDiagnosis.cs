@@ -257,7 +257,7 @@ public sealed record ClusterDiagnosis
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
-        amended = amended.ConvertAll(cause => PartialPartitions.WithPossibleBridge(facts, causes, cause));
+        amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));
         return Consistency.WithoutContradictions(amended);
     }

@@ -21,7 +21,7 @@ internal static class CommonLosses
         return
         [
             .. LogFacts.Split(losses, MajorityLosses.Together).TakeLast(MaxIncidents)
-                .Where(same => IsOfAll(facts, same) && !incidents.Exists(one => BeginsNear(one, same)))
+                .Where(same => IsOfAll(facts, same) && !incidents.Exists(one => Tells(facts, one, same)))
                 .Select(same => Describe(facts, same)),
         ];
     }
@@ -35,8 +35,10 @@ internal static class CommonLosses
                 && outage.From < losses[0].At && outage.Contains(losses[^1].At)));
     }
 
-    private static bool BeginsNear(LikelyCause incident, List<LogEvent> losses) =>
-        incident.Period.From >= losses[0].At - MajorityLosses.Together && incident.Period.From <= losses[^1].At;
+    private static bool Tells(LogFacts facts, LikelyCause incident, List<LogEvent> losses) =>
+        (incident.Period.From >= losses[0].At - MajorityLosses.Together && incident.Period.From <= losses[^1].At)
+        || (incident is { Kind: FaultKind.Unknown, Outages: [var only] }
+            && Recoveries.FindLossBefore(facts, only) is { } loss && losses.Contains(loss));
 
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> losses)
     {

@@ -50,30 +50,48 @@ internal static class PartialPartitions
         && failure.At <= (cause.Period.Until ?? cause.Period.LastSeen) + DialTimeout;
 
     /// <summary>
-    /// Takes back the end of a partition if the logs are too short to show that it has only become a partial one, but
-    /// have a sign of that: a further timeout, or the start of a member just before the sides met.
+    /// Keeps an invariant for all rules: a partition does not end with the return of its members if connections between
+    /// its sides go on to time out, or if the logs are too short for that and a new process may have joined the sides.
     /// </summary>
-    public static LikelyCause WithPossibleBridge(LogFacts facts, List<LikelyCause> causes, LikelyCause cut)
+    public static LikelyCause WithRemainder(LogFacts facts, List<LikelyCause> causes, LikelyCause cut)
     {
-        if (cut is not { Kind: FaultKind.Partition, Period.Until: { } until } || !facts.Log.Program.ReportsProbes
-            || facts.End - until > MaxPause || FindDirectContact(facts, cut.Members, until - Aftermath) is not null
-            || causes.Exists(other => other.From > until - Moment))
+        if (cut is not { Kind: FaultKind.Partition, Period.Until: { } until } || !facts.Log.Program.ReportsProbes)
         {
             return cut;
         }
 
-        var late = FindTimeouts(facts, facts.Within(until, facts.End))
-            .Where(found => found.At > until + DialTimeout && Crosses(cut.Members, found))
-            .Where(found => !facts.OutagesOf(found.Subject).Any(outage => outage.IsOpen))
-            .Max(found => (TimeSpan?)found.At);
-        if (late is { } last)
+        var others = causes.FindAll(other => other.From != cut.From && !(other.Period.Until <= until));
+        var timeouts = FindTimeouts(facts, facts.Within(until, facts.End))
+            .Where(found => found.At > until + DialTimeout && Crosses(cut.Members, found)).OrderBy(found => found.At)
+            .Take(MaxFailures).Where(found => !HasOtherReason(facts, others, found));
+        if (LogFacts.Split(timeouts, MaxPause) is not [var late, ..] || late[0].At > until + DialTimeout + Aftermath)
         {
-            return cut with
-            {
-                Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, but a connection between them "
-                    + $"still timed out at {facts.TimeOf(last)}, so a part of the cut can last.",
-                Period = cut.Period with { Until = null, LastSeen = last },
-            };
+            return others.Exists(other => other.From > until) ? cut : WithPossibleBridge(facts, cut, until);
+        }
+
+        var last = late[^1].At;
+        var ends = MembersOf(late);
+        var between = $"{facts.NamesOf([.. cut.Members.Intersect(ends)])} on one side and "
+            + $"{facts.NamesOf([.. ends.Except(cut.Members).Order()])} on the other";
+        return cut with
+        {
+            Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, but connections between {between} "
+                + $"still timed out at {facts.TimeOf(last)}: a part of the cut had remained, or a new one had begun.",
+            Period = cut.Period with { Until = FindEnd(facts, cut.Members, ends, last), LastSeen = last },
+            For = [.. cut.For, new("Connections timed out after the return.", RaftPort.LinesOf(facts, late))],
+        };
+    }
+
+    private static bool HasOtherReason(LogFacts facts, List<LikelyCause> others, LogEvent timeout) =>
+        others.Exists(other => other.From <= timeout.At + Aftermath && other.Members.Any(timeout.Concerns))
+        || facts.OutagesOf(timeout.Author).Concat(facts.OutagesOf(timeout.Subject))
+            .Any(outage => outage is { IsFailed: true, First.IsSecondPool: false } && Overlaps(outage, timeout));
+
+    private static LikelyCause WithPossibleBridge(LogFacts facts, LikelyCause cut, TimeSpan until)
+    {
+        if (facts.End - until > MaxPause || FindDirectContact(facts, cut.Members, until - Aftermath) is not null)
+        {
+            return cut;
         }
 
         var start = facts.Within(until - Aftermath / 2, until).LastOf(found => found.Kind == LogEventKind.Started
@@ -83,7 +101,7 @@ internal static class PartialPartitions
             Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, just after the start of "
                 + $"{facts.NameOf(member)}. If that member reaches both, it passes on their gossip, and the cut can "
                 + "last.",
-            Period = cut.Period with { Until = null, LastSeen = cut.To },
+            Period = cut.Period with { Until = null, LastSeen = until },
         };
     }
 
@@ -182,7 +200,7 @@ internal static class PartialPartitions
         var cut = isLink ? $"The network was cut between {facts.NamesOf(all)}." : $"The network was divided: {sides}.";
         var freed = all.Except(ends).ToList();
         var rest = freed.Count == 0 ? "" : $" From then on, no known line shows the cut at {facts.NamesOf(freed)}.";
-        var until = FindDirectContact(facts, smaller, last - DialTimeout / 2) ?? FindSilentEnd(facts, ends, last);
+        var until = FindEnd(facts, smaller, ends, last);
         return new LikelyCause(FaultKind.PartialPartition, isLink ? all : smaller)
         {
             Title = $"{cut} At {facts.TimeOf(bridged[0].At)}, the cut was only partial: gossip got through, but "
@@ -211,9 +229,13 @@ internal static class PartialPartitions
         facts.Log.RaftConnections.FirstOf(found => found.At >= from && Crosses(side, found))?.At;
 
     // Members that run on without a further failure have been reaching each other.
-    private static TimeSpan? FindSilentEnd(LogFacts facts, HashSet<int> ends, TimeSpan last) =>
-        facts.End - last > ProblemPeriod.Pause && !ends.Any(end => facts.OutagesOf(end)
-            .Any(outage => outage.IsOpen && outage.From <= last + MaxPause)) ? last + MaxPause : null;
+    private static TimeSpan? FindEnd(LogFacts facts, IReadOnlyList<int> side, HashSet<int> ends, TimeSpan last)
+    {
+        var contact = FindDirectContact(facts, side, last - DialTimeout / 2);
+        var isCalm = facts.End - last > ProblemPeriod.Pause
+            && !ends.SelectMany(facts.OutagesOf).Any(outage => outage.IsOpen && outage.From <= last + MaxPause);
+        return isCalm && !(contact < last + ProblemPeriod.Pause) ? last + ProblemPeriod.Pause : contact;
+    }
 
     // A member that is cut off misses the others within seconds.
     private static bool IsSilent(LogFacts facts, LogOutage outage)

@@ -25,6 +25,11 @@ internal static class LogSamples
     /// <summary>Returns the diagnosis of a recording in the folder "sequences".</summary>
     public static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/{recording}"));
 
+    /// <summary>Returns the diagnosis of such a recording as it was before a time such as "23:58:00".</summary>
+    public static ClusterDiagnosis CopiedAt(string recording, string time) => Diagnose(TextOf(
+        LinesOf($"sequences/{recording}").GroupBy(line => line.Author).SelectMany(own => own.TakeWhile(line =>
+            string.CompareOrdinal(Regex.Match(line.Text, @"\d\d:\d\d:\d\d").Value, time) < 0))));
+
     /// <summary>Returns lines as the logs of their authors.</summary>
     public static string TextOf(IEnumerable<(string Author, string Text)> lines) => string.Concat(lines
         .GroupBy(line => line.Author, line => line.Text)

@@ -35,7 +35,7 @@ public sealed class SilentCauseTests
 
     [Fact]
     public void A_suspicion_that_is_refuted_hides_no_timeouts_of_Raft() => Assert.EndsWith(
-        "But an incident was still seen at 21:06:57, involving n1 and n2.",
+        "But an incident was still seen at 21:06:58, involving n1 and n2.",
         Of("consul-link-to-the-leader-cut-after-a-restart").State!.Headline);
 
     [Fact]

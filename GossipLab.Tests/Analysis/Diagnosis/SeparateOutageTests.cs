@@ -1,0 +1,35 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>An outage is told with the fault that has caused it. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class SeparateOutageTests
+{
+    private const string NoMajority = "redis-no-majority-after-a-dead-replica";
+
+    [Theory]
+    [InlineData("redis-cut-after-a-dead-replica")]
+    [InlineData(NoMajority)]
+    public void A_node_whose_failure_the_cluster_has_survived_is_not_the_remedy_for_a_later_outage(string log) =>
+        Assert.StartsWith(
+            "Find out why the process ended", Assert.Single(Of(log).Causes, one => one.Title == "n4 stopped.").Advice);
+
+    [Fact]
+    public void A_cut_that_leaves_no_majority_is_an_incident_beside_an_older_one() => Assert.StartsWith(
+        "n1, n2, n3, n5 and n6 ran, and all began to refuse commands", Assert.Single(Of(NoMajority).Others).Title);
+
+    [Fact]
+    public void A_node_that_serves_again_beside_a_flag_shows_a_failover_without_the_line_of_its_winner() =>
+        Assert.DoesNotContain("may be back already", Of("redis-frozen-beside-a-refusing-primary").State!.Text);
+
+    [Theory]
+    [InlineData("redis-primary-wakes-behind-a-cut", "at 23:56:38, but stayed flagged as failed until 23:57:03.")]
+    [InlineData("consul-server-killed-then-moved", "at 15:27:09, but stayed listed as failed until 15:28:01.")]
+    public void The_incident_of_a_process_tells_that_it_returned_later_than_it_ran(string log, string end) =>
+        Assert.Single(Of(log).Causes, cause => cause.Title.EndsWith($"It ran again {end}"));
+
+    [Fact]
+    public void A_primary_that_a_returning_node_flags_is_not_taken_for_faulty() => Assert.Single(
+        Of("valkey-healthy-primary-replaced-after-a-cut").Others,
+        one => one.Title.StartsWith("n3 was flagged") && one.Title.EndsWith("because of old suspicions."));
+}
