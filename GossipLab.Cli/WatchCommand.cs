@@ -84,8 +84,8 @@ internal static class WatchCommand
     {
         var command = new Command("watch", "Shows who believes whom dead in a running Serf, Consul, memberlist or "
             + "Redis cluster. Read-only: the cluster does not list GossipLab. Exit code 0: the cluster is healthy; "
-            + "3: members are down or disagree, or that is unknown; 2: the input is wrong, or the address does not "
-            + "answer.")
+            + "3: members are down or disagree, servers have no leader, or that is unknown; 2: the input is wrong, or "
+            + "the address does not answer.")
         {
             Address, Redis, Once, Expect, Json, Metrics, AllowedHosts, Networks, Label, Keys, User, PasswordFile, Tls,
             CertificateFile,
@@ -143,7 +143,7 @@ internal static class WatchCommand
                     writer.WriteVerdict(shown);
                 }
             }
-            else if (!report.Members.Any(member => member.IsPending) || poller.Now.Seconds > MaxFirstRound.TotalSeconds)
+            else if (IsComplete(report) || poller.Now.Seconds > MaxFirstRound.TotalSeconds)
             {
                 shown = report.Verdict;
                 writer.WriteBeliefs(poller.Cluster, shown, poller.Now);
@@ -163,6 +163,9 @@ internal static class WatchCommand
         writer.WriteBeliefs(poller.Cluster, last, poller.Now);
         return ExitCodeOf(last);
     }
+
+    private static bool IsComplete(WatchReport report) =>
+        !report.Verdict.IsLeaderPending && !report.Members.Any(member => member.IsPending);
 
     private static int ExitCodeOf(ClusterVerdict verdict) =>
         verdict.Kind == VerdictKind.Healthy ? ExitCode.Done : ExitCode.NotWhole;

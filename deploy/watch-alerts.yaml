@@ -6,12 +6,12 @@ groups:
         expr: gossiplab_watch_verdict{verdict="down"} == 1
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: Members of the cluster are down. }
+        annotations: { summary: The cluster has failed members or no leader. }
       - alert: GossipMembersDisagree
         expr: gossiplab_watch_verdict{verdict="disagree"} == 1
         for: 2m
         labels: { severity: critical }
-        annotations: { summary: Members do not believe each other alive. The network may be partitioned. }
+        annotations: { summary: Members disagree about each other or the leader. The network may be partitioned. }
       # Also covers a verdict that alternates, so that the rules above never last long enough.
       - alert: GossipNotKnownHealthy
         expr: avg_over_time(gossiplab_watch_verdict{verdict="healthy"}[5m]) < 0.5

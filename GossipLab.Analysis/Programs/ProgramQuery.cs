@@ -20,4 +20,15 @@ public sealed record ProgramQuery(int DefaultPort)
 
     /// <summary>The tag by which its servers name their datacenter or region; null (default) without servers.</summary>
     public string? ServerGroupTag { get; init; }
+
+    /// <summary>A tag that tells its clients from agents of Serf; null (default) if no clients gossip.</summary>
+    public string? ClientTag { get; init; }
+
+    /// <summary>How its servers are asked for their leader; null (default) if they have none.</summary>
+    public ServerRpc? Rpc { get; init; }
 }
+
+/// <summary>The RPC interface of servers that elect a leader with Raft.</summary>
+/// <param name="PortTag">The tag in which a server announces the port.</param>
+/// <param name="FirstByte">The byte that selects plain RPC on a new connection. Raft shares the port.</param>
+public sealed record ServerRpc(string PortTag, byte FirstByte);

@@ -8,7 +8,10 @@ internal static class ConsulProgram
     /// <summary>The entry of the catalog.</summary>
     public static ProgramDefinition Definition { get; } = new("consul", "Consul")
     {
-        Query = MemberlistProgram.Query with { DefaultPort = 8301, ServerGroupTag = "dc" },
+        Query = MemberlistProgram.Query with
+        {
+            DefaultPort = 8301, ServerGroupTag = "dc", ClientTag = "vsn_max", Rpc = new ServerRpc("port", FirstByte: 0),
+        },
         Log = ConsulLog.Format,
         Settings = ConsulFormat.Instance,
         JoinEffect = "Consul lists GossipLab with the type \"unknown\", outside of its catalog. "

@@ -27,6 +27,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private readonly HashSet<int> _moved = []; // Members that have not answered at their new address yet.
     private readonly HashSet<string> _asking = []; // A member that has failed can have the address of a new one.
     private MemberAssessor? _assessor;
+    private LeaderPoller? _leaders;
     private string? _contact;
     private int _scheduled;
     private volatile IReadOnlyList<PolledMember> _listed = [];
@@ -68,6 +69,8 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
     /// <summary>The time since the start.</summary>
     public Instant Now => Instant.Zero + time.GetElapsedTime(_startedAt);
+
+    private LeaderPoller Leaders => _leaders ??= new LeaderPoller(query, Cluster);
 
     /// <summary>
     /// Finds the members of a cluster by asking one of them. Members behind address translation announce addresses that
@@ -156,6 +159,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
                 yield return update;
             }
 
+            Leaders.Poll(Now, cancel);
             UpdateReport(isUrgent: false);
             if (hasAnswer.IsCompleted)
             {
@@ -204,6 +208,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
         _assessor ??= new MemberAssessor(Cluster) { Expected = expected, Contact = _contact };
         var (members, facts) = _assessor.Read(now);
+        facts = facts with { Leaders = Leaders.Read(members, now) };
         _report = Tuple.Create(_recorder.Record(members, facts, time.GetLocalNow()), now);
 
         // Others tell when a member returns. If nobody answers, a new member may have its address.

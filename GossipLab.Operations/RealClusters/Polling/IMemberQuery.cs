@@ -18,6 +18,13 @@ internal interface IMemberQuery
     /// <param name="cancel">Cancels the question.</param>
     Task<PollAnswer> AskAsync(string address, CancellationToken cancel);
 
+    /// <summary>Asks a server for its leader. A failure is an answer with a problem.</summary>
+    /// <param name="address">The host and port at which it answers as a member.</param>
+    /// <param name="rpc">The RPC port that it announces.</param>
+    /// <param name="cancel">Cancels the question.</param>
+    Task<LeaderAnswer> AskLeaderAsync(string address, RpcPort rpc, CancellationToken cancel) =>
+        Task.FromResult(new LeaderAnswer { Problem = "the program has no leader" });
+
     /// <summary>What the answers mean. Default: what they do in memberlist.</summary>
     ProgramQuery Rules => MemberlistProgram.Query;
 
@@ -50,6 +57,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
 
     /// <summary>Whether a member leaves the list only by a command, and never because it has failed.</summary>
     public bool RemovesOnlyByCommand { get; init; }
+
+    /// <summary>Whether the program has clients that gossip, and work only with servers.</summary>
+    public bool NeedsServers { get; init; }
 
     /// <summary>Whether the program declares members dead. Default true.</summary>
     public bool DetectsFailures { get; init; } = true;
@@ -118,6 +128,9 @@ internal sealed record PolledMember(string Name, string Address, MemberState Sta
 
     /// <summary>The servers of Consul or Nomad to which it belongs; null if it is none, or has no such tags.</summary>
     public ServerGroup? Servers { get; init; }
+
+    /// <summary>The port at which it tells its leader; null if it is no server, or announces none.</summary>
+    public RpcPort? Rpc { get; init; }
 
     /// <summary>Its role in the words of its program, such as "replica of 1a2b3c4d"; null if it has none.</summary>
     public string? Role { get; init; }

@@ -64,6 +64,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             ],
             Shortage = FindShortage(members),
             HasServers = Array.Exists(all, member => cluster.Member(member).Servers is not null),
+            HasOnlyClients = answers.Exists(answer => answer.NeedsServers) && Array.TrueForAll(all, member =>
+                cluster.Member(member).Servers is null || members[member].Condition == MemberCondition.Gone),
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = isOnlyIdle ? null : outage?.Outage,
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),

@@ -67,6 +67,9 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         return answer with { Bytes = Math.Max(answer.Bytes, reply.Length) };
     }
 
+    public Task<LeaderAnswer> AskLeaderAsync(string address, RpcPort rpc, CancellationToken cancel) =>
+        LeaderQuery.AskAsync(connections, address, rpc, cancel);
+
     private async Task<ReachProblem?> ExplainSilenceAsync(
         string address, byte[] question, PollReply reply, CancellationToken cancel)
     {
@@ -173,12 +176,14 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
             var name = PollText.NameOf(listed.Name);
             var address = listed.Address.Length is 4 or 16 ? new IPAddress(listed.Address.Span) : IPAddress.Any;
             var where = new IPEndPoint(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address, listed.Port);
+            var (servers, rpc) = ServerOf(listed, where.Address);
             var isRemoved = listed.State == MemberState.Dead && left.Contains(name);
             var member = new PolledMember(
                 name, where.ToString(), isRemoved ? MemberState.Left : listed.State, listed.Incarnation)
             {
                 IsRemoved = isRemoved,
-                Servers = ServersOf(listed),
+                Servers = servers,
+                Rpc = rpc,
                 Version = hasBuilds ? BuildOf(listed) : ProtocolOf(listed),
                 Zone = ZoneOf(listed),
             };
@@ -196,6 +201,8 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
             .ThenBy(member => member.Name, StringComparer.Ordinal)])
         {
             Program = program.Name,
+            NeedsServers = ProgramCatalog.Find(program.Name)?.Query?.ClientTag is { } clientTag
+                && list.Members.Any(member => SerfTags.Read(member.Meta).Any(tag => tag.Name == clientTag)),
             Bytes = list.State.Length,
             RemembersFailures = serf is not null,
             LeftNames = left,
@@ -209,17 +216,23 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         };
     }
 
-    private static ServerGroup? ServersOf(ListedMember member)
+    private static (ServerGroup? Servers, RpcPort? Rpc) ServerOf(ListedMember member, IPAddress host)
     {
         var tags = SerfTags.Read(member.Meta).DistinctBy(tag => tag.Name).ToDictionary();
         var program = ProgramCatalog.Find(tags.GetValueOrDefault("role"));
         if (program?.Query?.ServerGroupTag is not { } group || !tags.ContainsKey("build"))
         {
-            return null;
+            return (null, null);
         }
 
-        return new ServerGroup(tags.GetValueOrDefault(group, ""),
+        var servers = new ServerGroup(tags.GetValueOrDefault(group, ""),
             byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0);
+        if (program.Query.Rpc is { } rpc && ushort.TryParse(tags.GetValueOrDefault(rpc.PortTag), out var port))
+        {
+            return (servers, new RpcPort(new IPEndPoint(host, port), rpc.FirstByte));
+        }
+
+        return (servers, null);
     }
 
     // The order of tags differs between members, so they are sorted.

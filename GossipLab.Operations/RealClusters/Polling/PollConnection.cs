@@ -43,6 +43,11 @@ internal static class PollConnection
             var endpoint = (plain as NetworkStream)?.Socket.RemoteEndPoint as IPEndPoint;
             await using var stream = question.Encrypt is { } encrypt ? await encrypt(plain, late.Token) : plain;
             await stream.WriteAsync(question.Bytes, late.Token);
+            if (question.EndsSending && plain is NetworkStream network)
+            {
+                EndSending(network.Socket);
+            }
+
             var (bytes, length) = await ReadToEndAsync(stream, question.MaxAnswerBytes, late.Token);
             return new PollReply(Problem: null) { Bytes = bytes, Length = length, Endpoint = endpoint };
         }
@@ -68,6 +73,18 @@ internal static class PollConnection
         {
             return PollReply.Failed(broken is AddressRefusedException
                 ? broken.Message : $"the connection broke ({PollText.Clean(broken.Message)})");
+        }
+    }
+
+    private static void EndSending(Socket socket)
+    {
+        try
+        {
+            socket.Shutdown(SocketShutdown.Send);
+        }
+        catch (SocketException)
+        {
+            // The other side has already closed the connection. Reading shows that too.
         }
     }
 
@@ -120,6 +137,9 @@ internal sealed record PollReply(ReachProblem? Problem)
 /// <param name="MaxAnswerBytes">Number of bytes of the answer that are kept.</param>
 internal sealed record PollQuestion(byte[] Bytes, int MaxAnswerBytes)
 {
+    /// <summary>Whether to close the sending half, because the other side would wait for more questions.</summary>
+    public bool EndsSending { get; init; }
+
     /// <summary>Encrypts the connection; null for a plain one.</summary>
     public Func<Stream, CancellationToken, Task<Stream>>? Encrypt { get; init; }
 }

@@ -33,6 +33,9 @@ internal sealed class PolledCluster
     /// <summary>Returns whether an agent with another encryption key has answered at the address of a member.</summary>
     public bool HasOtherKey(int member) => _rows[member].Problem?.Kind == ReachProblemKind.OtherKey;
 
+    /// <summary>Returns whether the last question to a member failed without a timeout, as after a stop.</summary>
+    public bool IsRefusing(int member) => _rows[member].Problem is { Kind: not ReachProblemKind.TimedOut };
+
     /// <summary>Returns whether a member answered its last question, so that its beliefs are current.</summary>
     public bool IsCurrent(int member) => _rows[member] is { AnsweredAt: not null, Problem: null };
 

@@ -12,7 +12,7 @@ public enum VerdictKind
     /// <summary>Members have failed or are missing, or the cluster says that it does not work.</summary>
     Down,
 
-    /// <summary>Members that answer do not believe each other alive.</summary>
+    /// <summary>Members that answer do not believe each other alive, or do not follow one leader.</summary>
     Disagree,
 }
 
@@ -23,7 +23,8 @@ public enum VerdictKind
 /// <param name="Headline">The conclusion as a sentence.</param>
 public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 {
-    private const int MaxNames = 8;
+    /// <summary>Maximum number of entries of a list in a text.</summary>
+    internal const int MaxNames = 8;
 
     private const string OutOfSight = "The node that answers is no member of any cluster: it knows no other node and "
         + "has no slots. The state of the cluster is unknown from here. Ask another node.";
@@ -48,6 +49,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     /// <summary>Sentences about the cluster as a whole.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Whether the next seconds will tell more about the leader. A single check waits for that.</summary>
+    public bool IsLeaderPending { get; init; }
 
     /// <summary>The headline, the names and the notes.</summary>
     public string Text => string.Join(' ', new[]
@@ -85,6 +89,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         };
         var down = verdict.Down.Count + missing;
         var all = verdict.Expected;
+        var leader = WorstFirst(facts.Leaders).FirstOrDefault();
         var (kind, headline) = verdict switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
@@ -106,6 +111,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when down > 0 && facts.IsOutageUnanimous =>
                 (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off. Requests fail."),
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off."),
+            _ when facts.HasOnlyClients => (VerdictKind.Down, "The cluster has no server, and so no leader."),
+            _ when leader is { Kind: VerdictKind.Down } => (leader.Kind, leader.Headline),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
 
@@ -118,17 +125,26 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                 (VerdictKind.Down, "Some members cannot serve all requests."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
             _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary seems to refuse writes."),
+            _ when leader is { Kind: VerdictKind.Disagree } => (leader.Kind, leader.Headline),
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
+            _ when leader is { Kind: VerdictKind.Unknown } => (leader.Kind, leader.Headline),
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
             _ when facts.Unlinked.Count > 0 =>
                 (VerdictKind.Unknown, "The members agree, but a failover now could lose writes."),
             _ => (VerdictKind.Healthy,
                 all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
         };
-        var limits = kind == VerdictKind.Healthy && facts.HasServers ? LimitsOf(NamesOf(MemberCondition.Gone)) : [];
+        var limits = kind == VerdictKind.Healthy && facts.HasServers
+            ? LimitsOf(NamesOf(MemberCondition.Gone), facts) : [];
         var notes = verdict.NotesOf(members, facts, missing).OfType<string>();
-        return verdict with { Kind = kind, Headline = headline, Notes = [.. notes, .. limits] };
+        return verdict with
+        {
+            Kind = kind,
+            Headline = headline,
+            Notes = [.. notes, .. limits],
+            IsLeaderPending = facts.Leaders.Any(finding => finding.IsPending),
+        };
     }
 
     /// <summary>Returns the first names of a list, and the number of the others.</summary>
@@ -144,7 +160,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         facts.Doubt,
         CutOffNote(members) ?? SidesNote(facts),
-        missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts.Shortage) : null,
+        missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts) : null,
+        .. WorstFirst(facts.Leaders).Select(finding => finding.Note).Where(note => note.Length > 0).Take(MaxNames),
         MissingNote(facts, missing),
         Sentence("No longer a server:", facts.FormerServers),
         Sentence("Servers that have left:",
@@ -163,12 +180,22 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
     ];
 
-    private static IEnumerable<string> LimitsOf(string[] gone) => new[]
+    private static IEnumerable<string> LimitsOf(string[] gone, ClusterFacts facts) => new[]
     {
         Sentence("Not counted, as they have left or were replaced:", gone),
         "Blocked UDP shows only in the logs, since members then probe over TCP.",
-        "Only gossip is checked, not whether the servers have a leader and can write (Raft).",
+        facts.Leaders.Count > 0 ? null
+            : "Only gossip is checked, not whether the servers have a leader and can write (Raft).",
     }.OfType<string>();
+
+    private static IEnumerable<LeaderFinding> WorstFirst(IReadOnlyList<LeaderFinding> findings) =>
+        findings.OrderBy(finding => finding.Kind switch
+        {
+            VerdictKind.Down => 0,
+            VerdictKind.Disagree => 1,
+            VerdictKind.Unknown => 2,
+            _ => 3,
+        }).ThenBy(finding => finding.IsChecked);
 
     private static bool AllAnswer(IReadOnlyList<MemberReading> members) =>
         members.All(member => member.Answers || member.Condition == MemberCondition.Gone);
@@ -212,14 +239,19 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             ? $"{facts.Outage} No member that answers can serve all requests." : facts.Outage;
 
     // Raft can have fewer voters than were configured, so gossip proves no loss of the quorum.
-    private static string? ShortageNote(ServerShortage? servers)
+    private static string? ShortageNote(ClusterFacts facts)
     {
-        if (servers is null)
+        if (facts.Shortage is not { } servers)
         {
             return null;
         }
 
         var count = $"Servers that answer: {servers.Answering:N0} of {servers.Expected:N0}.";
+        if (facts.Leaders.Any(finding => finding.IsChecked))
+        {
+            return count;
+        }
+
         return 2 * servers.Answering > servers.Expected ? $"{count} Gossip does not tell whether they have a leader."
             : $"{count} Unless Raft has removed missing ones, that is no majority: ask for the leader.";
     }

@@ -78,6 +78,12 @@ public sealed record ClusterFacts
     /// <summary>Whether a member is a server of Consul or Nomad.</summary>
     public bool HasServers { get; init; }
 
+    /// <summary>Whether the program needs servers, and none of the expected members is one.</summary>
+    public bool HasOnlyClients { get; init; }
+
+    /// <summary>What the servers of each datacenter or region say about their leader.</summary>
+    public IReadOnlyList<LeaderFinding> Leaders { get; init; } = [];
+
     /// <summary>The names of further members, which the cluster remembers as failed.</summary>
     public IReadOnlyList<string> Failed { get; init; } = [];
 

@@ -1,0 +1,133 @@
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>Compares the leaders that the servers of one datacenter or region name.</summary>
+internal sealed class LeaderAssessor
+{
+    private readonly List<ServerReading> _servers;
+    private readonly List<ServerReading> _running;
+    private readonly List<ServerReading> _answering;
+    private readonly List<string> _leaders;
+    private readonly HashSet<string> _peers;
+    private readonly string _place;
+
+    /// <summary>Takes the answers of one moment.</summary>
+    /// <param name="servers">The servers, also those that are down or gone.</param>
+    /// <param name="group">The name of the datacenter or region; null if the cluster has only one.</param>
+    public LeaderAssessor(List<ServerReading> servers, string? group)
+    {
+        _servers = servers;
+        _running = servers.FindAll(server => server.Member.Answers);
+        _answering = _running.FindAll(server => server.Answer is { Problem: null });
+        _leaders = [.. _answering.Select(server => server.Leader).OfType<string>().Distinct()];
+        _peers = [.. _answering.Where(server => server.Leader is not null).SelectMany(server => server.Peers)];
+        _place = group is null ? "" : $" in {group}";
+    }
+
+    /// <summary>Whether servers answer, and do not all follow one leader that runs.</summary>
+    public bool HasProblem => FindProblem() is not null;
+
+    /// <summary>Draws the conclusion.</summary>
+    /// <param name="isLasting">Whether a problem has lasted longer than a quick election.</param>
+    public LeaderFinding Read(bool isLasting)
+    {
+        var isAwaited = _running.Exists(server => server.Answer is null);
+        var finding = FindProblem() switch
+        {
+            { } problem when isLasting => problem,
+            not null => new(VerdictKind.Unknown, $"The servers{_place} may be electing a leader."),
+            _ when isAwaited => new(VerdictKind.Unknown, $"Not all servers{_place} have named their leader yet."),
+            _ => new LeaderFinding(VerdictKind.Healthy, ""),
+        };
+        string?[] notes =
+        [
+            .. _answering.GroupBy(server => server.Leader).Take(ClusterVerdict.MaxNames).Select(AnswerNote),
+            PeersNote(), UncheckedNote(),
+        ];
+        return finding with
+        {
+            Note = string.Join(' ', notes.OfType<string>()),
+            IsChecked = _answering.Count > 0,
+            IsPending = isAwaited || (HasProblem && !isLasting),
+        };
+    }
+
+    private static string NamesOf(IEnumerable<ServerReading> servers) =>
+        ClusterVerdict.Join([.. servers.Select(server => server.Member.Name)]);
+
+    private LeaderFinding? FindProblem() => _leaders switch
+    {
+        _ when _answering.Count == 0 => null,
+        [] when CanOthersElect() => new(VerdictKind.Unknown, $"The servers{_place} may have no leader."),
+        [] => new(VerdictKind.Down, $"The servers{_place} have no leader. Writes fail."),
+        [_, _, ..] => new(VerdictKind.Disagree, $"The servers{_place} name different leaders."),
+        [var leader] when IsSilent(leader) =>
+            new(VerdictKind.Unknown, $"The servers{_place} name a leader that does not answer."),
+        _ when _answering.Exists(server => server.Leader is null) =>
+            new(VerdictKind.Disagree, $"Not all servers{_place} have a leader."),
+        _ when FindNonPeers().Count > 0 => new(VerdictKind.Disagree, $"Not all servers{_place} are Raft peers."),
+        _ => null,
+    };
+
+    // The servers that do not answer can be a majority that works.
+    private bool CanOthersElect() => 2 * _answering.Count < Math.Max(
+        _servers.Count(server => server.Member.Condition != MemberCondition.Gone),
+        _answering.Max(server => server.Peers.Count));
+
+    // A new server can have the address of one that is gone.
+    private ServerReading? Find(string address) =>
+        _running.Concat(_servers).FirstOrDefault(server => server.Address == address);
+
+    // In a WAN pool, Raft can use other addresses than gossip. Then an unknown address tells nothing.
+    private bool IsSilent(string leader) => Find(leader) is { } known
+        ? !known.Member.Answers : _running.TrueForAll(server => _peers.Contains(server.Address));
+
+    private List<ServerReading> FindNonPeers() => _peers.Count > 0 && _peers.All(peer => Find(peer) is not null)
+        ? _running.FindAll(server => !_peers.Contains(server.Address)) : [];
+
+    private string AnswerNote(IGrouping<string?, ServerReading> servers)
+    {
+        if (servers.Key is not { } leader)
+        {
+            return $"There is no leader{_place} according to {NamesOf(servers)}.";
+        }
+
+        var name = Find(leader)?.Member.Name ?? leader;
+        var silence = IsSilent(leader) ? " (which does not answer)" : "";
+        return $"The leader{_place} is {name}{silence} according to {NamesOf(servers)}.";
+    }
+
+    private string? PeersNote() =>
+        FindNonPeers() is [_, ..] servers ? $"Not among the Raft peers: {NamesOf(servers)}." : null;
+
+    private string? UncheckedNote()
+    {
+        if (_running.Count == 0)
+        {
+            return $"The leader{_place} was not checked, because no server answers.";
+        }
+
+        var failed = _running.FindAll(server => server.Answer?.Problem is not null);
+        if (failed is not [var first, ..])
+        {
+            return null;
+        }
+
+        var where = failed.Count == _running.Count ? "" : $" at {NamesOf(failed)}";
+        return $"The leader{_place} was not checked{where}. RPC to {first.Address} failed: {first.Answer?.Problem}.";
+    }
+}
+
+/// <summary>A server at one moment.</summary>
+/// <param name="Member">What gossip says about it.</param>
+/// <param name="Address">The host and port of its RPC.</param>
+/// <param name="Answer">Its fresh answer, or why it cannot be asked; null while an answer is awaited.</param>
+internal sealed record ServerReading(MemberReading Member, string Address, LeaderAnswer? Answer)
+{
+    /// <summary>The address of its leader; null if it names none.</summary>
+    public string? Leader => Answer?.Leader;
+
+    /// <summary>The addresses of its Raft peers; empty without an answer.</summary>
+    public IReadOnlyList<string> Peers => Answer?.Peers ?? [];
+}

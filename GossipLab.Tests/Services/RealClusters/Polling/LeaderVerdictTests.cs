@@ -1,0 +1,237 @@
+using System.Net;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Wire.Memberlist;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>The verdict on the servers n0 to n2, which believe each other alive.</summary>
+public sealed class LeaderVerdictTests
+{
+    private static readonly LeaderAnswer None = new();
+    private static readonly LeaderAnswer Blocked = new() { Problem = "blocked" };
+    private static readonly LeaderAnswer Rejected = new() { Problem = "TLS", IsRejected = true };
+
+    private readonly PolledMember[] _members = [Server(0), Server(1), Server(2)];
+    private readonly PolledCluster _cluster = new();
+    private readonly Servers _servers = new();
+    private readonly LeaderPoller _poller;
+    private readonly MemberAssessor _assessor;
+    private Instant _now;
+    private bool _needsServers;
+
+    public LeaderVerdictTests()
+    {
+        _poller = new LeaderPoller(_servers, _cluster);
+        _assessor = new MemberAssessor(_cluster);
+    }
+
+    [Fact]
+    public void Healthy_names_the_leader() => Assert.Equal(
+        "Healthy: All 3 members answer and agree. The leader is n1 according to n0, n1, n2. Blocked UDP shows only in "
+        + "the logs, since members then probe over TCP.", Lasting(Names(1), Names(1), Names(1)));
+
+    [Fact]
+    public void Servers_without_a_leader_are_down_although_gossip_is_healthy() => Assert.Equal(
+        "Down: The servers have no leader. Writes fail. There is no leader according to n0, n1, n2.",
+        Lasting(None, None, None));
+
+    [Fact]
+    public void A_server_without_a_leader_is_named() => Assert.Equal(
+        "Disagree: Not all servers have a leader. There is no leader according to n0. The leader is n1 according to "
+        + "n1, n2.", Lasting(None, Names(1), Names(1)));
+
+    [Fact]
+    public void Different_leaders_are_named() => Assert.Equal(
+        "Disagree: The servers name different leaders. The leader is n0 according to n0. The leader is n1 according "
+        + "to n1, n2.", Lasting(Names(0), Names(1), Names(1)));
+
+    [Fact]
+    public void Each_quick_election_is_unknown_and_a_single_check_waits_for_it()
+    {
+        for (var leader = 0; leader < 2; leader++)
+        {
+            var electing = After(3, None, None, None);
+            var elected = After(1, Names(leader), Names(leader), Names(leader));
+
+            Assert.Equal((VerdictKind.Unknown, true), (electing.Kind, electing.IsLeaderPending));
+            Assert.Equal((VerdictKind.Healthy, false), (elected.Kind, elected.IsLeaderPending));
+        }
+    }
+
+    [Fact]
+    public void An_old_answer_proves_nothing()
+    {
+        After(1, Names(1), Names(1), Names(1));
+
+        Assert.StartsWith("Unknown: Not all servers have named their leader yet.", Lasting(Names(1), Names(1), null));
+    }
+
+    [Fact]
+    public void A_dead_leader_is_said_not_to_answer()
+    {
+        After(1, Names(2), Names(2), Names(2));
+        _members[2] = _members[2] with { State = MemberState.Dead };
+
+        Assert.EndsWith("Servers that answer: 2 of 3. The leader is n2 (which does not answer) according to n0, n1.",
+            Lasting(Names(2), Names(2), Names(2)));
+    }
+
+    [Fact]
+    public void A_leader_that_is_no_member_is_not_healthy() => Assert.StartsWith(
+        "Unknown: The servers name a leader that does not answer.", Lasting(Names(7), Names(7), Names(7)));
+
+    [Fact]
+    public void Raft_may_use_other_addresses_than_gossip()
+    {
+        var answer = Names(7) with { Peers = [RpcOf(7), RpcOf(8), RpcOf(9)] };
+
+        Assert.StartsWith(
+            "Healthy: All 3 members answer and agree. The leader is 10.0.0.7:8300 ", Lasting(answer, answer, answer));
+    }
+
+    [Fact]
+    public void A_server_that_is_no_Raft_peer_is_named()
+    {
+        var answer = Names(0) with { Peers = [RpcOf(0), RpcOf(1)] };
+
+        Assert.Equal("Disagree: Not all servers are Raft peers. The leader is n0 according to n0, n1, n2. Not among "
+            + "the Raft peers: n2.", Lasting(answer, answer, answer));
+    }
+
+    [Fact]
+    public void Each_datacenter_has_its_own_leader()
+    {
+        foreach (var (number, name) in new[] { (0, "dc1"), (1, "dc1"), (2, "dc2") })
+        {
+            _members[number] = _members[number] with { Servers = new ServerGroup(name, 1) };
+        }
+
+        Assert.StartsWith("Healthy", Lasting(Names(0), Names(0), Names(2)));
+        Assert.StartsWith("Down: The servers in dc2 have no leader.", Lasting(Names(0), Names(0), None));
+    }
+
+    [Fact]
+    public void A_minority_without_a_leader_proves_no_outage() => Assert.Equal(
+        "Unknown: The servers may have no leader. There is no leader according to n0. The leader was not checked at "
+        + "n1, n2. RPC to 10.0.0.1:8300 failed: blocked.", Lasting(None, Blocked, Blocked));
+
+    [Fact]
+    public void A_blocked_port_keeps_the_verdict_of_gossip_and_is_tried_again()
+    {
+        Assert.StartsWith("Healthy: All 3 members answer and agree. The leader was not checked. RPC to 10.0.0.0:8300 "
+            + "failed: blocked.", Lasting(Blocked, Blocked, Blocked));
+        Assert.Equal(VerdictKind.Down, After(10, None, None, None).Kind);
+    }
+
+    [Fact]
+    public void One_failed_question_does_not_turn_down_into_healthy()
+    {
+        Lasting(None, None, None);
+
+        Assert.Equal(VerdictKind.Unknown, After(1, Blocked, Blocked, Blocked).Kind);
+    }
+
+    [Fact]
+    public void A_server_that_rejects_the_question_is_asked_again_only_after_a_restart()
+    {
+        After(100, Rejected, Rejected, Rejected);
+        Assert.Equal(3, _servers.Questions);
+
+        _members[2] = _members[2] with { State = MemberState.Dead };
+        After(1, Rejected, Rejected, Rejected);
+        _members[2] = Server(2);
+        After(100, Rejected, Rejected, Rejected);
+
+        Assert.Equal(4, _servers.Questions);
+    }
+
+    [Fact]
+    public void Clients_whose_servers_have_all_left_are_down()
+    {
+        _needsServers = true;
+        _members[0] = _members[0] with { Servers = null, Rpc = null };
+        _members[1] = _members[1] with { State = MemberState.Left };
+        _members[2] = _members[2] with { State = MemberState.Left };
+
+        Assert.StartsWith("Down: The cluster has no server, and so no leader.", Lasting());
+    }
+
+    [Theory]
+    [InlineData("consul", "vsn_max", 0, true)]
+    [InlineData("node", "vsn_max", null, true)]
+    [InlineData("nomad", "region", 1, false)]
+    [InlineData("web", "dc", null, false)]
+    public void The_tags_tell_who_is_asked_and_how(string role, string tag, int? firstByte, bool needsServers)
+    {
+        var tags = SerfTags.Write(("role", role), ("build", "1"), ("port", "8300"), (tag, "3"));
+        var member = new ListedMember("n0", new byte[4], 1, 1, MemberState.Alive) { Meta = tags };
+        var state = SerfCodec.Write(new SerfState(1, 1, 1));
+
+        var answer = MemberlistQuery.Read(new PushPullMessage(IsJoin: false, [member], state), null);
+
+        Assert.Equal(firstByte, answer.Members[0].Rpc?.FirstByte);
+        Assert.Equal(needsServers, answer.NeedsServers);
+    }
+
+    private static string RpcOf(int number) => $"10.0.0.{number}:8300";
+
+    private static LeaderAnswer Names(int leader) =>
+        new() { Leader = RpcOf(leader), Peers = [RpcOf(0), RpcOf(1), RpcOf(2)] };
+
+    private static PolledMember Server(int number) => new($"n{number}", $"10.0.0.{number}:8301", MemberState.Alive, 1)
+    {
+        Servers = new ServerGroup("dc1", 3), Rpc = new RpcPort(IPEndPoint.Parse(RpcOf(number)), 0),
+    };
+
+    private string Lasting(params LeaderAnswer?[] answers)
+    {
+        var verdict = After(5, answers);
+        return $"{verdict.Kind}: {verdict.Text}";
+    }
+
+    // A server whose answer is null never answers.
+    private ClusterVerdict After(int seconds, params LeaderAnswer?[] answers)
+    {
+        _servers.Answers = answers;
+        _cluster.Add(_members);
+        var verdict = ClusterVerdict.None;
+        for (var second = 0; second < seconds; second++)
+        {
+            _now += TimeSpan.FromSeconds(1);
+            foreach (var (number, member) in _members.Index())
+            {
+                _cluster.OnFailed(number, ReachProblem.Other("refused"));
+                if (member.State == MemberState.Alive)
+                {
+                    _cluster.OnAnswered(number, new PollAnswer(null, _members) { NeedsServers = _needsServers }, _now);
+                }
+            }
+
+            _poller.Poll(_now, TestContext.Current.CancellationToken);
+            var (members, facts) = _assessor.Read(_now);
+            verdict = ClusterVerdict.Of(members, facts with { Leaders = _poller.Read(members, _now) });
+        }
+
+        return verdict;
+    }
+
+    private sealed class Servers : IMemberQuery
+    {
+        public LeaderAnswer?[] Answers { get; set; } = [];
+
+        public int Questions { get; private set; }
+
+        public Task<PollAnswer> AskAsync(string address, CancellationToken cancel) => throw new NotSupportedException();
+
+        public Task<LeaderAnswer> AskLeaderAsync(string address, RpcPort rpc, CancellationToken cancel)
+        {
+            Questions++;
+            return Answers[rpc.Address.Address.GetAddressBytes()[3]] is { } answer
+                ? Task.FromResult(answer) : new TaskCompletionSource<LeaderAnswer>().Task;
+        }
+    }
+}
