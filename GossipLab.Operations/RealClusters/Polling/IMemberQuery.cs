@@ -1,3 +1,4 @@
+using System.Numerics;
 using GossipLab.Analysis.Programs;
 using GossipLab.Analysis.Programs.Memberlist;
 using GossipLab.Core.Nodes;
@@ -78,6 +79,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
 
     /// <summary>Share of all slots that this member claims as a primary; 0 to 1, and 0 without slots.</summary>
     public double OwnShare { get; init; }
+
+    /// <summary>The slots that this member claims as a primary, with one bit for each.</summary>
+    public BigInteger OwnSlots { get; init; }
 
     /// <summary>A sentence that says why this member may not work; null if nothing suggests that.</summary>
     public string? Doubt { get; init; }

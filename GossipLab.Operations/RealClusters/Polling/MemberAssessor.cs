@@ -69,8 +69,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = isOnlyIdle ? null : outage?.Outage,
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
-            HasRivalPrimaries = answers.Where(answer => answer.Outage is null).Sum(answer => answer.OwnShare) > 1,
-            HasReplacedPrimary = answers.Sum(answer => answer.OwnShare) > 1,
+            HasRivalPrimaries = SlotClaims.Conflict(
+                cluster, Array.FindAll(observers, member => cluster.AnswerOf(member)?.Outage is null)),
+            HasReplacedPrimary = SlotClaims.Conflict(cluster, observers),
             IsOutOfSight = answers.Count > 0 && answers.TrueForAll(answer => answer.IsInNoCluster),
             Sides = Array.Exists(members, one => one.Condition == MemberCondition.Healthy) ? [] : FindSides(observers),
             Forgotten = answers.Exists(answer => answer.RemovesOnlyByCommand)

@@ -93,7 +93,7 @@ public sealed record ClusterFacts
     /// <summary>Whether several members answer, and none of them can serve all requests.</summary>
     public bool IsOutageUnanimous { get; init; }
 
-    /// <summary>Whether the primaries that serve requests claim more slots together than there are.</summary>
+    /// <summary>Whether two primaries that serve requests claim the same slots across a cut.</summary>
     public bool HasRivalPrimaries { get; init; }
 
     /// <summary>Whether two members that answer claim the same slots, also if one of them refuses requests.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Operations.RealClusters.Polling;
@@ -81,6 +82,7 @@ internal sealed class RedisNodeList(string address)
             MayRefuseWrites = refusal is not null && self.Slots > 0,
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
             OwnShare = (double)self.Slots / Slots,
+            OwnSlots = BitsOf(self.Ranges),
         };
     }
 
@@ -88,13 +90,26 @@ internal sealed class RedisNodeList(string address)
         && nodes.Exists(node => node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive);
 
     // A slot that moves is in brackets, and counts where it is listed without them.
-    private static int CountSlots(IEnumerable<string> ranges) => ranges.Sum(range => range.Trim().Split('-') switch
+    private static (int First, int Count) RangeOf(string range) => range.Trim().Split('-') switch
     {
-        [var one] when ushort.TryParse(one, CultureInfo.InvariantCulture, out _) => 1,
+        [var one] when ushort.TryParse(one, CultureInfo.InvariantCulture, out var slot) => (slot, 1),
         [var first, var last] when ushort.TryParse(first, CultureInfo.InvariantCulture, out var from)
-            && ushort.TryParse(last, CultureInfo.InvariantCulture, out var to) => Math.Clamp(to - from + 1, 0, Slots),
-        _ => 0,
-    });
+            && ushort.TryParse(last, CultureInfo.InvariantCulture, out var to) =>
+            (from, Math.Clamp(to - from + 1, 0, Slots)),
+        _ => (0, 0),
+    };
+
+    private static BigInteger BitsOf(IEnumerable<string> ranges)
+    {
+        var bits = new byte[Slots / 8];
+        var slots = ranges.Select(RangeOf).SelectMany(range => Enumerable.Range(range.First, range.Count));
+        foreach (var slot in slots.Take(Slots).Where(slot => slot < Slots))
+        {
+            bits[slot / 8] |= (byte)(1 << (slot % 8));
+        }
+
+        return new BigInteger(bits, isUnsigned: true);
+    }
 
     private static string? DescribeMove(NodeLine self) => !self.HasOpenSlot ? null
         : "A primary is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
@@ -208,7 +223,8 @@ internal sealed class RedisNodeList(string address)
                 Epoch = PollText.Clean(epoch),
                 Ping = long.TryParse(ping, CultureInfo.InvariantCulture, out var sent) ? sent : 0,
                 Pong = long.TryParse(pong, CultureInfo.InvariantCulture, out var at) ? at : 0,
-                Slots = CountSlots(slots.Take(Slots)),
+                Slots = slots.Take(Slots).Sum(range => RangeOf(range).Count),
+                Ranges = slots,
                 HasOpenSlot = Array.Exists(slots, slot => slot.StartsWith('[')),
             };
     }
@@ -304,6 +320,8 @@ internal sealed class RedisNodeList(string address)
         public long Pong { get; init; }
 
         public int Slots { get; init; }
+
+        public required string[] Ranges { get; init; }
 
         public bool HasOpenSlot { get; init; }
 

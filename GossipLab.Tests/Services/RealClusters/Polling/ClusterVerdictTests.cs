@@ -304,7 +304,7 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void Primaries_that_serve_the_same_slots_across_a_cut_are_a_split_brain()
     {
-        _answer = _answer with { OwnShare = 0.5 };
+        _answer = _answer with { OwnShare = 0.5, OwnSlots = 1 };
 
         Assert.DoesNotContain("split brain", TextOf(Round([Third], answering: Third)));
         Assert.Contains("split brain", TextOf(Round([Dead], answering: Third)));
@@ -313,7 +313,7 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void A_primary_that_was_replaced_behind_a_cut_has_to_be_saved_before_the_repair()
     {
-        _answer = _answer with { OwnShare = 0.5, Outage = "it reaches only 1 of 3 primaries" };
+        _answer = _answer with { OwnShare = 0.5, OwnSlots = 1, Outage = "it reaches only 1 of 3 primaries" };
 
         Assert.Contains("A replica has taken over from a primary", TextOf(Round([Dead], answering: Third)));
     }

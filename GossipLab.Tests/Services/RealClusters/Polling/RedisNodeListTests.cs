@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Programs.Redis;
@@ -16,6 +17,29 @@ public sealed class RedisNodeListTests
         6666666666666666666666666666666666666666 :0@0 master,noaddr,fail - 0 0 1 disconnected
         no node
         """;
+
+    [Theory]
+    [InlineData("0-8000", "8000-16383", "", false)] // Slot 8000 moves while the third node is cut off.
+    [InlineData("0-99", "100-199", "99", true)] // The owner of the other slots does not answer.
+    public void Only_a_slot_that_is_claimed_on_both_sides_of_a_cut_shows_a_takeover(
+        string first, string second, string third, bool isTakeover)
+    {
+        string[] slots = [first, second, third];
+        string[] flags = ["master", "master", "master,fail"];
+        var cluster = new PolledCluster();
+        for (var self = 0; self < 3; self++)
+        {
+            var lines = slots.Select((own, node) => $"{new string((char)('a' + node), 40)} 10.0.0.{node}:6379@16379 "
+                + $"{(node == self ? "myself,master" : flags[node])} - 0 0 1 connected {own}");
+            var answer = new RedisNodeList($"10.0.0.{self}:6379").Read(string.Join('\n', lines));
+            cluster.Add(answer.Members);
+            cluster.OnAnswered(self, answer, Instant.Zero);
+        }
+
+        var facts = new MemberAssessor(cluster).Read(Instant.Zero).Facts;
+
+        Assert.Equal((isTakeover, false), (facts.HasReplacedPrimary, facts.HasRivalPrimaries));
+    }
 
     [Fact]
     public void Flags_become_beliefs_and_the_epoch_is_part_of_the_role()

@@ -1,0 +1,36 @@
+using System.Numerics;
+using GossipLab.Labs.Clusters;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>Compares the slots that members claim for themselves.</summary>
+internal static class SlotClaims
+{
+    /// <summary>
+    /// Returns whether two members claim the same slot, and one does not believe the other alive. Answers are of
+    /// different moments, so a slot that moves between connected members can also be claimed twice.
+    /// </summary>
+    /// <param name="cluster">The answers.</param>
+    /// <param name="members">The members to compare.</param>
+    public static bool Conflict(PolledCluster cluster, int[] members)
+    {
+        var claimed = BigInteger.Zero;
+        foreach (var member in members)
+        {
+            var shared = claimed & SlotsOf(member);
+            if (!shared.IsZero && members.Any(other => AreApart(member, other) && !(shared & SlotsOf(other)).IsZero))
+            {
+                return true;
+            }
+
+            claimed |= SlotsOf(member);
+        }
+
+        return false;
+
+        BigInteger SlotsOf(int member) => cluster.AnswerOf(member)?.OwnSlots ?? BigInteger.Zero;
+
+        bool AreApart(int one, int other) => cluster.BeliefOf(one, other).Belief != ObservedBelief.Alive
+            || cluster.BeliefOf(other, one).Belief != ObservedBelief.Alive;
+    }
+}
