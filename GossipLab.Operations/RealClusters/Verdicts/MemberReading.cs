@@ -78,6 +78,12 @@ public sealed record ClusterFacts
     /// <summary>Whether a member is a server of Consul or Nomad.</summary>
     public bool HasServers { get; init; }
 
+    /// <summary>Whether the program needs servers, and none of the expected members is one.</summary>
+    public bool HasOnlyClients { get; init; }
+
+    /// <summary>What the servers of each datacenter or region say about their leader.</summary>
+    public IReadOnlyList<LeaderFinding> Leaders { get; init; } = [];
+
     /// <summary>The names of further members, which the cluster remembers as failed.</summary>
     public IReadOnlyList<string> Failed { get; init; } = [];
 
@@ -87,7 +93,7 @@ public sealed record ClusterFacts
     /// <summary>Whether several members answer, and none of them can serve all requests.</summary>
     public bool IsOutageUnanimous { get; init; }
 
-    /// <summary>Whether the primaries that serve requests claim more slots together than there are.</summary>
+    /// <summary>Whether two primaries that serve requests claim the same slots across a cut.</summary>
     public bool HasRivalPrimaries { get; init; }
 
     /// <summary>Whether two members that answer claim the same slots, also if one of them refuses requests.</summary>
