@@ -48,6 +48,31 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
     }
 
+    /// <summary>Quotes a recent request of a client that failed before the lasting incidents; null for none.</summary>
+    /// <remarks>A server that fails explains all later errors, and would hide a fault that had just begun.</remarks>
+    public static string? DescribeEarlier(LogFacts facts, List<LikelyCause> incidents)
+    {
+        // A fault from before the logs can have caused any of them.
+        if (incidents.Exists(one => Onsets.Amend(facts, one).Period.Basis == TimeBasis.Open))
+        {
+            return null;
+        }
+
+        var request = facts.Log.FailedRequests.TakeLast(MaxAttempts).LastOf(found => found.Line >= 0
+            && facts.End - found.At <= 2 * MaxStall && !facts.AllServers.Contains(found.Author)
+            && !incidents.Exists(one => CanCause(one, found))
+            && !facts.AllServers.Concat(FindTargets(facts, found)).Append(found.Author)
+                .Any(member => WasAway(facts, member, found.At)));
+        return request is not { } failed ? null
+            : $"A request of {facts.NameOf(failed.Author)} failed at {facts.TimeOf(failed.At)}, before the incidents "
+                + $"that last, so it may have a fault of its own: \"{facts.Log.Texts[failed.Line]}\".";
+
+        bool CanCause(LikelyCause incident, LogEvent failure) => incident.Period.From <= failure.At + Margin
+            && !(incident.Period.Until < failure.At - MaxPause)
+            && (incident.Period.Until is null || incident.Members.Contains(failure.Author)
+                || incident.Members.Any(facts.AllServers.Contains));
+    }
+
     /// <summary>Returns it as an incident without a cause.</summary>
     public LikelyCause ToIncident(LogFacts facts)
     {
@@ -180,6 +205,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             || server == facts.AddressOf(attempt) || server == facts.NameOf(attempt.Subject));
         return isSame ? "" : $" The first that failed had gone to another server, {server}.";
     }
+
+    // The logs of clients need not show that the target of a request is a server.
+    private static IEnumerable<int> FindTargets(LogFacts facts, LogEvent request) =>
+        facts.MembersAtHostOf(LogName.FindField(facts.Log.Texts[request.Line], "server").ToString());
 
     // A port that drops connections refuses none.
     private static bool IsDuring(LogEvent attempt, LikelyCause block) =>

@@ -135,7 +135,8 @@ internal static class LastEvidence
 
         var ongoing = incidents.FindAll(one => one.Period.Status == IncidentStatus.Ongoing);
         var lasting = FindLastingRefusals(facts, state.Absent).Where(refusal => ongoing.Count == 0
-            || (refusal.Owner is { } owner && IsUnnamed(owner)));
+            || (refusal.Owner is { } owner && IsUnnamed(owner))
+            || (state.Absent.Count > 0 && state.Absent.All(one => HadEndedBefore(facts, one, refusal))));
         return [.. lasting.Select(refusal => Describe(facts, refusal))];
 
         // An id without a log can be the node that an incident names by its file.
@@ -187,7 +188,7 @@ internal static class LastEvidence
     {
         var member = facts.Log.Members[one.Member];
         if (one.Member == refusal.First.Author || member.Last > refusal.Last + Moment
-            || AddressOf(facts, one.Member) is not null
+            || AddressOf(facts, one.Member) is not null || HadEndedBefore(facts, one, refusal)
             || ReplicationPeers.HasOtherHost(facts.Log, facts.By(one.Member), refusal.Address))
         {
             return false;
@@ -196,6 +197,13 @@ internal static class LastEvidence
         return refusal.Owner is not { } owner ? one.AsOf is null || member.HasFile
             : AbsenceSentences.CanBeSame(facts, one, owner) && absent.TrueForAll(other => other.Member != owner);
     }
+
+    // A process that ends closes all its connections at once.
+    private static bool HadEndedBefore(LogFacts facts, AbsentMember one, Refusal refusal) =>
+        one is { Kind: Absence.Down, Since.Basis: TimeBasis.Latest } && refusal.First.At - one.Since.At > 2 * MaxPause
+        && !facts.OutagesOf(refusal.First.Author).Any(outage => outage.IsOpen || outage.End > one.Since.At)
+        && facts.By(refusal.First.Author, refusal.First.At - Moment, refusal.First.At)
+            .Any(found => found.Kind == LogEventKind.PrimaryLost);
 
     private static string DescribeAddresses(LogFacts facts, List<Refusal> same)
     {
@@ -326,6 +334,7 @@ internal static class LastEvidence
     {
         Refusal? refusal = null;
         string? dialed = null;
+        var isReplaced = false;
         foreach (var found in facts.By(replica))
         {
             if (found.Kind == LogEventKind.Following)
@@ -337,13 +346,18 @@ internal static class LastEvidence
                 var goesOn = refusal?.Address == dialed && found.At - refusal.Last <= MaxPause;
                 refusal = new Refusal(dialed, goesOn ? refusal!.First : found, found.At);
             }
+            else if (found.Kind == LogEventKind.Promoted && refusal is not null && LacksVerdict(facts, refusal, found))
+            {
+                isReplaced = true;
+            }
             else if (found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Reset)
             {
                 refusal = null;
             }
         }
 
-        if (refusal is null || refusal.Address != dialed || facts.Log.Members[replica].Last - refusal.Last > Moment
+        if (refusal is null || refusal.Address != dialed
+            || (facts.Log.Members[replica].Last - refusal.Last > Moment && !isReplaced)
             || facts.Log.PrimaryReplies.Any(found => found.Author == replica && found.At > refusal.Last))
         {
             return null;
@@ -356,6 +370,12 @@ internal static class LastEvidence
             : facts.Within(refusal.Last - Moment / 2, facts.End).Any(found => found.Kind == LogEventKind.Started);
         return mayBeBack ? null : refusal with { Owner = owner };
     }
+
+    // A takeover ends the attempts. If the logs have neither the verdict nor a return, only these tell of the primary.
+    private static bool LacksVerdict(LogFacts facts, Refusal refusal, LogEvent takeover) =>
+        takeover.At - refusal.Last <= Moment && !HasFirstRefusal(facts, refusal)
+        && !facts.AllOutages.Any(outage => outage.From <= takeover.At + UsualDetection)
+        && facts.Next(takeover.Author, LogEventKind.Joined, takeover.At) is null;
 
     private static int? FindOwner(LogFacts facts, string address)
     {

@@ -195,9 +195,12 @@ internal sealed class LogFacts
     public string? AddressOfNode(int member) => NodeAddresses[member];
 
     /// <summary>Returns the members that have announced the host in the address of a line.</summary>
-    public IEnumerable<int> MembersAtHostOf(LogEvent found)
+    public IEnumerable<int> MembersAtHostOf(LogEvent found) => MembersAtHostOf(AddressOf(found));
+
+    /// <summary>Returns the members that have announced the host of an address.</summary>
+    public IEnumerable<int> MembersAtHostOf(string endpoint)
     {
-        var host = LogAddress.Host(AddressOf(found));
+        var host = LogAddress.Host(endpoint);
         return Enumerable.Range(0, MemberCount)
             .Where(member => Log.Members[member].Addresses.Any(address => LogAddress.Host(address) == host));
     }

@@ -62,7 +62,7 @@ internal sealed class RepeatedWarnings
         var lasting = incidents.FindAll(one => one.Period.Until is null);
         if (!lasting.TrueForAll(one => IsOfClients(facts, one)))
         {
-            return null;
+            return FailedRequests.DescribeEarlier(facts, incidents);
         }
 
         // A warning that ends before the last incident does is its result. So can a rare one be while another lasts.

@@ -8,6 +8,7 @@ internal static class ReservedNames
 {
     private const int MaxAgents = 8;
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Applying = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns an incident for each such agent.</summary>
@@ -19,8 +20,18 @@ internal static class ReservedNames
     {
         var own = facts.Log.Side.Of(LogEventKind.NameTaken);
         var told = own.Select(found => found.Subject).ToHashSet();
+        told.UnionWith(own.DistinctBy(found => found.Subject).Select(found => FindOwner(facts, found)).OfType<int>());
         return own.Concat(facts.Log.Side.Of(LogEventKind.NameRefused).Where(found => !told.Contains(found.Subject)
             && !IsRepeated(facts, found)));
+    }
+
+    // A log without its start is named after its file. The servers tell the name under which its agent runs.
+    private static int? FindOwner(LogFacts facts, LogEvent own)
+    {
+        var names = EventIndex.Within(facts.Log.Side.Of(LogEventKind.NameRefused), own.At - Moment, own.At + Moment)
+            .Select(found => found.Subject).Distinct().ToList();
+        return names is [var owner] && facts.Log.Members[owner].Last > own.At - Starting
+            && facts.Log.Side.Of(LogEventKind.NameTaken).All(found => found.Subject != owner) ? owner : null;
     }
 
     // Without a leader, it applies that log only after the next election.
@@ -43,9 +54,12 @@ internal static class ReservedNames
         var accepted = facts.Log.Side.Of(LogEventKind.Registered).FirstOf(one => one.Author == agent && one.At > last);
         var left = facts.About(agent, last, facts.End).FirstOf(found => found.Kind == LogEventKind.Left);
         var attempts = refusals.CountBy(found => found.Author).Max(count => count.Value);
+
+        // Only its restart shows that the agent with the old ID is gone.
         var condition = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
+            || facts.Restarts.All(start => start.Author != agent)
             ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
-        return new LikelyCause(FaultKind.Rejected, [agent])
+        var cause = new LikelyCause(FaultKind.Rejected, [agent])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "
                 + "ID, as after the loss of the data directory.",
@@ -57,6 +71,17 @@ internal static class ReservedNames
             To = last,
             Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
             For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", RaftPort.LinesOf(facts, refusals))],
+        };
+        if (refusals[0].Kind != LogEventKind.NameTaken || FindOwner(facts, refusals[0]) is not { } owner)
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"The servers refused to register the agent of the log {name} and its services: it runs under the "
+                + $"name {facts.NameOf(owner)}, which another agent has.",
+            Advice = $"Give the agent of the log {name} a name of its own, and start it again.",
         };
     }
 }

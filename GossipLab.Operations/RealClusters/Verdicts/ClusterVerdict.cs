@@ -141,7 +141,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return verdict with
         {
             Kind = kind,
-            Headline = headline,
+            Headline = down > 0 && leader is { Kind: VerdictKind.Down } ? $"{headline} {leader.Headline}" : headline,
             Notes = [.. notes, .. limits],
             IsLeaderPending = facts.Leaders.Any(finding => finding.IsPending),
         };

@@ -81,6 +81,16 @@ public sealed class LeaderVerdictTests
     }
 
     [Fact]
+    public void The_headline_says_that_writes_fail_also_beside_a_member_that_is_down()
+    {
+        After(1, Names(2), Names(2), Names(2));
+        _members[2] = _members[2] with { State = MemberState.Dead };
+
+        Assert.StartsWith("Down: 1 of 3 members is down or cut off. The servers have no leader. Writes fail.",
+            Lasting(None, None, None));
+    }
+
+    [Fact]
     public void A_leader_that_is_no_member_is_not_healthy() => Assert.StartsWith(
         "Unknown: The servers name a leader that does not answer.", Lasting(Names(7), Names(7), Names(7)));
 
