@@ -19,7 +19,13 @@ internal static class ConfigurationWriter
     {
         // A service that does not inherit the settings shows only once its own differ from them.
         var written = WriteEach(members, options);
-        return written is null || UnreadSettings.FindOverride(MembersIn(written, members[0])).Any() ? null : written;
+        if (written is null || UnreadSettings.FindOverride(MembersIn(written, members[0])).Any())
+        {
+            return null;
+        }
+
+        var hasFlags = members.Any(member => member.Rules.IsOnCommandLine(member.Found));
+        return hasFlags && ProgramArguments.FindLost(written, members[0].Rules) is not null ? null : written;
     }
 
     private static string? WriteEach(IReadOnlyList<SettingReading> members, MembershipOptions options)

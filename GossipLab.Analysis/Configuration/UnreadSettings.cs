@@ -67,7 +67,7 @@ internal static partial class UnreadSettings
         }
 
         if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
-            && ContinuedCommands.FindDetached(members[0].Found.Text.Whole) is { } detached)
+            && ProgramArguments.FindLost(members[0].Found.Text.Whole, rules) is { } detached)
         {
             settings = settings.Prepend(Warn(detached.Line, "", detached.Warning));
         }

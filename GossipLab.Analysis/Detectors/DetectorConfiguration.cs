@@ -182,7 +182,8 @@ public sealed partial class DetectorConfiguration
         var found = ConfigurationFinder.Find(text, _own[0].Found.Choice with { Format = _format }, out _);
         var again = MemberSelection.Of(found).ConvertAll(Read);
         var isRight = again.TrueForAll(member => member.Error is null)
-            && again.Select(member => member.Node).SequenceEqual(wanted) && FindOverride(again) is null;
+            && again.Select(member => member.Node).SequenceEqual(wanted) && FindOverride(again) is null
+            && FindDetachedFlags(again[0].Found) is null;
         return isRight ? text : null;
     }
 
@@ -279,7 +280,8 @@ public sealed partial class DetectorConfiguration
     }
 
     private static string? FindDetachedFlags(FoundConfiguration found) =>
-        found.Syntax == ConfigurationSyntax.Flags && ContinuedCommands.FindDetached(found.Text.Whole) is { } lost
+        found.Syntax == ConfigurationSyntax.Flags
+        && ProgramArguments.FindLost(found.Text.Whole, found.Format) is { } lost
             ? $"Line {lost.Line}: {lost.Warning}." : null;
 
     private static string? FindOverride(List<Member> members)

@@ -9,6 +9,9 @@ namespace GossipLab.Analysis.Configuration.Formats;
 /// </summary>
 internal abstract class ConfigurationFormat
 {
+    /// <summary>How the program reads its arguments; null if it has no flags for gossip.</summary>
+    public virtual CommandSyntax? CommandLine => null;
+
     /// <summary>Returns how many top-level keys of a text in JSON or HCL the program knows.</summary>
     public virtual int CountKeys(ConfigurationEntry root) => 0;
 

@@ -51,6 +51,10 @@ internal sealed partial class ComposeAliases
     /// <summary>Returns whether a text without comments has an alias of YAML.</summary>
     public static bool AreIn(string plain) => Alias().IsMatch(plain);
 
+    /// <summary>Returns whether a text has aliases, and <see cref="FindDifference"/> reads it without them.</summary>
+    public static bool AreResolved(string whole) =>
+        CommentMask.Apply(whole) is var plain && Services().IsMatch(plain) && AreIn(plain);
+
     // Settings can also stand in an extension that no service uses.
     private static int? FindFirst(string plain) =>
         new[] { Alias().Match(plain), Extension().Match(plain) }.FirstOrDefault(found => found.Success)?.Index;

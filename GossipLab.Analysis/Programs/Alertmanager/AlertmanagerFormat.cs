@@ -23,6 +23,12 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
 
     public static AlertmanagerFormat Instance { get; } = new();
 
+    public override CommandSyntax CommandLine => new(["alertmanager"], name => Flags.Contains(name))
+    {
+        Dashes = "--",
+        Images = ["prom/alertmanager", "prometheus/alertmanager"],
+    };
+
     // As the operator, its chart and Grafana do.
     public override bool TakesEmptyText => true;
 

@@ -45,6 +45,13 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     public static ConsulFormat Instance { get; } = new();
 
+    public override CommandSyntax CommandLine => new(["consul"], name => name == "hcl")
+    {
+        Subcommand = "agent",
+        MaxValues = name => name is "server" or "ui" or "dev" or "bootstrap" or "rejoin" or "syslog" ? 0 : 1,
+        IsValue = IsHcl,
+    };
+
     public override bool HasPools => true;
 
     public override bool DropsFractions => true;
@@ -141,6 +148,20 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     public override FoundConfiguration? FindInCode(EmbeddedText text, string plain) =>
         ConsulCode.Find(plain) is { } root ? new(text, ConfigurationSyntax.Code, root, this) : null;
+
+    // A shell can remove the quotes around a duration, and a list keeps those around the whole piece.
+    private static bool IsHcl(string piece)
+    {
+        try
+        {
+            ConfigurationParser.Read(piece, out _);
+            return true;
+        }
+        catch (ConfigurationError)
+        {
+            return !piece.Contains("gossip_", StringComparison.Ordinal);
+        }
+    }
 
     // Defaults of "consul agent -dev" (agent/config/default.go).
     private static MembershipOptions InDevelopment(MembershipOptions options) => options with

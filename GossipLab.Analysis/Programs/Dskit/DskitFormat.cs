@@ -63,6 +63,13 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
     public static DskitFormat Tempo { get; } =
         new(Library with { GossipInterval = TimeSpan.FromSeconds(1), GossipNodes = 2, RetransmitMultiplier = 2 });
 
+    public override CommandSyntax CommandLine => new(
+        ["loki", "mimir", "tempo", "cortex", "pyroscope", "enterprise-"],
+        name => SettingsOf(ConfigurationSyntax.Flags, GossipPool.Lan).Find(name) is not null)
+    {
+        Images = ["grafana/loki", "grafana/mimir", "grafana/tempo"],
+    };
+
     public override bool SendsOverTcp => true;
 
     public override IReadOnlyList<string> FileMarks => ["-config.file"];

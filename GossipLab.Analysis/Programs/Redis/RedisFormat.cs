@@ -27,6 +27,19 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     public static RedisFormat Instance { get; } = new();
 
+    // Source: main() in server.c, and the directives of config.c that have several values.
+    public override CommandSyntax CommandLine => new(
+        ["redis-server", "valkey-server", "redis-stack-server", "keydb-server"],
+        name => name.ToLowerInvariant() is "cluster-enabled" or "cluster-node-timeout"
+            or "cluster-require-full-coverage")
+    {
+        Dashes = "--",
+        TakesLines = true,
+        MaxValues = name => name is "save" or "bind" or "replicaof" or "slaveof" or "loadmodule" or "user"
+            or "rename-command" or "client-output-buffer-limit" or "oom-score-adj-values" or "shutdown-on-sigint"
+            or "shutdown-on-sigterm" or "latency-tracking-info-percentiles" or "rdma-bind" ? int.MaxValue : 1,
+    };
+
     public override GossipNodeOptions Defaults => ComparedDetector.Redis15.Node;
 
     public override IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; } =

@@ -13,6 +13,8 @@ internal sealed class SerfFormat : GossipFormat
 
     public static SerfFormat Instance { get; } = new();
 
+    public override CommandSyntax CommandLine => new(["serf"], name => name == "profile") { Subcommand = "agent" };
+
     public override bool StopsAfterObject => true;
 
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new();

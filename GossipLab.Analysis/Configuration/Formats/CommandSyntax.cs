@@ -1,0 +1,86 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Formats;
+
+/// <summary>How a program reads its arguments. The defaults are those of Go's package "flag".</summary>
+/// <param name="Names">Words of which the name of its executable has one.</param>
+/// <param name="IsSetting">Says whether the flag with a name matters for gossip.</param>
+internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> IsSetting)
+{
+    /// <summary>The word before the flags; null (default) for none.</summary>
+    public string? Subcommand { get; init; }
+
+    /// <summary>Parts of the names of images whose entrypoint is the program itself.</summary>
+    public string[] Images { get; init; } = [];
+
+    /// <summary>What a flag begins with.</summary>
+    public string Dashes { get; init; } = "-";
+
+    /// <summary>Whether the arguments are a file and further lines for it, with a space before each value.</summary>
+    public bool TakesLines { get; init; }
+
+    /// <summary>Returns the greatest number of words that the flag with a name takes.</summary>
+    public Func<string, int> MaxValues { get; init; } = _ => 1;
+
+    /// <summary>Says whether the value of a setting has a form that the program takes.</summary>
+    public Func<string, bool> IsValue { get; init; } = value => !value.AsSpan().ContainsAny(" \n\"'\\");
+
+    /// <summary>Returns the names of the settings that the program takes from its arguments.</summary>
+    /// <param name="arguments">The words after the executable and the subcommand.</param>
+    /// <param name="stray">Index of a word that it does not take, or that can override a setting; or null.</param>
+    public List<string> Read(List<string> arguments, out int? stray)
+    {
+        var settings = new List<string>();
+        var name = "";
+        var free = TakesLines && arguments is [var file, ..] && IsPath(file) ? 1 : 0;
+        foreach (var (index, word) in arguments.Index())
+        {
+            string[] values = [word];
+            stray = index;
+            if (word.StartsWith(Dashes, StringComparison.Ordinal))
+            {
+                var parts = TakesLines ? SplitLine(word) : word.Split('=', 2);
+                name = parts[0].TrimStart('-');
+                values = parts[1..];
+                free = Math.Max(MaxValues(name), Math.Min(1, values.Length));
+                if (name.Length == 0 || name.AsSpan().ContainsAny(" \n="))
+                {
+                    return settings;
+                }
+            }
+            else if (free == 0 && word is [ConfigurationScanner.Unknown, ..] && settings is [])
+            {
+                continue;
+            }
+            else if (word is "#" or [' ' or '\n', ..] || (!TakesLines && word is "true" or "false"))
+            {
+                return settings;
+            }
+
+            free -= values.Length;
+            if (free < 0 || (IsSetting(name) && !values.All(IsValue)))
+            {
+                return settings;
+            }
+
+            if (IsSetting(name) && values.Length > 0)
+            {
+                settings.Add(name);
+            }
+        }
+
+        stray = null;
+        return settings;
+    }
+
+    private static bool IsPath(string word) =>
+        !word.Any(char.IsWhiteSpace) && word.AsSpan().ContainsAny('.', '/', ConfigurationScanner.Unknown);
+
+    // The values in one argument have quotes as in a shell, but no other signs.
+    private static string[] SplitLine(string line) =>
+        [.. LineWord().Matches(line).Select(word => word.Value.Trim('"', '\''))];
+
+    [GeneratedRegex("""'[^']*'|"[^"]*"|\S+""", RegexOptions.NonBacktracking)]
+    private static partial Regex LineWord();
+}
