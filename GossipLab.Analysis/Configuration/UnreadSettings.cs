@@ -66,7 +66,8 @@ internal static partial class UnreadSettings
             services = services.Append(Warn(extending, "", MemberParts.ExtendsWarning));
         }
 
-        if (members.Exists(reading => rules.IsOnCommandLine(reading.Found))
+        // The value of a flag within escaped quotes is read as code.
+        if (members.Exists(one => rules.IsOnCommandLine(one.Found) || one.Syntax == ConfigurationSyntax.Code)
             && ProgramArguments.FindLost(members[0].Found.Text.Whole, rules) is { } detached)
         {
             settings = settings.Prepend(Warn(detached.Line, "", detached.Warning));

@@ -44,7 +44,8 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
                 name = parts[0].TrimStart('-');
                 values = parts[1..];
                 free = Math.Max(MaxValues(name), Math.Min(1, values.Length));
-                if (name.Length == 0 || name.AsSpan().ContainsAny(" \n="))
+                var endsEarly = name.Length == 0 && (TakesLines || index < arguments.Count - 1);
+                if (endsEarly || name.AsSpan().ContainsAny(" \n="))
                 {
                     return settings;
                 }

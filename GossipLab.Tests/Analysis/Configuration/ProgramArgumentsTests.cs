@@ -48,6 +48,8 @@ public sealed class ProgramArgumentsTests
     [InlineData("consul", $"command: agent -server true -hcl='{Hcl}'", false)]
     [InlineData("consul", $"command:\n- agent\n- -hcl='{Hcl}'", false)]
     [InlineData("consul", $"command: sh -c \"consul agent -hcl='{Hcl}'\"", false)]
+    [InlineData("consul", $"command: agent -hcl='{Hcl}' --", true)]
+    [InlineData("consul", """command: [sh, -c, "consul\n agent -hcl=\"gossip_lan { gossip_nodes = 7 }\""]""", false)]
     public void A_flag_counts_only_in_a_form_that_the_program_takes(string image, string keys, bool counts) =>
         Assert.Equal(counts, Service(image, keys) is { IsValid: true, Unread: [] });
 
