@@ -38,6 +38,11 @@ internal sealed class LeaderAssessor
             { } problem when isLasting => problem,
             not null => new(VerdictKind.Unknown, $"The servers{_place} may be electing a leader."),
             _ when isAwaited => new(VerdictKind.Unknown, $"Not all servers{_place} have named their leader yet."),
+
+            // Agents and servers need that port too. A server that wants TLS has at least taken the connection.
+            _ when _running.Exists(server => server.Answer is { Problem: not null, IsRejected: false }) =>
+                new(VerdictKind.Unknown, $"GossipLab does not reach the RPC port of every server{_place}. If the "
+                    + "members do not either, writes fail."),
             _ => new LeaderFinding(VerdictKind.Healthy, ""),
         };
         string?[] notes =

@@ -184,7 +184,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         Sentence("Not counted, as they have left or were replaced:", gone),
         "Blocked UDP shows only in the logs, since members then probe over TCP.",
-        facts.Leaders.Count > 0 ? null
+        facts.Leaders.Count > 0 ? "No write is tried, so a full disk or a firewall between members can go unnoticed."
             : "Only gossip is checked, not whether the servers have a leader and can write (Raft).",
     }.OfType<string>();
 
@@ -252,6 +252,11 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             return count;
         }
 
+        if (servers.Answering == 0)
+        {
+            return $"{count} Without a server, writes fail.";
+        }
+
         return 2 * servers.Answering > servers.Expected ? $"{count} Gossip does not tell whether they have a leader."
             : $"{count} Unless Raft has removed missing ones, that is no majority: ask for the leader.";
     }
@@ -270,7 +275,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             {
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
-                    $" A server that has left or was removed counts as missing: {Join(facts.LeftServers)}.",
+                    " The missing one can have failed and been removed, which leaves no name. A server that has left "
+                    + $"or was removed also counts as missing: {Join(facts.LeftServers)}.",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs.",
             };

@@ -42,6 +42,9 @@ internal sealed class RedisNodeList(string address)
     /// <summary>The replies to CLUSTER INFO and INFO, as lines of name:value; empty if they were refused.</summary>
     public string Facts { get; init; } = "";
 
+    /// <summary>The setting <c>min-replicas-to-write</c> of the node that replied; null if it is unknown.</summary>
+    public int? MinReplicas { get; init; }
+
     /// <summary>Returns the milliseconds since 1970 from the reply to TIME: seconds and microseconds.</summary>
     public static long? TimeOf(string reply) => reply.Split('\n') is [var seconds, var micros]
         && long.TryParse(seconds, CultureInfo.InvariantCulture, out var whole)
@@ -158,6 +161,9 @@ internal sealed class RedisNodeList(string address)
                 $"{name} could not save its data. With the default settings, it then refuses all writes (MISCONF).",
             _ when Fact("min_slaves_good_slaves") == "0" =>
                 $"{name} has no replica that counts for min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
+            _ when Fact("min_slaves_good_slaves") is not null && Number("min_slaves_good_slaves") < MinReplicas =>
+                $"{name} has fewer good replicas than min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
+            _ when Fact("paused_reason") == "client_pause" => $"{name} holds back all writes after CLIENT PAUSE.",
             _ when IsOutOfMemory() =>
                 $"{name} has reached maxmemory and evicts nothing, so it refuses writes that need memory (OOM).",
             _ => null,

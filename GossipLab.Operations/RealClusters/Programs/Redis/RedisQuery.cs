@@ -15,7 +15,8 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// by itself, and keeps to the allowed networks; the user needs only the permission +cluster|nodes. With +time and
 /// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
 /// +cluster|info the state of the cluster, and with +info the program, its version and the link of a replica.
-/// The first question asks for the node timeout, which needs +config|get.
+/// The first question asks for the node timeout, which needs +config|get. If a node tells it, later questions ask for
+/// the number of replicas that a write needs.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -27,6 +28,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const int MaxBytes = 1 << 20;
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
+    private const string MinReplicasCommand = "CONFIG GET min-replicas-to-write";
 
     // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
     private const int MaxSimulatedNodes = 100;
@@ -35,7 +37,10 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const int MaxVotes = 8;
 
     private static readonly string[] FactCommands =
-        ["CLUSTER INFO", "INFO server", "INFO replication", "INFO persistence", "INFO memory", "INFO keyspace"];
+    [
+        "CLUSTER INFO", "INFO server", "INFO replication", "INFO persistence", "INFO memory", "INFO keyspace",
+        "INFO clients",
+    ];
 
     private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
 
@@ -51,7 +56,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     {
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
         string[] extras = [.. votes
-            .Concat(["TIME", .. FactCommands, TimeoutCommand])
+            .Concat(["TIME", .. FactCommands, NodeTimeout is null ? TimeoutCommand : MinReplicasCommand])
             .Where(one => !_skipped.ContainsKey(KindOf(one)))];
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
@@ -79,8 +84,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
                 _skipped[KindOf(command)] = true;
             }
             else if (answer.Problem is null && command == TimeoutCommand && _skipped.TryAdd(command, true)
-                && answer.DetectsFailures
-                && int.TryParse(result.Text.Split('\n')[^1], CultureInfo.InvariantCulture, out var milliseconds))
+                && answer.DetectsFailures && NumberOf(result.Text) is { } milliseconds)
             {
                 NodeTimeout = TimeSpan.FromMilliseconds(milliseconds);
             }
@@ -140,6 +144,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
                 .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
             Facts = string.Join('\n', FactCommands.Select(results.GetValueOrDefault)),
+            MinReplicas = NumberOf(results.GetValueOrDefault(MinReplicasCommand, "")),
         };
         return list.Read(nodes.Text);
     }
@@ -160,6 +165,10 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     // Valkey 9.1 notices a kill seconds later than the simulated rules of Redis do.
     public bool IsSlowerThanSimulated(string program) => program.StartsWith("Valkey", StringComparison.Ordinal);
+
+    // The reply to CONFIG GET has the name and the value.
+    private static int? NumberOf(string reply) =>
+        int.TryParse(reply.Split('\n')[^1], CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static string KindOf(string command) =>
         command.StartsWith(VotesCommand, StringComparison.Ordinal) ? VotesCommand : command;

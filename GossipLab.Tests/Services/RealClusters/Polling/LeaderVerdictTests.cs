@@ -32,7 +32,8 @@ public sealed class LeaderVerdictTests
     [Fact]
     public void Healthy_names_the_leader() => Assert.Equal(
         "Healthy: All 3 members answer and agree. The leader is n1 according to n0, n1, n2. Blocked UDP shows only in "
-        + "the logs, since members then probe over TCP.", Lasting(Names(1), Names(1), Names(1)));
+        + "the logs, since members then probe over TCP. No write is tried, so a full disk or a firewall between "
+        + "members can go unnoticed.", Lasting(Names(1), Names(1), Names(1)));
 
     [Fact]
     public void Servers_without_a_leader_are_down_although_gossip_is_healthy() => Assert.Equal(
@@ -130,12 +131,18 @@ public sealed class LeaderVerdictTests
         + "n1, n2. RPC to 10.0.0.1:8300 failed: blocked.", Lasting(None, Blocked, Blocked));
 
     [Fact]
-    public void A_blocked_port_keeps_the_verdict_of_gossip_and_is_tried_again()
+    public void A_blocked_port_is_not_healthy_and_is_tried_again()
     {
-        Assert.StartsWith("Healthy: All 3 members answer and agree. The leader was not checked. RPC to 10.0.0.0:8300 "
-            + "failed: blocked.", Lasting(Blocked, Blocked, Blocked));
+        Assert.Equal("Unknown: GossipLab does not reach the RPC port of every server. If the members do not either, "
+            + "writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked.",
+            Lasting(Blocked, Blocked, Blocked));
+        Assert.Equal(VerdictKind.Unknown, After(10, Names(0), Names(0), Blocked).Kind);
         Assert.Equal(VerdictKind.Down, After(10, None, None, None).Kind);
     }
+
+    [Fact]
+    public void Servers_that_require_TLS_keep_the_verdict_of_gossip() => Assert.StartsWith(
+        "Healthy: All 3 members answer and agree. The leader was not checked.", Lasting(Rejected, Rejected, Rejected));
 
     [Fact]
     public void One_failed_question_does_not_turn_down_into_healthy()

@@ -133,6 +133,20 @@ public sealed class RedisNodeListTests
         Assert.Equal(error, answer.Doubt?.Split(' ')[^1]);
     }
 
+    // Valkey 9.1.0 reports a pause, and Redis 8.8.0 does not. With min-replicas-max-lag 0, neither counts replicas.
+    [Theory]
+    [InlineData("min_slaves_good_slaves:1", true)]
+    [InlineData("min_slaves_good_slaves:2", false)]
+    [InlineData("paused_reason:client_pause", true)]
+    [InlineData("paused_reason:none", false)]
+    public void A_primary_takes_no_writes_with_one_of_two_required_replicas_or_in_a_pause(string fact, bool refuses)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = fact, MinReplicas = 2 }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
+
+        Assert.Equal(refuses, answer.MayRefuseWrites);
+    }
+
     // With a blocked bus port, Redis 8.8.0 and Valkey 9.1.0 keep the time of the ping and set no flag.
     [Theory]
     [InlineData(0, false)]
