@@ -309,6 +309,7 @@ public sealed record ClusterDiagnosis
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));
+        others.AddRange(LastTimeouts.Find(facts, state, [.. causes, .. others]));
         others.AddRange(CommonLosses.Find(facts, [.. causes, .. others]));
         others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
     }

@@ -24,7 +24,8 @@ internal static class Consistency
         if (silent.Length > 0)
         {
             var port = facts.Log.Program.ReportsProbes ? ""
-                : " A node whose port of the cluster bus is blocked can be silent too.";
+                : " A node whose port of the cluster bus is blocked can be silent too, and so can one that is cut off "
+                    + "from only some others.";
             return $"The logs do not tell what became of {facts.NamesOf(silent)}. Look at the processes, and whether "
                 + $"their logs are complete.{port}";
         }

@@ -19,7 +19,8 @@ internal static class HeldFlags
     public static bool MayBeAwake(LogFacts facts, LikelyCause cause, int member) =>
         cause is { Kind: FaultKind.StoppedOrHung, Period.Until: null }
         && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen
-            && facts.End - outage.From < MaxHeld && MayKeepSlots(facts, outage));
+            && facts.End - outage.From < MaxHeld && MayKeepSlots(facts, outage))
+        && !LastEvidence.IsLikelyRefusing(facts, member);
 
     /// <summary>Returns whether the logs end before a silent member would have had to report a cut.</summary>
     public static bool MayNotHaveNoticed(LogFacts facts, LikelyCause cause, int member) =>

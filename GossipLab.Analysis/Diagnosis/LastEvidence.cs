@@ -155,6 +155,11 @@ internal static class LastEvidence
     /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
     public static bool StillRefuses(LogFacts facts, int member) => FindStillRefusing(facts, []).Contains(member);
 
+    /// <summary>Returns whether an address refuses that only this member, the one flagged, is left to have.</summary>
+    public static bool IsLikelyRefusing(LogFacts facts, int member) => AddressOf(facts, member) is null
+        && facts.AllOutages.All(outage => !outage.IsOpen || outage.Member == member)
+        && FindLastingRefusals(facts, []).Any(one => one.Owner is null && one.Last - one.First.At > UsualDetection);
+
     /// <summary>Returns whether as many addresses still refuse as there are ended members that can have them.</summary>
     public static bool IsAmongRefusing(LogFacts facts, AbsentMember member, List<AbsentMember> absent)
     {

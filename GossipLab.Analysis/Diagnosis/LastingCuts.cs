@@ -17,8 +17,9 @@ internal static class LastingCuts
         }
 
         var period = incident.Period;
+        var end = incident.To > until ? incident.To : until;
         var losses = incident.Members
-            .Select(member => facts.By(member, period.From - MajorityLosses.Together, until + Moment)
+            .Select(member => facts.By(member, period.From - MajorityLosses.Together, end + Moment)
                 .LastOf(found => found.Kind == LogEventKind.LostMajority))
             .OfType<LogEvent>().ToList();
         if (losses.Where(loss => Lasts(facts, loss)).Max(loss => (TimeSpan?)loss.At) is { } last)

@@ -49,14 +49,31 @@ internal static class LastingFailures
     // The incident of a restart is over with the start, also if the others never see the new process.
     private static LogEvent? FindFutileStart(LogFacts facts, LogOutage outage)
     {
-        if (outage is not { IsOpen: true, First.IsSecondPool: false } || !facts.Log.Program.ReportsProbes
-            || facts.Log.Members[outage.Member].IsRenamed)
+        if (outage is not { IsOpen: true, First.IsSecondPool: false } || facts.Log.Members[outage.Member].IsRenamed)
         {
             return null;
         }
 
         var last = facts.By(outage.Member, outage.From, facts.End).LastOf(OwnLines.IsStartOrStop);
-        return last is { Kind: LogEventKind.Started } start && facts.End - start.At > Ending ? start : null;
+        if (last is not { Kind: LogEventKind.Started } start || facts.End - start.At <= Ending)
+        {
+            return null;
+        }
+
+        // Without probes, a flag can stay although its node is reached.
+        return facts.Log.Program.ReportsProbes || FindLossAfter(facts, start) is not null ? start : null;
+    }
+
+    private static LogEvent? FindLossAfter(LogFacts facts, LogEvent start) =>
+        facts.Next(start.Author, LogEventKind.LostMajority, start.At) is { } loss
+        && loss.At - start.At <= MajorityLosses.Together + Ending
+        && facts.Next(start.Author, LogEventKind.Available, loss.At) is null ? loss : null;
+
+    private static string DescribeFutile(LogFacts facts, LogEvent start)
+    {
+        var text = $", and no known line ends that, although it was started again at {facts.TimeOf(start.At)}.";
+        return FindLossAfter(facts, start) is not { } loss ? text
+            : $"{text} It missed the majority at {facts.TimeOf(loss.At)}, as a node does that is cut off.";
     }
 
     private static bool IsStillWriting(LogFacts facts, int member) =>
@@ -73,8 +90,7 @@ internal static class LastingFailures
             : "The logs do not tell whether it still runs.";
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var rest = FindFutileStart(facts, outage) is { } start
-            ? $", and no known line ends that, although it was started again at {facts.TimeOf(start.At)}."
-            : $", and has not come back.{silence} {fate}";
+            ? DescribeFutile(facts, start) : $", and has not come back.{silence} {fate}";
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = $"{name} was {what}{byWhom}{rest}",

@@ -77,7 +77,8 @@ internal sealed class LoneRefusals(ClusterLog log)
         }
 
         if (_outages.Any(outage => outage.Member == loss.Author
-            && outage.From <= loss.At + Together && (outage.IsOpen || outage.End >= loss.At - Together / 4)))
+            && outage.From <= loss.At + Together
+            && (outage.IsOpen || outage.End >= loss.At - Together / 4 || outage.From >= loss.At - Together)))
         {
             return false;
         }

@@ -16,6 +16,7 @@ internal static class MissedMembers
 
     // A node can notice a cut up to half a timeout after the others. This allows for a timeout of 30 s.
     private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Reaction = TimeSpan.FromSeconds(0.1);
     private static readonly TimeSpan MinCutOff = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
     private static readonly TimeSpan Together = MajorityLosses.Together;
@@ -162,11 +163,21 @@ internal static class MissedMembers
     private static LogEvent? LossOf(LogFacts facts, LogOutage outage) => facts
         .By(outage.Member, outage.From - Together, outage.From + Together)
         .TakeWhile(found => found.At <= outage.From
-            || (found.Kind != LogEventKind.Started && outage.Contains(found.At)))
+            || (found.Kind != LogEventKind.Started && IsFlaggedAt(facts, outage, found.At)))
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
-        .Where(loss => !IsAtReturn(loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
+        .Where(loss => !IsAtReturn(facts, loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
         .FirstOf(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage))
         ?? FindLossBeforeTakeover(facts, outage);
+
+    // Nodes that are not cut off from it clear the flag at once. Those that have lost it keep theirs.
+    private static bool IsFlaggedAt(LogFacts facts, LogOutage outage, TimeSpan at)
+    {
+        var holders = outage.Listers.Where(lister => !facts.OutagesOf(lister).Any(own => own.Contains(at))
+            && MajorityLosses.ListsAsFailed(facts.By(lister, outage.From, at + Moment), outage.Member));
+        var failsAgain = facts.OutagesOf(outage.Member)
+            .Any(next => next.From > outage.From && next.From < at + Together);
+        return outage.Contains(at) || (holders.Count() > 1 && !failsAgain);
+    }
 
     // A node that is cut off refuses commands until it is reached again. During a failover all do so for a moment.
     private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage) => facts
@@ -182,9 +193,10 @@ internal static class MissedMembers
         && facts.By(outage.First.Author, loss.At - Together / 4, loss.At + Together / 4)
             .Any(found => found.Kind == LogEventKind.LostMajority);
 
-    // A node that wakes up misses the majority until the first answers arrive.
-    private static bool IsAtReturn(LogEvent loss, LogOutage outage) =>
-        !outage.IsOpen && (outage.End - loss.At).Duration() < Moment / 2 && loss.At - outage.From > Moment;
+    // A node that wakes up misses the majority until the first answers arrive. It has not written at its verdict.
+    private static bool IsAtReturn(LogFacts facts, LogEvent loss, LogOutage outage) =>
+        !outage.IsOpen && (outage.End - loss.At).Duration() < Moment / 2 && loss.At - outage.From > Moment
+        && !facts.By(outage.Member, outage.From, outage.From + Moment / 2).Any();
 
     private static bool IsOfEarlierOutage(LogFacts facts, LogEvent loss, LogOutage outage) => loss.At < outage.From
         && facts.AllOutages.Any(other => other.Member == outage.Member && other.From < outage.From
@@ -197,7 +209,7 @@ internal static class MissedMembers
         var member = facts.Log.Members[outage.Member];
         var hasContinued = !outage.IsOpen
             && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop)
-            && !facts.By(outage.Member, outage.From - Moment / 2, outage.From).Any()
+            && !facts.By(outage.Member, outage.From - Moment / 2, outage.From + Reaction).Any()
             && (outage.First.Kind != LogEventKind.Unheard || WritesOn(facts, outage));
         return (hasContinued || WakesToShutDown(facts, outage)) && member.HasFile
             && !(member.First > outage.End + Moment) && !((outage.From - member.First)?.Duration() < Moment / 2)

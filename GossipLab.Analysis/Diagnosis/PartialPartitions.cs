@@ -38,7 +38,8 @@ internal static class PartialPartitions
         var downtimes = verdicts.SelectMany(own => own).Where(outage => IsSilent(facts, outage))
             .ToLookup(outage => outage.Member);
         var failures = facts.Problems.Where(IsProbe).Concat(timeouts).OrderBy(found => found.At).TakeLast(MaxFailures)
-            .Where(found => !downtimes[found.Subject].Any(outage => Overlaps(outage, found)));
+            .Where(found => !downtimes[found.Subject].Any(outage => Overlaps(outage, found)))
+            .Where(found => !IsOfRestart(facts, found));
         return Divide(facts, failures).Select(part => FindIn(facts, part, verdicts, downtimes))
             .FirstOrDefault(found => found is not null);
     }
@@ -105,8 +106,8 @@ internal static class PartialPartitions
         };
     }
 
-    // Those of Raft and of requests, and those of the gossip among some events. They are not in order.
-    private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, IEnumerable<LogEvent> events) => events
+    /// <summary>Returns all timeouts of Raft and of requests, and those among some events, in any order.</summary>
+    public static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, IEnumerable<LogEvent> events) => events
         .Where(found => found is { Kind: LogEventKind.ConnectionTimeout, IsSync: true, IsSecondPool: false })
         .Concat(facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestTimeout))
         .Concat(facts.Log.RaftTimeouts)
@@ -204,7 +205,7 @@ internal static class PartialPartitions
         return new LikelyCause(FaultKind.PartialPartition, isLink ? all : smaller)
         {
             Title = $"{cut} At {facts.TimeOf(bridged[0].At)}, the cut was only partial: gossip got through, but "
-                + $"connections timed out.{rest}",
+                + $"connections timed out.{rest}{DescribeRequests(facts, across)}",
             Advice = "Check the routes and firewall rules between the two sides, for all ports. Do not rely on the "
                 + "list of members: one that reaches both sides passes on their pings, but no requests.",
             IsStated = true,
@@ -222,6 +223,14 @@ internal static class PartialPartitions
                     + "some ports causes the same lines.", []),
             ],
         };
+    }
+
+    private static string DescribeRequests(LogFacts facts, List<LogEvent> across)
+    {
+        var requests = across.FindAll(found => found.Kind == LogEventKind.RequestTimeout);
+        int[] authors = [.. requests.Select(found => found.Author).Distinct().Order()];
+        return requests is not [.., var last] ? ""
+            : $" Requests of {facts.NamesOf(authors)} to the other side failed, last at {facts.TimeOf(last.At)}.";
     }
 
     // Raft takes no detour.
@@ -245,6 +254,10 @@ internal static class PartialPartitions
         var isSilent = !(log.Last > outage.From) || log.FindSilenceBefore(outage.From)?.To >= end;
         return log.HasFile && isSilent && end - outage.From > DialTimeout && outage.Accusers.Count > 1;
     }
+
+    // A quick restart leads to no verdict, and members of any side miss it.
+    private static bool IsOfRestart(LogFacts facts, LogEvent failure) =>
+        facts.Next(failure.Subject, LogEventKind.Started, failure.At - DialTimeout)?.At <= failure.At + 2 * DialTimeout;
 
     private static bool IsProbe(LogEvent found) => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false };
 

@@ -295,7 +295,7 @@ internal static class SilentMembers
             && !IsMissed(facts, found.Author, found.At) && !MayKnowAlready(facts, member, found),
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
             facts.End - found.At > Recoveries.Spreading && !IsMissed(facts, found.Author, found.At)
-            && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject),
+            && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject) && !StaysCutOff(facts, found),
 
         // A loss takes a timeout. A node that ran just before has not caused it, and can be on the other side of a cut.
         LogEventKind.LostMajority => !found.IsUnconfirmed && found.At - LastOf(facts, member) > Settling
@@ -305,6 +305,12 @@ internal static class SilentMembers
             && !facts.About(found.Author, found.At - MajorityLosses.Together, facts.End).Any(one => one.IsFailure),
         _ => false,
     };
+
+    // A node can be cut off from only some others. The rest clear its flag, and go on to serve while it cannot.
+    private static bool StaysCutOff(LogFacts facts, LogEvent clear) =>
+        facts.By(clear.Subject).LastOf(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority)
+            is { Kind: LogEventKind.LostMajority }
+        && !MajorityLosses.WasUnavailable(facts.By(clear.Author), TimeSpan.MaxValue);
 
     // A log without its start can have lost the verdict, unless it has the return of that node or the verdict is new.
     private static bool MayKnowAlready(LogFacts facts, int member, LogEvent verdict) =>

@@ -31,7 +31,7 @@ internal sealed class UnheardNodes(ClusterLog log)
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
             if (loss.IsUnconfirmed || loss.At <= _until || HasMajorityElsewhere(loss) || IsStillListed(loss)
-                || MayBeListedById(loss)
+                || MayBeListedById(loss) || IsFlaggedAlone(loss)
                 || _outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;
@@ -122,6 +122,10 @@ internal sealed class UnheardNodes(ClusterLog log)
     private bool IsReplica(int member, TimeSpan at) => _written.Of(member, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted)?.Kind
         == LogEventKind.Synchronized;
+
+    // A verdict takes a majority, so the others had one. Those that still reach this node clear it at once.
+    private bool IsFlaggedAlone(LogEvent loss) => !IsSharedByOthers(loss)
+        && _outages[loss.Author].Any(outage => (outage.From - loss.At).Duration() <= Together);
 
     // Nodes that still list this one as failed have not heard from it, and so have no reason to write.
     private bool IsStillListed(LogEvent loss) => Enumerable.Range(0, log.MemberCount).Any(member =>

@@ -5,7 +5,7 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 
 /// <summary>
 /// A member that reaches both sides of a cut passes on their gossip, so the others return without a repair. The logs
-/// are those of Consul 1.7.3.
+/// are those of Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
 public sealed class PartialPartitionTests
 {
@@ -43,7 +43,7 @@ public sealed class PartialPartitionTests
 
     [Fact]
     public void A_partial_repair_names_the_member_that_it_has_freed() =>
-        Assert.EndsWith("no known line shows the cut at n3.", Assert.Single(Of(PartlyRepaired).Incidents).Title);
+        Assert.Contains("no known line shows the cut at n3.", Assert.Single(Of(PartlyRepaired).Incidents).Title);
 
     [Fact]
     public void A_single_timeout_after_the_return_takes_back_the_end_of_a_partition() => Assert.Equal(
@@ -60,6 +60,36 @@ public sealed class PartialPartitionTests
     [InlineData("consul-restart-soon-after-a-repair")]
     public void Complete_cuts_are_no_partial_one_if_they_follow_each_other_or_lack_their_verdicts(string log) =>
         Assert.DoesNotContain(Of(log).Causes, cause => cause.Kind == FaultKind.PartialPartition);
+
+    [Fact]
+    public void A_quick_restart_puts_its_member_on_no_side()
+    {
+        var cut = Assert.Single(Of("consul-tails-of-a-restart-beside-a-partial-cut").Incidents);
+
+        Assert.StartsWith("The network was divided: n5 on one side, n1, n2 and n3 on the other.", cut.Title);
+        Assert.EndsWith("Requests of n5 to the other side failed, last at 00:45:33.", cut.Title);
+    }
+
+    [Fact]
+    public void A_timeout_in_the_last_minute_is_not_hidden_by_an_incident_that_is_over() => Assert.EndsWith(
+        "still seen at 00:42:18, involving n1 and n2.",
+        Of("consul-tails-of-a-cut-link-after-a-restart").State!.Headline);
+
+    [Theory]
+    [InlineData("valkey-primary-cut-from-two-primaries", "n1")]
+    [InlineData("valkey-replica-cut-from-two-primaries", "n6")]
+    [InlineData("valkey-cut-noticed-at-the-first-return", "n3")]
+    [InlineData("redis-replica-reaches-one-primary", "n5")]
+    public void A_node_that_only_some_others_reach_is_cut_off_and_nobody_else_is_blamed(string log, string node)
+    {
+        var diagnosis = Of(log);
+
+        var cut = Assert.Single(diagnosis.Incidents);
+
+        Assert.Equal((FaultKind.Partition, IncidentStatus.Unknown), (cut.Kind, cut.Period.Status));
+        Assert.StartsWith(node, cut.Title);
+        Assert.Equal(node, diagnosis.Log.Members[Assert.Single(diagnosis.State!.Absent).Member].Name);
+    }
 
     [Fact]
     public void A_cut_that_returns_within_seconds_has_ended_before_that() => Assert.Equal(

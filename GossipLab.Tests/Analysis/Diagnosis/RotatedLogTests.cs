@@ -28,6 +28,10 @@ public sealed class RotatedLogTests
         "10.61.0.11:6379 seems to be down", Of("redis-tails-of-a-takeover").State!.Headline);
 
     [Fact]
+    public void The_only_flagged_node_is_not_said_to_be_back_while_a_primary_refuses_connections() =>
+        Assert.DoesNotContain("may be back already", Of("redis-tails-of-a-refusing-new-primary").State!.Text);
+
+    [Fact]
     public void The_crash_of_a_server_does_not_hide_an_earlier_error_of_a_client() => Assert.Single(
         Of("consul-blocked-client-before-a-crash").Notes,
         note => note.StartsWith("A request of n4 failed at 00:27:18, before the incidents that last"));

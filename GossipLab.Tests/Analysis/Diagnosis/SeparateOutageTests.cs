@@ -29,6 +29,11 @@ public sealed class SeparateOutageTests
         Assert.Single(Of(log).Causes, cause => cause.Title.EndsWith($"It ran again {end}"));
 
     [Fact]
+    public void A_planned_restart_into_a_cut_is_not_told_as_finished_work() => Assert.EndsWith(
+        "It missed the majority at 00:43:37, as a node does that is cut off.",
+        Of("valkey-planned-restart-into-a-cut").OngoingFirst[0].Title);
+
+    [Fact]
     public void A_primary_that_a_returning_node_flags_is_not_taken_for_faulty() => Assert.Single(
         Of("valkey-healthy-primary-replaced-after-a-cut").Others,
         one => one.Title.StartsWith("n3 was flagged") && one.Title.EndsWith("because of old suspicions."));

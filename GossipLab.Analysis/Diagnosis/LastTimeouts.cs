@@ -1,0 +1,65 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Keeps an invariant for all rules: connections that time out in the last minute are told by an incident that is not
+/// over. Other members can hide a cut from the gossip, and then nothing else shows it.
+/// </summary>
+internal static class LastTimeouts
+{
+    private const int MinTimeouts = 2;
+    private static readonly TimeSpan Recent = TimeSpan.FromSeconds(60);
+
+    // An attempt from before a repair can still time out after it.
+    private static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(12);
+
+    /// <summary>Returns an incident without a cause if the others leave out such connections; otherwise none.</summary>
+    public static IEnumerable<LikelyCause> Find(LogFacts facts, EndState state, List<LikelyCause> incidents)
+    {
+        if (incidents.Count == 0 || facts.Log.IsFiltered)
+        {
+            yield break; // The summary is about them then.
+        }
+
+        var timeouts = PartialPartitions.FindTimeouts(facts, facts.Within(facts.End - Recent, facts.End))
+            .Where(found => facts.End - found.At <= Recent && !state.Absent.Any(one => found.Concerns(one.Member)))
+            .Where(found => !incidents.Exists(one => CanCause(one, found)) && !IsOutdated(facts, found))
+            .OrderBy(found => found.At).ToList();
+
+        // The gossip exchanges its state only with members that it lists as alive, and only every 30 s.
+        if (timeouts.Count < MinTimeouts && !timeouts.Exists(found => found.IsSync))
+        {
+            yield break;
+        }
+
+        var ends = RaftPort.FindEnds(timeouts);
+        var between = ends is [_] ? $"{facts.NamesOf(ends)} and others" : facts.NamesOf(ends);
+        yield return new LikelyCause(FaultKind.Unknown, ends)
+        {
+            Title = $"Connections between {between} timed out in the last minute of the logs. No cause was found.",
+            Advice = "Check the routes and firewall rules between the ends of the quoted connections. Other members "
+                + "pass on their pings, so the list of members need not show a cut.",
+            IsStated = true,
+            From = timeouts[0].At,
+            To = timeouts[^1].At,
+            Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },
+            For = [new("No connection could be made.", RaftPort.LinesOf(facts, timeouts))],
+        };
+    }
+
+    private static bool CanCause(LikelyCause incident, LogEvent timeout) =>
+        (incident.Members.Count == 0 || incident.Members.Any(timeout.Concerns))
+        && !(incident.Period.Until < timeout.At - MaxAttempt);
+
+    // One of its ends has returned or restarted since, or a leader has reached the other.
+    private static bool IsOutdated(LogFacts facts, LogEvent timeout)
+    {
+        var from = timeout.At - MaxAttempt;
+        return facts.About(timeout.Author, from, facts.End).Concat(facts.About(timeout.Subject, from, facts.End))
+                .Any(found => OwnLines.IsStartOrStop(found) || IsMeeting(found))
+            || facts.Log.RaftConnections.Any(found => found.At >= from && IsBetweenEnds(found));
+
+        bool IsMeeting(LogEvent found) => found.Kind == LogEventKind.Joined && IsBetweenEnds(found);
+
+        bool IsBetweenEnds(LogEvent found) => found.Concerns(timeout.Author) && found.Concerns(timeout.Subject);
+    }
+}
