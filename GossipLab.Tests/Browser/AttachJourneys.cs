@@ -41,6 +41,38 @@ public sealed class AttachJourneys(BrowserFixture browser)
         Faults.AssertNone(visit.Errors);
     }
 
+    [Theory]
+    [InlineData(1440, 900)]
+    [InlineData(844, 390)]
+    [InlineData(390, 844)]
+    public async Task A_long_verdict_covers_nothing_and_leaves_room_for_the_stage(int width, int height)
+    {
+        await using var servers = new NodeServers();
+        var node = await servers.StartAsync(NodeServers.Quick("n1"));
+        var screen = new VisitOptions { Width = width, Height = height };
+        await using var owner = await WatchAsync("attach-gossiplab", node.Host.Options.Address, members: 1, screen);
+        await using var guest = await browser.VisitAsync(screen);
+        await guest.GoAsync(new Uri(owner.Page.Url).PathAndQuery);
+
+        foreach (var visit in (Visit[])[owner, guest])
+        {
+            var sizes = await visit.Find("watch-state").EvaluateAsync<double[]>("""
+                verdict => {
+                  verdict.insertAdjacentHTML('beforeend', '<p>A note.</p>'.repeat(40));
+                  const next = (verdict.closest('.notice') ?? verdict).nextElementSibling;
+                  const overlap = verdict.getBoundingClientRect().bottom - next.getBoundingClientRect().top;
+                  return [overlap, document.querySelector('.stage-area, .stage-box').clientHeight];
+                }
+                """);
+
+            Assert.InRange(sizes[0], -1, 1);
+            Assert.InRange(sizes[1], 280, height);
+        }
+
+        await owner.Find("real-stop").ClickAsync();
+        await owner.Find("real-start").WaitForAsync();
+    }
+
     [Fact]
     public async Task Page_and_command_show_Serf_members_that_move_pause_and_crash()
     {
@@ -116,9 +148,9 @@ public sealed class AttachJourneys(BrowserFixture browser)
     private static ILocator Member(Visit visit, string address) =>
         visit.Find("watched-members").Locator("tr").Filter(new() { HasText = address });
 
-    private async Task<Visit> WatchAsync(string program, string address, int members)
+    private async Task<Visit> WatchAsync(string program, string address, int members, VisitOptions? options = null)
     {
-        var visit = await browser.VisitAsync();
+        var visit = await browser.VisitAsync(options);
         await visit.GoAsync("/real");
         await visit.Find(program).ClickAsync();
         await Expect(visit.Find(program)).ToHaveAttributeAsync("aria-checked", "true");
