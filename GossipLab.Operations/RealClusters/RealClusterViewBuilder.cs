@@ -91,6 +91,7 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
 
         var report = watched.Report;
         var problems = _problems.Update(cluster, report);
+        cluster.SetProblems(problems);
         return (problems, report
             ?? _recorder.Record(ProblemTracker.ReadingsOf(cluster, problems), new ClusterFacts(), time.GetLocalNow()));
     }
@@ -103,6 +104,7 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
             Slot = node.IsUp ? cluster.Census.SlotOf(node.Value) : 0,
             Suspecting = others.Suspect,
             BelievingDead = others.Dead,
+            NotListing = cluster.CountRemovals(node.Id),
             Others = others,
             Zone = cluster.Health.FindZone(node.Id),
             Believed = cluster.Lens is { } lens ? cluster.Beliefs.Of(lens, node.Id) : null,

@@ -43,8 +43,7 @@ internal sealed record ClusterSummary(string Figure, string Text)
 
         if (!view.Capabilities.KnowsTruth && !view.Capabilities.CanControl)
         {
-            var alive = view.NodeRows.Count(
-                node => node is { Suspecting: 0, BelievingDead: 0 } && (node.IsUp || node.Others is { Alive: > 0 }));
+            var alive = view.NodeRows.Count(IsBelievedAlive);
             return new(Numbers.Of(alive), UiText.Caption.BelievedAlive(Numbers.Of(view.Nodes)));
         }
 
@@ -59,6 +58,14 @@ internal sealed record ClusterSummary(string Figure, string Text)
             _ => new(Numbers.Of(view.Running - view.Paused), UiText.Caption.AreRunning(Numbers.Of(view.Nodes))),
         };
     }
+
+    private static bool IsBelievedAlive(ClusterNode node) => node switch
+    {
+        { Suspecting: > 0 } or { BelievingDead: > 0 } or { NotListing: > 0 } => false,
+        { Others.Alive: > 0 } => true,
+        { Others.Left: > 0 } or { Others.Absent: > 0 } => false,
+        _ => node.IsUp,
+    };
 
     private static string SummaryOf(BroadcastView broadcast, int running)
     {

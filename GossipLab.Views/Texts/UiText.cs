@@ -36,7 +36,7 @@ internal static class UiText
 
         public static string AreForgotten(string nodes) => $"of {nodes} nodes forgotten by others";
 
-        public static string BelievedAlive(string nodes) => $"of {nodes} nodes believed alive";
+        public static string BelievedAlive(string nodes) => $"of {nodes} nodes believed alive by all";
 
         public static string AreRunning(string nodes) => $"of {nodes} nodes running";
 

@@ -9,6 +9,7 @@ namespace GossipLab.Operations.RealClusters.Watching;
 public sealed partial class ObservedCluster
 {
     private MemberNames? _names;
+    private HashSet<NodeId> _doubted = [];
 
     /// <summary>The names that the cluster gives its members.</summary>
     public MemberNames Names => _names ??= new MemberNames(
@@ -22,6 +23,19 @@ public sealed partial class ObservedCluster
 
     /// <summary>When the members of a watched cluster stopped to answer and returned.</summary>
     public OutageHistory Outages { get; } = new();
+
+    /// <summary>Records the present problems of a watched cluster, which decide whose removals count.</summary>
+    public void SetProblems(IEnumerable<MemberProblem> problems) =>
+        _doubted = [.. problems.Where(problem => problem.CountsRemovals).Select(problem => problem.Member)];
+
+    /// <summary>
+    /// Returns the number of others that list a member as left or not at all; 0 if it joins, or has left on purpose.
+    /// </summary>
+    public int CountRemovals(NodeId id)
+    {
+        var others = Beliefs.CountsOf(id);
+        return _doubted.Contains(id) ? others.Left + others.Absent : 0;
+    }
 
     /// <summary>Adds a member that joined a watched cluster. It gets a new number, or that of a gone member.</summary>
     public void OnMemberFound(NodeId id, string name, string address)

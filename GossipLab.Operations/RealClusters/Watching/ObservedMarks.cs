@@ -81,7 +81,7 @@ public static class ObservedMarks
     private static (byte Ring, byte Aux) RingOfMost(ObservedCluster cluster, ClusterNode node)
     {
         var others = cluster.Beliefs.CountsOf(node.Id);
-        if (NodeMark.RingOfMost(others.Suspect, others.Dead) is { } doubted)
+        if (NodeMark.RingOfMost(others.Suspect, others.Dead + cluster.CountRemovals(node.Id)) is { } doubted)
         {
             return doubted;
         }

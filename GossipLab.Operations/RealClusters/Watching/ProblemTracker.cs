@@ -14,9 +14,13 @@ internal sealed class ProblemTracker
     // What is wrong in the first seconds may have begun earlier.
     private static readonly TimeSpan FirstLook = TimeSpan.FromSeconds(3);
 
+    // All members learn of a join or a leave within this time. They are asked in turn, so each one adds a little.
+    private static readonly TimeSpan SpreadTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SpreadTimePerMember = TimeSpan.FromMilliseconds(50);
+
     private readonly Dictionary<NodeId, MemberProblem> _problems = [];
 
-    /// <summary>Returns the problems of the present moment, the worst first.</summary>
+    /// <summary>Returns the problems of the present moment, the most doubted member first.</summary>
     /// <param name="cluster">The beliefs.</param>
     /// <param name="report">The report of the reader, which knows who is down or gone; null if it has none.</param>
     public IReadOnlyList<MemberProblem> Update(ObservedCluster cluster, WatchReport? report = null)
@@ -33,9 +37,12 @@ internal sealed class ProblemTracker
 
             var isDeadToAll = problem.Belief == ObservedBelief.Dead && problem.Believers == problem.Observers;
             Instant? firstSeen = cluster.Now > Instant.Zero + FirstLook ? cluster.Now : null;
+            var since = before is null ? firstSeen : before.Since;
+            var hasFailed = problem.Belief == ObservedBelief.Dead || reading is { HasFailed: true };
             _problems[node.Id] = problem with
             {
-                Since = before is null ? firstSeen : before.Since,
+                Since = since,
+                CountsRemovals = hasFailed || before is { CountsRemovals: true } || IsLasting(cluster, since),
                 Problem = node.IsObserved ? null : node.Problem,
                 Detection = before?.Detection ?? (isDeadToAll && before is { Since: not null }
                     && node is { IsObserved: false, LastObservedAt: { } last } ? cluster.Now - last : null),
@@ -43,7 +50,8 @@ internal sealed class ProblemTracker
             };
         }
 
-        return [.. _problems.Values.OrderByDescending(problem => problem.Belief == ObservedBelief.Dead)
+        return [.. _problems.Values.OrderByDescending(problem => CountDoubters(cluster, problem))
+            .ThenByDescending(problem => problem.Belief == ObservedBelief.Dead)
             .ThenByDescending(problem => problem.Belief == ObservedBelief.Suspect)
             .ThenByDescending(problem => problem.Believers).ThenBy(problem => problem.Member.Index)];
     }
@@ -77,6 +85,16 @@ internal sealed class ProblemTracker
         })];
     }
 
+    private static bool IsLasting(ObservedCluster cluster, Instant? since) =>
+        since is not { } start || cluster.Now - start > SpreadTime + cluster.NodeCount * SpreadTimePerMember;
+
+    private static int CountDoubters(ObservedCluster cluster, MemberProblem problem)
+    {
+        var others = cluster.Beliefs.CountsOf(problem.Member);
+        var removed = problem.CountsRemovals ? others.Left + others.Absent : 0;
+        return others.Suspect + others.Dead + removed;
+    }
+
     private static MemberProblem? Combine(
         MemberProblem? found, ObservedCluster cluster, ClusterNode node, MemberReading? reading)
     {
@@ -90,7 +108,8 @@ internal sealed class ProblemTracker
         return reading.Condition switch
         {
             MemberCondition.Gone or MemberCondition.Healthy => null,
-            MemberCondition.Down when found is null || (others.Left > 0 && others.Dead == 0) =>
+            MemberCondition.Down when found is null or { Belief: ObservedBelief.Absent }
+                || (others.Left > 0 && others.Dead == 0) =>
                 new MemberProblem(node.Id, ObservedBelief.Dead, removed, removed) { IsRemoved = true },
             MemberCondition.Disputed when found is null && removed > 0 =>
                 new MemberProblem(node.Id, ObservedBelief.Absent, removed, removed + others.Alive),
@@ -113,12 +132,14 @@ internal sealed class ProblemTracker
                 new MemberProblem(node.Id, ObservedBelief.Alive, others.Alive, observers),
             { Alive: 0, Left: 0, Absent: > 0 } when !node.IsObserved && before?.Belief == ObservedBelief.Dead =>
                 before with { Believers = dead, Observers = observers },
+            _ when node.IsObserved && others.Left + others.Absent > 0 =>
+                new MemberProblem(node.Id, ObservedBelief.Absent, others.Left + others.Absent, observers),
             _ => null,
         };
     }
 }
 
-/// <summary>A member that others suspect or believe dead, or that does not answer.</summary>
+/// <summary>A member that others suspect, believe dead or do not list, or that does not answer.</summary>
 /// <param name="Member">The member.</param>
 /// <param name="Belief">The worst belief of another member; alive if the member only does not answer.</param>
 /// <param name="Believers">Number of other members with this belief.</param>
@@ -130,6 +151,11 @@ public sealed record MemberProblem(NodeId Member, ObservedBelief Belief, int Bel
 
     /// <summary>Whether the cluster has removed the member after its failure.</summary>
     public bool IsRemoved { get; init; }
+
+    /// <summary>
+    /// Whether others that list it as left, or not at all, count against it. False while it may be joining or leaving.
+    /// </summary>
+    public bool CountsRemovals { get; init; }
 
     /// <summary>The reason why the member does not answer; null if it answers.</summary>
     public string? Problem { get; init; }

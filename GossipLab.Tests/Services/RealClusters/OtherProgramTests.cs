@@ -53,7 +53,7 @@ public sealed class OtherProgramTests : MudContext
         var screen = Render<RealScreen>(parameters => parameters.Add(one => one.Cluster, cluster));
         await screen.InvokeAsync(() => Find(screen, "tab-node").ClickAsync(new()));
 
-        Assert.Contains("2 of 3 nodes believed alive", Find(screen, "caption").TextContent);
+        Assert.Contains("2 of 3 nodes believed alive by all", Find(screen, "caption").TextContent);
         Assert.Equal("dead", Find(screen, "view-n2").GetAttribute("data-state"));
         Assert.StartsWith("web-3", Find(screen, "view-n2").TextContent.Trim(), StringComparison.Ordinal);
         Assert.Contains("Agent 1.0", Find(screen, "left-panel").TextContent);
