@@ -56,6 +56,7 @@ public sealed class OtherProgramTests : MudContext
         Assert.Contains("2 of 3 nodes believed alive by all", Find(screen, "caption").TextContent);
         Assert.Equal("dead", Find(screen, "view-n2").GetAttribute("data-state"));
         Assert.StartsWith("web-3", Find(screen, "view-n2").TextContent.Trim(), StringComparison.Ordinal);
+        Assert.Contains("Seen by others as", Find(screen, "watched-members").TextContent);
         Assert.Contains("Agent 1.0", Find(screen, "left-panel").TextContent);
         Assert.Empty(screen.FindAll("[data-testid=node-actions]"));
         Assert.Empty(screen.FindAll("[data-testid=network-tools]"));

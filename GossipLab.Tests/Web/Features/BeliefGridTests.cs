@@ -26,9 +26,25 @@ public sealed class BeliefGridTests
         Assert.True(grid.IsComplete);
         Assert.Equal((3, 5), (grid.Disputes[0].Column, grid.Disputes[1].Column));
         Assert.Equal("Only n7 believes n3 dead; the others say alive.", MatrixText.Of(grid, grid.Disputes[0]));
-        Assert.Equal("n5 is disputed 13:2: most say alive, n1 says suspect.", MatrixText.Of(grid, grid.Disputes[1]));
+        Assert.Equal("n5 is disputed: 13 say alive, 2 say suspect.", MatrixText.Of(grid, grid.Disputes[1]));
         Assert.Equal("14:1", MatrixText.SharesOf(grid, 3));
     }
+
+    [Fact]
+    public void A_tie_is_not_called_a_majority()
+    {
+        var five = Build(new Stated(5) { [2, 1] = ObservedBelief.Dead, [4, 1] = ObservedBelief.Dead });
+        var three = Build(new Stated(3) { [2, 1] = ObservedBelief.Dead });
+
+        Assert.Equal("n1 is disputed: 2 say alive, 2 say dead.", MatrixText.Of(five, five.Disputes[0]));
+        Assert.Equal("n1 is disputed: 1 says alive, 1 says dead.", MatrixText.Of(three, three.Disputes[0]));
+    }
+
+    [Theory]
+    [InlineData(1, "1 more is disputed.")]
+    [InlineData(2, "2 more are disputed.")]
+    public void Further_disputes_are_counted(int count, string text) =>
+        Assert.Equal(text, MatrixText.MoreDisputes(count));
 
     [Fact]
     public void Disagreement_is_the_share_of_pairs_whose_views_differ()

@@ -63,10 +63,8 @@ internal static class MatrixText
     public static string Alone(string observer, string subject, string belief, string most) =>
         $"Only {observer} believes {subject} {belief}; the others say {most}.";
 
-    public static string Disputed(string subject, string shares, string most, string one, string few) =>
-        $"{subject} is disputed {shares}: most say {most}, {one} says {few}.";
-
-    public static string MoreDisputes(string count) => $"{count} more are disputed.";
+    public static string MoreDisputes(int count) =>
+        count == 1 ? "1 more is disputed." : $"{Numbers.Of(count)} more are disputed.";
 
     public static string CellUnknown(string observer, string subject) =>
         $"{observer} about {subject}: unknown";
@@ -148,15 +146,14 @@ internal static class MatrixText
     {
         var subject = NameOf(grid, grid.Columns[dispute.Column]);
         var few = dispute.Minorities[0];
-        if (few.Count == 1 && dispute.Minorities.Count == 1)
+        if (few.Count == 1 && dispute.Minorities.Count == 1 && dispute.Majority.Count > 1)
         {
             return Alone(grid.Names.Of(few.Example), subject, Of(few.Kind), Of(dispute.Majority.Kind));
         }
 
-        var shares = string.Join(':', dispute.Minorities.Reverse().Select(one => Numbers.Of(one.Count))
-            .Prepend(Numbers.Of(dispute.Majority.Count)));
-        return Disputed(
-            subject, shares, Of(dispute.Majority.Kind), grid.Names.Of(few.Example), Of(few.Kind));
+        var votes = dispute.Minorities.Reverse().Select(one => VotesOf(one.Count, one.Kind))
+            .Prepend(VotesOf(dispute.Majority.Count, dispute.Majority.Kind));
+        return $"{subject} is disputed: {string.Join(", ", votes)}.";
     }
 
     /// <summary>
@@ -167,6 +164,9 @@ internal static class MatrixText
             ? string.Join(':', dispute.Minorities.Reverse().Select(one => Numbers.Of(one.Count))
                 .Prepend(Numbers.Of(dispute.Majority.Count)))
             : "";
+
+    private static string VotesOf(int count, CellKind belief) =>
+        count == 1 ? $"1 says {Of(belief)}" : $"{Numbers.Of(count)} say {Of(belief)}";
 
     private static string ListOf(BeliefGrid grid, GridLine line) => grid.Names.Full.Count == 0
         ? NodeNames.Write(line.Nodes) : string.Join(", ", line.Nodes.Select(grid.Names.FullOf));

@@ -35,7 +35,7 @@ internal static class InspectorText
     public const string Live = "live";
     public const string NoReport = "none yet";
     public const string Starts = "Starts";
-    public const string Others = "View of the others";
+    public const string Others = "Seen by others as";
     public const string View = "View of the other nodes";
     public const string NothingKnown = "The beliefs of this node are unknown.";
     public const string LastView = "Last view before it stopped";
