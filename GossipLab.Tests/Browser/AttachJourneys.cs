@@ -113,6 +113,7 @@ public sealed class AttachJourneys(BrowserFixture browser)
             ["watch", nodes.AddressOf(0), "--redis"], "last answer");
         await using var visit = await WatchAsync("attach-redis", nodes.AddressOf(0), members: 5);
 
+        await Expect(Member(visit, nodes.AddressOf(0))).ToContainTextAsync("primary");
         await nodes.MoveAsync(2);
         await Expect(Member(visit, nodes.AddressOf(2))).ToContainTextAsync("4 alive");
         await command.UntilAsync($"answers at {nodes.AddressOf(2)}");

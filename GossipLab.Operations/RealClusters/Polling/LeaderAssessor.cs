@@ -50,6 +50,7 @@ internal sealed class LeaderAssessor
             Note = string.Join(' ', notes.OfType<string>()),
             IsChecked = _answering.Count > 0,
             IsPending = isAwaited || (HasProblem && !isLasting),
+            Roles = [.. _servers.Select(server => (server.Member.Name, RoleOf(server)))],
         };
     }
 
@@ -85,6 +86,14 @@ internal sealed class LeaderAssessor
 
     private List<ServerReading> FindNonPeers() => _peers.Count > 0 && _peers.All(peer => Find(peer) is not null)
         ? _running.FindAll(server => !_peers.Contains(server.Address)) : [];
+
+    private string RoleOf(ServerReading server) => server switch
+    {
+        { Member.Answers: false } => "server",
+        { Answer: { Problem: null, Leader: null } } => "server, has no leader",
+        { Leader: { } leader } when leader != server.Address => "server",
+        _ => _leaders.Contains(server.Address) ? "leader" : "server",
+    };
 
     private string AnswerNote(IGrouping<string?, ServerReading> servers)
     {

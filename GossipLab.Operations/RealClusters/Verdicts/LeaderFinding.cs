@@ -8,6 +8,9 @@ public sealed record LeaderFinding(VerdictKind Kind, string Headline)
     /// <summary>Sentences that say who names which leader, and who cannot be asked; empty before any answer.</summary>
     public string Note { get; init; } = "";
 
+    /// <summary>The name of each server with its role, such as "leader".</summary>
+    public IReadOnlyList<(string Name, string Role)> Roles { get; init; } = [];
+
     /// <summary>Whether at least one server has answered.</summary>
     public bool IsChecked { get; init; }
 

@@ -28,11 +28,27 @@ internal sealed class WatchRecorder
         {
             Since = since > now - Length ? since : now - Length,
             At = now,
+            Roles = RolesOf(members, facts),
             History = history.Concat(started).TakeLast(MaxEpisodes).ToImmutableArray(),
             Suspicions = (_last?.Suspicions ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Suspected),
             Refutations = (_last?.Refutations ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Refuted),
         };
         return _last;
+    }
+
+    private static Dictionary<string, string> RolesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts)
+    {
+        var roles = facts.Leaders.SelectMany(finding => finding.Roles).DistinctBy(one => one.Name).ToDictionary();
+        foreach (var member in members)
+        {
+            // A primary that does not answer may have been replaced.
+            if (member is { Answers: true, Role: { } role })
+            {
+                roles[member.Name] = role;
+            }
+        }
+
+        return roles;
     }
 
     private static bool Lasts(EpisodeKind kind, MemberReading? member) =>

@@ -14,6 +14,9 @@ public sealed record WatchReport(ClusterVerdict Verdict, IReadOnlyList<MemberRea
     /// <summary>The moment of the report.</summary>
     public DateTimeOffset At { get; init; }
 
+    /// <summary>The present roles by the names of the members; empty if the program has no roles.</summary>
+    public IReadOnlyDictionary<string, string> Roles { get; init; } = new Dictionary<string, string>();
+
     /// <summary>What happened to members, in the order of the beginnings.</summary>
     public IReadOnlyList<MemberEpisode> History { get; init; } = [];
 

@@ -65,6 +65,7 @@ internal static class InspectorText
 
     public const string AttachMembers = "Members";
     public const string AttachMember = "Member";
+    public const string AddressAndRole = "Address and role";
     public const string AttachLastAnswer = "Last answer";
 
     public static string NotReceived(long value) => FormattableString.Invariant($"{value} has not reached this node.");

@@ -40,6 +40,18 @@ public sealed class LeaderVerdictTests
         Lasting(None, None, None));
 
     [Fact]
+    public void The_report_has_the_role_of_each_server()
+    {
+        After(5, None, Names(1), Names(1));
+        var (members, facts) = _assessor.Read(_now);
+        facts = facts with { Leaders = _poller.Read(members, _now) };
+
+        var report = new WatchRecorder().Record(members, facts, DateTimeOffset.UnixEpoch);
+
+        Assert.Equal(["server, has no leader", "leader", "server"], members.Select(one => report.Roles[one.Name]));
+    }
+
+    [Fact]
     public void A_server_without_a_leader_is_named() => Assert.Equal(
         "Disagree: Not all servers have a leader. There is no leader according to n0. The leader is n1 according to "
         + "n1, n2.", Lasting(None, Names(1), Names(1)));
