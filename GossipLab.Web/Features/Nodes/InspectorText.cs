@@ -35,7 +35,7 @@ internal static class InspectorText
     public const string Live = "live";
     public const string NoReport = "none yet";
     public const string Starts = "Starts";
-    public const string Others = "View of the others";
+    public const string Others = "Seen by others as";
     public const string View = "View of the other nodes";
     public const string NothingKnown = "The beliefs of this node are unknown.";
     public const string LastView = "Last view before it stopped";
@@ -65,6 +65,7 @@ internal static class InspectorText
 
     public const string AttachMembers = "Members";
     public const string AttachMember = "Member";
+    public const string AddressAndRole = "Address and role";
     public const string AttachLastAnswer = "Last answer";
 
     public static string NotReceived(long value) => FormattableString.Invariant($"{value} has not reached this node.");
