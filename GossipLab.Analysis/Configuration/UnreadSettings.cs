@@ -61,6 +61,13 @@ internal static partial class UnreadSettings
             services = services.Append(Warn(mounting, "", ComposeConfigs.Warning));
         }
 
+        // Not all agents are in the WAN pool, so one may read a file without its settings.
+        var readable = members[0].Pool == GossipPool.Lan ? members : members.Concat(others);
+        if (ProgramFiles.FindUnread([.. readable.Select(one => one.Found)]) is { } container)
+        {
+            services = services.Append(Warn(container.Line, "", container.Warning));
+        }
+
         if (MemberParts.FindExtending([.. members.Concat(others).Select(one => one.Found)]) is { } extending)
         {
             services = services.Append(Warn(extending, "", MemberParts.ExtendsWarning));

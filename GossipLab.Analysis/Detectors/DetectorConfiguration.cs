@@ -266,6 +266,11 @@ public sealed partial class DetectorConfiguration
             return $"Line {extending}: {MemberParts.ExtendsWarning}.";
         }
 
+        if (ProgramFiles.FindUnread(members) is { } container)
+        {
+            return $"Line {container.Line}: {container.Warning}.";
+        }
+
         return ComposeConfigs.FindOtherFile(members) is { } service
             ? $"Line {service}: {ComposeConfigs.Warning}." : null;
     }

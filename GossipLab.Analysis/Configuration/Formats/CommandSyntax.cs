@@ -14,6 +14,9 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
     /// <summary>Parts of the names of images whose entrypoint is the program itself.</summary>
     public string[] Images { get; init; } = [];
 
+    /// <summary>How the program finds its files; null (default) if that is not known.</summary>
+    public FileRules? Files { get; init; }
+
     /// <summary>What a flag begins with.</summary>
     public string Dashes { get; init; } = "-";
 
@@ -73,6 +76,31 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
 
         stray = null;
         return settings;
+    }
+
+    /// <summary>Returns the values of the flags with some names; null if a variable can add such a flag.</summary>
+    public List<string>? ValuesOf(List<string> arguments, params string[] names)
+    {
+        var values = new List<string>();
+        string? open = null; // The flag that takes the next word.
+        foreach (var word in arguments)
+        {
+            var isValue = open is not null && !word.StartsWith(Dashes, StringComparison.Ordinal);
+            var parts = (isValue ? $"{open}={word}" : word).TrimStart('-').Split('=', 2);
+            if (parts[0].Contains(ConfigurationScanner.Unknown))
+            {
+                return null;
+            }
+
+            if (names.Contains(parts[0]))
+            {
+                values.AddRange(parts[1..]);
+            }
+
+            open = parts is [var name] && MaxValues(name) > 0 ? name : null;
+        }
+
+        return values;
     }
 
     private static bool IsPath(string word) =>

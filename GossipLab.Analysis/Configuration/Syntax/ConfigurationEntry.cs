@@ -106,6 +106,12 @@ internal sealed class ConfigurationEntry(string key, int keyAt)
         return _byKey[name];
     }
 
+    /// <summary>Returns the value of the last entry with a key; null if there is none.</summary>
+    public string? ValueOf(string name) => Named(name).LastOrDefault()?.Value;
+
+    /// <summary>Returns the items of the list, or the entries of the block, with a key.</summary>
+    public IEnumerable<ConfigurationEntry> ItemsOf(string name) => Named(name).SelectMany(list => list.Entries);
+
     /// <summary>
     /// Returns whether a key appears in upper and in lower case. Go decoders take the exact one, and agents refuse the
     /// other as unknown.

@@ -23,8 +23,7 @@ internal static partial class ComposeConfigs
             return null;
         }
 
-        var read = members.Select(member => root.PathTo(member.Place)).Where(path => path is ["configs", _, ..])
-            .Select(path => path[1]).ToHashSet();
+        var read = NamesOf(members, root);
         var services = root.Named("services").SelectMany(block => block.Entries).ToList();
         var users = services.FindAll(service => TargetsOf(service, read).Any());
         var images = users.Select(ImageOf).ToHashSet();
@@ -32,6 +31,34 @@ internal static partial class ComposeConfigs
             : services.Find(service => images.Contains(ImageOf(service)) && ReadsOtherFile(service, read));
         return read.Count == 0 || other is null ? null : whole.PlaceOf(other.KeyAt).Line;
     }
+
+    /// <summary>Returns the mounts of each service; empty for a template and for a text with aliases.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static IEnumerable<ContainerMounts> MountsOf(IReadOnlyList<FoundConfiguration> members)
+    {
+        var whole = members[0].Text.Whole;
+        if (ComposeAliases.AreResolved(whole) || TemplateMask.HasDirectives(whole)
+            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is not { } root)
+        {
+            return [];
+        }
+
+        var read = NamesOf(members, root);
+        return
+            from service in root.ItemsOf("services")
+            let volumes = service.ItemsOf("volumes").Select(item =>
+                new Mount(item.ValueOf("target") ?? item.Value.Split(':').Take(2).Last(), []))
+            select new ContainerMounts(service, 0, [.. ConfigsOf(service, read), .. volumes])
+            {
+                ExpectsFile = TargetsOf(service, read).Any(),
+            };
+    }
+
+    private static HashSet<string> NamesOf(IReadOnlyList<FoundConfiguration> members, ConfigurationEntry root) =>
+    [
+        .. members.Select(member => root.PathTo(member.Place)).Where(path => path is ["configs", _, ..])
+            .Select(path => path[1]),
+    ];
 
     private static string ImageOf(ConfigurationEntry service) =>
         service.Named("image").LastOrDefault()?.Value.Split(':')[0] ?? "";
@@ -49,12 +76,15 @@ internal static partial class ComposeConfigs
     private static IEnumerable<string> WordsOf(ConfigurationEntry entry) =>
         entry.Entries.SelectMany(WordsOf).Prepend(entry.Value);
 
-    // Without a target, the file has the name of the config, in the root folder.
     private static IEnumerable<string> TargetsOf(ConfigurationEntry service, HashSet<string> read) =>
-        from item in service.Named("configs").SelectMany(list => list.Entries)
-        let name = item.Named("source").LastOrDefault()?.Value ?? item.Value
-        where read.Contains(name)
-        select item.Named("target").LastOrDefault()?.Value ?? $"/{name}";
+        ConfigsOf(service, read).SelectMany(mount => mount.Files);
+
+    // Without a target, the file has the name of the config, in the root folder.
+    private static IEnumerable<Mount> ConfigsOf(ConfigurationEntry service, HashSet<string> read) =>
+        from item in service.ItemsOf("configs")
+        let name = item.ValueOf("source") ?? item.Value
+        let target = item.ValueOf("target") ?? $"/{name}"
+        select new Mount(target, read.Contains(name) ? [target] : []);
 
     [GeneratedRegex(@"/[\w./-]+\.(?:conf|ya?ml|hcl|json)\b", RegexOptions.NonBacktracking)]
     private static partial Regex File();

@@ -20,6 +20,10 @@ internal sealed partial class Container(bool isCompose, bool isManifest)
     /// <summary>The image; empty if the text does not show that its entrypoint is used.</summary>
     public string Image => (isCompose || isManifest) && !HasEntrypoint ? string.Concat(WordsOf("image")) : "";
 
+    /// <summary>The image without its tag and the default registry; empty in a fragment.</summary>
+    public string ImageName =>
+        isCompose || isManifest ? ImageAffix().Replace(string.Concat(WordsOf("image")), "") : "";
+
     /// <summary>Whether the entrypoint of the image is replaced.</summary>
     public bool HasEntrypoint => _values.ContainsKey("entrypoint") || (isManifest && WordsOf("command").Any());
 
@@ -130,6 +134,9 @@ internal sealed partial class Container(bool isCompose, bool isManifest)
 
     [GeneratedRegex("[{,] *" + Keys + $" *(?<value>{YamlValue.FlowValue})", RegexOptions.NonBacktracking)]
     private static partial Regex KeyInBraces();
+
+    [GeneratedRegex(@"^(?:docker\.io/)?(?:library/)?|[:@][^/]*$", RegexOptions.NonBacktracking)]
+    private static partial Regex ImageAffix();
 
     // No value, a mapping, or a task of a playbook that starts a container.
     [GeneratedRegex(@"\A\s*(?:(?:null|~)?\s*\z|[\w.-]+:\s|\{[^{]|[>|""'\s-]*(?:docker|podman|kubectl|helm) )",

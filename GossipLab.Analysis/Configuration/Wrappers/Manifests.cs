@@ -49,6 +49,27 @@ internal static partial class Manifests
             && !workloads.Exists(workload => workload.Uses(file)))?.Line;
     }
 
+    /// <summary>Returns the mounts of the containers in all objects that are written out.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static IEnumerable<ContainerMounts> MountsOf(IReadOnlyList<FoundConfiguration> members)
+    {
+        var whole = members[0].Text.Whole;
+        var objects = (
+            from part in ObjectsOf(whole)
+            where Store().IsMatch(part.Text) || !Indirection().IsMatch(part.Text)
+            let root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Substring(part.Start, part.Text.Length)))
+            where root is not null
+            select (Part: part, Root: root)).ToList();
+        var keys = (
+            from store in objects
+            from member in members.Where(store.Part.Contains)
+            let path = store.Root.PathTo(member.Place - store.Part.Start)
+            where path is ["data" or "stringData", _] && !member.Text.IsJsonOnly
+            select (store.Part.Name, Key: path[1])).ToLookup(file => file.Name, file => file.Key);
+        return objects.SelectMany(one => one.Root.FindParent("containers") is { } pod
+            ? ContainerMounts.OfPod(pod, one.Part.Start, keys) : []);
+    }
+
     private static List<Part> ObjectsOf(string whole)
     {
         var plain = CommentMask.Apply(whole);
@@ -59,6 +80,11 @@ internal static partial class Manifests
 
     [GeneratedRegex(@"^kind: +(?:ConfigMap|Secret)\b", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Store();
+
+    // A template, an anchor, a value that is a variable, or an item whose dash has a line of its own.
+    [GeneratedRegex(@"\{[{%]|[:-] +&\w|(?:[nN]ame|[pP]ath|key):.*\$\{|^ *-\r?$",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Indirection();
 
     [GeneratedRegex("^---", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Separator();

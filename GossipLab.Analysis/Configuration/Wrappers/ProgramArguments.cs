@@ -19,6 +19,8 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         "nice", "ionice", "nohup", "setsid", "stdbuf", "taskset", "numactl", "timeout", "command", "busybox",
     ];
 
+    private bool _runsMore;
+
     /// <summary>Returns the first line with a flag that the program may not get; null for none.</summary>
     /// <returns>The number of the line, and what to say about it after that.</returns>
     public static (int Line, string Warning)? FindLost(string whole, ConfigurationFormat format)
@@ -33,7 +35,7 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         foreach (var container in Container.FindAll(lines))
         {
             var text = string.Join('\n', container.Lines.Select(line => line.Text));
-            if (arguments.Check(text, arguments.VectorOf(container)) is { } lost)
+            if (arguments.Check(text, arguments.VectorOf(container, container.Words)) is { } lost)
             {
                 return (container.Lines[text.AsSpan(0, lost.At).Count('\n')].Index + 1, lost.Warning);
             }
@@ -43,6 +45,20 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
 
         var rest = string.Join('\n', lines);
         return ContinuedCommands.FindDetached(rest) ?? arguments.CheckShells(CommentMask.Apply(rest));
+    }
+
+    /// <summary>Returns the arguments of each start of the program in a container.</summary>
+    /// <param name="container">The container.</param>
+    /// <param name="words">Its words, with those that its image adds.</param>
+    /// <param name="syntax">How the program reads its arguments.</param>
+    /// <param name="runsMore">Whether a shell runs more than one command.</param>
+    public static List<List<string>> StartsOf(
+        Container container, List<string> words, CommandSyntax syntax, out bool runsMore)
+    {
+        var arguments = new ProgramArguments(syntax);
+        var starts = arguments.StartsOf(arguments.VectorOf(container, words));
+        runsMore = arguments._runsMore;
+        return starts;
     }
 
     // Scripts, units and Dockerfiles also call "sh -c". Their variables are not known, so only later flags are checked.
@@ -70,7 +86,7 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
             return null;
         }
 
-        var starts = StartsOf(vector, shells: 0).Where(start => start is not ["--version" or "-version"]).ToList();
+        var starts = StartsOf(vector);
         var taken = new List<string>();
         foreach (var start in starts)
         {
@@ -94,22 +110,24 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
             ? (first.Index, DescribeLost(first.Value, starts.Count > 0)) : null;
     }
 
-    private List<string> VectorOf(Container container)
+    private List<string> VectorOf(Container container, List<string> words)
     {
         var name = container.Image;
         if (syntax.Images.Any(image => name.Contains(image, StringComparison.Ordinal)))
         {
-            return [syntax.Names[0], .. container.Words];
+            return [syntax.Names[0], .. words];
         }
 
-        return container.HasEntrypoint ? [.. container.Words.SkipWhile(string.IsNullOrEmpty)]
-            : AfterEntrypoint(container.Words);
+        return container.HasEntrypoint ? [.. words.SkipWhile(string.IsNullOrEmpty)] : AfterEntrypoint(words);
     }
 
     // The script of an image runs its arguments, and puts the program first if they do not begin with one.
     private List<string> AfterEntrypoint(List<string> words) => words is [var first, ..]
         && (first is ['-', ..] or [ConfigurationScanner.Unknown] || first == syntax.Subcommand
             || first.EndsWith(".conf", StringComparison.Ordinal)) ? [syntax.Names[0], .. words] : words;
+
+    private List<List<string>> StartsOf(List<string> vector) =>
+        [.. StartsOf(vector, shells: 0).Where(start => start is not ["--version" or "-version"])];
 
     // Returns the arguments of each start of the program.
     private IEnumerable<List<string>> StartsOf(List<string> command, int shells)
@@ -136,7 +154,9 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         var hasScript = options.Exists(option => option is ['-', not '-', ..] && option.Contains('c'));
         if (hasScript && rest is [var script, .. var parameters])
         {
-            return ShellScript.CommandsOf(script, parameters).SelectMany(inner => StartsOf(inner, shells + 1));
+            var commands = ShellScript.CommandsOf(script, parameters);
+            _runsMore |= commands.Count > 1;
+            return commands.SelectMany(inner => StartsOf(inner, shells + 1));
         }
 
         return rest is [var file, ..] && IsScript(file) ? StartsOf(rest, shells + 1) : [];

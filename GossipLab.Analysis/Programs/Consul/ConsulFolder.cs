@@ -31,7 +31,7 @@ public static class ConsulFolder
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(files.Count, MaxFiles);
-        var read = files.Where(file => Endings.Any(file.Name.EndsWith))
+        var read = files.Where(file => IsRead(file.Name))
             .OrderBy(file => file.Name, StringComparer.Ordinal).ToList();
         error = read.Count == 0 ? "Consul reads only files that end with .hcl or .json"
             : read.Select(FindError).FirstOrDefault(found => found is not null);
@@ -44,6 +44,9 @@ public static class ConsulFolder
         read.ForEach(file => Take(file.Text, settings));
         return Write(read.Select(file => file.Name), settings);
     }
+
+    /// <summary>Returns whether an agent reads a file with some name.</summary>
+    internal static bool IsRead(string name) => Endings.Any(name.EndsWith);
 
     private static string? FindError((string Name, string Text) file)
     {

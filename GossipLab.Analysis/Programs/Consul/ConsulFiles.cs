@@ -1,0 +1,28 @@
+using GossipLab.Analysis.Configuration.Formats;
+
+namespace GossipLab.Analysis.Programs.Consul;
+
+/// <summary>The files that an agent reads. Source: docker-entrypoint.sh, and agent/config/builder.go.</summary>
+internal sealed class ConsulFiles : FileRules
+{
+    private const string Folder = "/consul/config";
+
+    public override IReadOnlyList<string> Images => ["consul", "hashicorp/consul", "hashicorp/consul-enterprise"];
+
+    public override string Advice => "An agent reads the .json and .hcl files that -config-dir or -config-file name. "
+        + $"The image adds {Folder} and CONSUL_LOCAL_CONFIG only if its first argument is \"agent\"";
+
+    public override string VariableFile => $"{Folder}/local.json";
+
+    public override IReadOnlyList<string> Overrides => ["CONSUL_CONFIG_DIR", "-config-format"];
+
+    public override List<string> Complete(string image, List<string> words) =>
+        words is [] or ["agent", ..] ? ["agent", $"-config-dir={Folder}", .. words.Skip(1)] : words;
+
+    public override List<string>? PathsOf(string image, List<string> arguments) =>
+        ConsulFormat.Instance.CommandLine.ValuesOf(arguments, "config-dir", "config-file");
+
+    // An agent does not look into subfolders.
+    public override IEnumerable<string> PathsTo(string file) =>
+        ConsulFolder.IsRead(file) ? [file, file[..file.LastIndexOf('/')]] : [];
+}
