@@ -96,6 +96,15 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_short_timeout_that_may_not_be_in_effect_cannot_be_judged()
+    {
+        const string Text = "cluster-node-timeout 2000\ninclude more.conf\n";
+        await File.WriteAllTextAsync(_file, Text, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync("--pause", "6", "--check"));
+    }
+
+    [Fact]
     public async Task The_answer_says_that_the_file_turns_failovers_off()
     {
         const string Text = "cluster-node-timeout 3000\ncluster-replica-no-failover yes\n";
