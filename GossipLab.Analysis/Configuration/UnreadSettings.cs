@@ -105,8 +105,8 @@ internal static partial class UnreadSettings
     public static IEnumerable<ConfigurationNote> FindOverride(List<SettingReading> members)
     {
         var first = members[0].Found;
-        return ComposeAliases.FindDifference(first.Text.Whole, IsSame) is { } line
-            ? [Warn(line, "", ComposeAliases.Warning)] : [];
+        return ComposeAliases.FindDifference(first, IsSame) is { } difference
+            ? [Warn(difference.Line, "", difference.Warning)] : [];
 
         bool IsSame(string resolved) =>
             GossipConfiguration.Read(resolved, members[0].Pool, first.Choice) is { IsValid: true, Unread: [] } other

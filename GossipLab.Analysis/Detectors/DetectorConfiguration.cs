@@ -292,8 +292,8 @@ public sealed partial class DetectorConfiguration
     private static string? FindOverride(List<Member> members)
     {
         var first = members[0].Found;
-        return ComposeAliases.FindDifference(first.Text.Whole, IsSame) is { } line
-            ? $"Line {line}: {ComposeAliases.Warning}." : null;
+        return ComposeAliases.FindDifference(first, IsSame) is { } difference
+            ? $"Line {difference.Line}: {difference.Warning}." : null;
 
         bool IsSame(string resolved) =>
             GossipConfiguration.Read(resolved, GossipPool.Lan, first.Choice with { Format = first.Format })

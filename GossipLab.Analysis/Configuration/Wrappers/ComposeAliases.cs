@@ -12,7 +12,7 @@ internal sealed partial class ComposeAliases
 {
     /// <summary>What to say about the line of the first alias if the two forms differ.</summary>
     /// <remarks>Docker Compose 5.5.1 resolves the aliases, but also prints the extensions.</remarks>
-    public const string Warning = "with its aliases resolved, a service may run with other settings. Give the output "
+    private const string Warning = "with its aliases resolved, a service may run with other settings. Give the output "
         + "of docker compose config, without its keys that begin with x-";
 
     private const int MaxDepth = 8;
@@ -30,12 +30,13 @@ internal sealed partial class ComposeAliases
 
     private bool IsTooLarge => _read > MaxRead || _resolved.Length > GossipConfiguration.MaxLength;
 
-    /// <summary>Returns the line of the first alias if a text reads differently without its aliases.</summary>
-    /// <param name="whole">Any text.</param>
+    /// <summary>Returns a line and a warning if a text reads differently without its aliases.</summary>
+    /// <param name="first">A configuration in any text.</param>
     /// <param name="isSame">Says whether a text without aliases has the settings that were read, and no doubt.</param>
     /// <returns>Null if it reads the same, or is no compose file with aliases.</returns>
-    public static int? FindDifference(string whole, Func<string, bool> isSame)
+    public static (int Line, string Warning)? FindDifference(FoundConfiguration first, Func<string, bool> isSame)
     {
+        var whole = first.Text.Whole;
         var plain = CommentMask.Apply(whole);
         if (!Services().IsMatch(plain) || FindFirst(plain) is not { } at)
         {
@@ -45,7 +46,15 @@ internal sealed partial class ComposeAliases
         var text = PlainMerge().Replace(whole, ": *${name}");
         var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(text));
         var resolved = root is null ? null : new ComposeAliases(text).Resolve(root);
-        return resolved is not null && isSame(resolved) ? null : EmbeddedText.Of(whole).PlaceOf(at).Line;
+        if (resolved is not null && isSame(resolved))
+        {
+            return null;
+        }
+
+        // The resolved text has other line numbers.
+        return resolved is not null && FindCause(resolved, first) is { } cause
+            ? (EmbeddedText.Of(whole).PlaceOf(Services().Match(plain).Index).Line, $"in one of these services, {cause}")
+            : (EmbeddedText.Of(whole).PlaceOf(at).Line, Warning);
     }
 
     /// <summary>Returns whether a text without comments has an alias of YAML.</summary>
@@ -54,6 +63,14 @@ internal sealed partial class ComposeAliases
     /// <summary>Returns whether a text has aliases, and <see cref="FindDifference"/> reads it without them.</summary>
     public static bool AreResolved(string whole) =>
         CommentMask.Apply(whole) is var plain && Services().IsMatch(plain) && AreIn(plain);
+
+    private static string? FindCause(string resolved, FoundConfiguration first)
+    {
+        var all = ConfigurationFinder.Find(resolved, first.Choice with { Format = first.Format }, out _);
+        var unread = all.Count is 0 or > MemberSelection.MaxMembers ? null
+            : ProgramFiles.FindUnread(MemberSelection.Of(all));
+        return (ProgramArguments.FindLost(resolved, first.Format) ?? unread)?.Warning;
+    }
 
     // Settings can also stand in an extension that no service uses.
     private static int? FindFirst(string plain) =>

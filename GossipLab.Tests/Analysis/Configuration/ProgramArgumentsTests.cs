@@ -72,6 +72,15 @@ public sealed class ProgramArgumentsTests
         Pod($"a=1\n{string.Concat(Enumerable.Repeat("a=$a$a\n", 64))}redis-server {Flag}").Detector!.IsComplete);
 
     [Fact]
+    public void A_lost_flag_is_not_blamed_on_aliases()
+    {
+        var read = GossipConfiguration.Read("services:\n  a: &node\n    image: redis:8\n    command: >\n"
+            + $"      sh -c \"redis-server\n        {Flag}\"\n  b:\n    <<: *node\n");
+
+        Assert.Contains("starts without the flag", read.Detector!.Caveats.First(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_third_nested_shell_is_a_doubt() =>
         Assert.False(Pod($"sh -c \"sh -c 'redis-server {Flag}'\"").Detector!.IsComplete);
 
