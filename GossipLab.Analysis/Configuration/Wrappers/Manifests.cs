@@ -65,7 +65,8 @@ internal static partial class Manifests
             from member in members.Where(store.Part.Contains)
             let path = store.Root.PathTo(member.Place - store.Part.Start)
             where path is ["data" or "stringData", _] && !member.Text.IsJsonOnly
-            select (store.Part.Name, Key: path[1])).ToLookup(file => file.Name, file => file.Key);
+            let name = store.Root.Named("metadata").LastOrDefault()?.ValueOf("name") ?? ""
+            select (Name: name, Key: path[1])).ToLookup(file => file.Name, file => file.Key);
         return objects.SelectMany(one => one.Root.FindParent("containers") is { } pod
             ? ContainerMounts.OfPod(pod, one.Part.Start, keys) : []);
     }

@@ -85,6 +85,10 @@ public sealed class ProgramFilesTests
         Assert.Equal(counts, GossipConfiguration.Read(text, pool).Unread is []);
     }
 
+    [Fact]
+    public void A_label_is_not_taken_for_the_name_of_a_ConfigMap() =>
+        Assert.False(Counts(Pod(Redis, "redis", "/conf", "").Replace("metadata:", "metadata:\n  labels: {name: a}")));
+
     private static bool Counts(string text)
     {
         var read = GossipConfiguration.Read(text);
