@@ -255,6 +255,7 @@ public sealed record ClusterDiagnosis
         amended = amended.ConvertAll(cause => FrozenProcesses.WithEarlierFailure(facts, causes, cause));
         amended = amended.ConvertAll(cause => PartitionEnds.WithBound(PartitionEnds.BeforeNext(causes, cause)));
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
+        amended = amended.ConvertAll(cause => ReservedNames.WithNamesake(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));

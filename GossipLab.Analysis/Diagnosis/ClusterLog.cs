@@ -255,6 +255,9 @@ public sealed record LogMember(string Name)
     /// <summary>The names or ids under which its log shows a start.</summary>
     internal IReadOnlyList<string> OwnNames { get; init; } = [];
 
+    /// <summary>The path of a log that begins while an older one with its name goes on; null if none does.</summary>
+    internal string? NamesakePath { get; init; }
+
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];
 

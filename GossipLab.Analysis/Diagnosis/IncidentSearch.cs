@@ -237,6 +237,15 @@ internal sealed class IncidentSearch(LogFacts facts)
         && outage.Listers.All(lister => facts.Log.Members[lister].Last < outage.End - MaxSilence
             || facts.Next(lister, LogEventKind.Started, outage.To)?.At <= outage.End + Moment);
 
+    private string DescribeOldSuspicion(LogOutage outage, LogEvent loss)
+    {
+        var text = $"{facts.NameOf(loss.Author)}, which reported that first, had lost the majority at "
+            + $"{facts.TimeOf(loss.At)}. When a cut of the network ends, nodes can flag healthy ones because of old "
+            + "suspicions.";
+        var wasFlagged = facts.OutagesOf(loss.Author).Any(own => own.From < outage.From - Moment && own.End > loss.At);
+        return wasFlagged ? text : $"{text} The logs do not tell which nodes were cut off.";
+    }
+
     private LikelyCause Describe(LogOutage[] outages)
     {
         var member = outages[0].Member;
@@ -270,14 +279,7 @@ internal sealed class IncidentSearch(LogFacts facts)
 
         if (outages is [var single] && Recoveries.FindLossBefore(facts, single) is { } loss)
         {
-            title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {facts.NameOf(loss.Author)}, which "
-                + $"reported that first, had lost the majority at {facts.TimeOf(loss.At)}. When a cut of the network "
-                + "ends, nodes can flag healthy ones because of old suspicions.";
-            if (!facts.OutagesOf(loss.Author).Any(own => own.From < single.From - Moment && own.End > loss.At))
-            {
-                title += " The logs do not tell which nodes were cut off.";
-            }
-
+            title = $"{facts.NameOf(member)} was {what}{extent}, although it ran. {DescribeOldSuspicion(single, loss)}";
             advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
         }
 

@@ -398,7 +398,8 @@ internal static class InterruptionSearch
     {
         var all = Summarize(same);
         var isOfOldVerdict = same is [var only] && Recoveries.FollowsOldVerdict(facts, only.First);
-        var whole = IsWide(facts, same) && !isOfOldVerdict ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
+        var isWhole = IsWide(facts, same) && !isOfOldVerdict && !MajorityLosses.HaveMostServed(facts, all);
+        var whole = isWhole ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
 
         // A primary that is flagged because of old suspicions has served all the time.
         var mayBeHealthy = isOfOldVerdict || facts.AllOutages.Any(outage =>

@@ -345,6 +345,7 @@ internal sealed partial class MemberLinks(
     {
         HasFile = true,
         Paths = [.. logs.Select(log => log.Path)],
+        NamesakePath = FindNamesake(logs)?.Path,
         OwnNames = [.. logs.SelectMany(log => log.OwnNames)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
@@ -359,6 +360,15 @@ internal sealed partial class MemberLinks(
         Unexplained = [.. logs.SelectMany(log => log.Unexplained.All)],
         IsAnonymous = _anonymous.Contains(name) && !_known.Contains(name),
     };
+
+    // Both have a start of their own. The margin allows for clocks that differ.
+    private static LogSource? FindNamesake(LogSource[] logs)
+    {
+        var margin = TimeSpan.FromSeconds(8);
+        var started = logs.Where(log => log is { HasTimes: true, OwnNames: [_, ..] }).OrderBy(log => log.First);
+        return started.ToList() is [var older, var newer] && older.Path != newer.Path
+            && newer.First - older.First > margin && older.Last - newer.First > margin ? newer : null;
+    }
 
     // So that n10 follows n9.
     private static string Padded(string name) => Digits().Replace(name, number => number.Value.PadLeft(12, '0'));

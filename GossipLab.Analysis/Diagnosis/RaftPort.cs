@@ -95,7 +95,11 @@ internal static class RaftPort
         foreach (var (member, _, _) in state.Absent.Where(one => one.Kind == Absence.Silent))
         {
             var refusals = AfterLog(facts, member).ToList();
-            if (refusals.Count == 0 || facts.End - refusals[^1].At > MaxPause)
+
+            // A leader no longer tries a server that it has removed.
+            var isReaped = facts.Log.Side.Of(LogEventKind.Reaped)
+                .Any(found => found.Subject == member && found.At > facts.Log.Members[member].Last);
+            if (refusals.Count == 0 || (facts.End - refusals[^1].At > MaxPause && !isReaped))
             {
                 continue;
             }
@@ -251,7 +255,8 @@ internal static class RaftPort
                 + "its return may not restore the majority: bring back the other servers.";
         }
 
-        if (causes.Exists(one => one.Kind is FaultKind.BlockedRaft or FaultKind.Partition or FaultKind.PartialPartition))
+        if (causes.Exists(cause =>
+            cause.Kind is FaultKind.BlockedRaft or FaultKind.Partition or FaultKind.PartialPartition))
         {
             yield break;
         }

@@ -15,6 +15,24 @@ internal static class ReservedNames
     public static IEnumerable<LikelyCause> Find(LogFacts facts) => FindRefusals(facts)
         .GroupBy(found => found.Subject).Take(MaxAgents).Select(same => Describe(facts, same.Key, [.. same]));
 
+    /// <summary>Returns a conflict of names without its doubt, if the logs of both members overlap in time.</summary>
+    public static LikelyCause WithNamesake(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.NameConflict, Members: [var member] } && FindNamesake(facts, member) is { } log
+            ? cause with
+            {
+                Title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {log} started "
+                    + "under it, while the first one ran on.",
+                Advice = AdviseNamesake(log),
+            }
+            : cause;
+
+    private static string? FindNamesake(LogFacts facts, int member) =>
+        facts.About(member).Any(found => found.Kind == LogEventKind.AddressConflict)
+            ? facts.Log.Members[member].NamesakePath : null;
+
+    private static string AdviseNamesake(string log) =>
+        $"Give the agent of the log {log} a name of its own, and start it again.";
+
     // An agent tells it best itself. A server that starts repeats old refusals, as it applies the log of Raft.
     private static IEnumerable<LogEvent> FindRefusals(LogFacts facts)
     {
@@ -72,16 +90,19 @@ internal static class ReservedNames
             Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
             For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", RaftPort.LinesOf(facts, refusals))],
         };
-        if (refusals[0].Kind != LogEventKind.NameTaken || FindOwner(facts, refusals[0]) is not { } owner)
+        if (FindNamesake(facts, agent) is { } log)
         {
-            return cause;
+            return OfNamesake(cause, log, name);
         }
 
-        return cause with
-        {
-            Title = $"The servers refused to register the agent of the log {name} and its services: it runs under the "
-                + $"name {facts.NameOf(owner)}, which another agent has.",
-            Advice = $"Give the agent of the log {name} a name of its own, and start it again.",
-        };
+        return refusals[0].Kind == LogEventKind.NameTaken && FindOwner(facts, refusals[0]) is { } owner
+            ? OfNamesake(cause, name, facts.NameOf(owner)) : cause;
     }
+
+    private static LikelyCause OfNamesake(LikelyCause cause, string log, string name) => cause with
+    {
+        Title = $"The servers refused to register the agent of the log {log} and its services: it runs under the name "
+            + $"{name}, which another agent has.",
+        Advice = AdviseNamesake(log),
+    };
 }

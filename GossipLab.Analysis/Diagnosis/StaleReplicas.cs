@@ -142,7 +142,10 @@ internal static class StaleReplicas
 
         if (apart.LastOf(found => found.Kind == LogEventKind.PrimaryLost) is not { } loss)
         {
-            return DescribeEarlyMiss(facts, won, apart);
+            // A log can begin after the loss. A primary that refuses the password runs.
+            return apart.LastOf(found => found.Kind == LogEventKind.ReplicationRefused) is { } refusal
+                ? Warn(facts, won, $"had got nothing from its primary since {facts.TimeOf(refusal.At)} or earlier")
+                : DescribeEarlyMiss(facts, won, apart);
         }
 
         var isDropped = ReplicationPeers.IsDropped(facts.Log, loss);

@@ -116,15 +116,20 @@ internal static class Witnesses
 
     private static List<LogEvent> FindCharges(LogFacts facts, int member) =>
     [
-        .. facts.About(member).Where(found => found.Author >= 0 && found.Author != member)
+        .. facts.About(member)
+            .Concat(facts.Log.Side.Of(LogEventKind.Reaped).Where(found => IsLastWord(facts, found, member)))
+            .Where(found => found.Author >= 0 && found.Author != member)
             .Where(found => IsCharge(found) || found is { Kind: LogEventKind.Joined, IsInferred: false })
             .Reverse().DistinctBy(found => (found.Author, found.IsSecondPool)).Where(IsCharge)
             .DistinctBy(found => found.Author).OrderBy(found => found.Author),
     ];
 
+    private static bool IsLastWord(LogFacts facts, LogEvent removal, int member) => removal.Subject == member
+        && !facts.About(member, removal.At, facts.End).Any(found => found.Kind == LogEventKind.Joined);
+
     // A suspicion alone can end without a line.
     private static bool IsCharge(LogEvent found) =>
-        found.IsFailure || found.IsConnectionError || found.Kind == LogEventKind.Reconnecting;
+        found.IsFailure || found.IsConnectionError || found.Kind is LogEventKind.Reconnecting or LogEventKind.Reaped;
 
     private static bool Runs(LogFacts facts, int witness, List<AbsentMember> absent)
     {

@@ -138,6 +138,13 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
 
     private PollAnswer Read(byte[] bytes, IPEndPoint? endpoint)
     {
+        // Once a member has answered, the label and the program are right.
+        if (bytes.Length == 0 && _isKeyRight)
+        {
+            return PollAnswer.Failed("the member closed the connection without an answer: it may be leaving, or have "
+                + "another label than the others");
+        }
+
         if (bytes.Length == 0)
         {
             return PollAnswer.Failed(access.Label.Length > 0

@@ -32,6 +32,15 @@ public sealed class RotatedLogTests
         Assert.DoesNotContain("may be back already", Of("redis-tails-of-a-refusing-new-primary").State!.Text);
 
     [Fact]
+    public void A_replica_whose_password_was_refused_takes_over_without_the_last_writes() => Assert.Contains(
+        "had got nothing from its primary since 01:03:48 or earlier",
+        Assert.Single(Of("redis-tails-of-a-refused-replica-that-wins").DataWarnings));
+
+    [Fact]
+    public void A_node_that_keeps_a_flag_for_longer_does_not_prolong_the_outage_of_the_cluster() => Assert.Single(
+        Of("redis-tails-with-a-late-flag").Interruptions, one => one.Text.StartsWith("n1 could not serve commands"));
+
+    [Fact]
     public void The_crash_of_a_server_does_not_hide_an_earlier_error_of_a_client() => Assert.Single(
         Of("consul-blocked-client-before-a-crash").Notes,
         note => note.StartsWith("A request of n4 failed at 00:27:18, before the incidents that last"));

@@ -34,6 +34,16 @@ public sealed class SeparateOutageTests
         Of("valkey-planned-restart-into-a-cut").OngoingFirst[0].Title);
 
     [Fact]
+    public void A_dead_server_keeps_its_incident_when_the_leader_has_removed_it() => Assert.Single(
+        Of("consul-server-stays-down-and-is-reaped").Causes,
+        cause => cause.Title.StartsWith("n3 stopped") && cause.Affected.Count == 1);
+
+    [Fact]
+    public void Two_logs_of_one_name_that_overlap_in_time_tell_which_agent_to_rename() => Assert.Equal(2,
+        Diagnose(Read("sequences/consul-name-used-twice")).Causes
+            .Count(cause => cause.Advice.StartsWith("Give the agent of the log client7 a name of its own")));
+
+    [Fact]
     public void A_primary_that_a_returning_node_flags_is_not_taken_for_faulty() => Assert.Single(
         Of("valkey-healthy-primary-replaced-after-a-cut").Others,
         one => one.Title.StartsWith("n3 was flagged") && one.Title.EndsWith("because of old suspicions."));
