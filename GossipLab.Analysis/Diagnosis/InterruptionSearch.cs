@@ -461,7 +461,8 @@ internal static class InterruptionSearch
         }
 
         var view = all.Members.Count == 1 ? "its own view" : "their own view";
-        return $"{start}{end} That is {view}, and does not tell when or whether the cluster had none.";
+        var limit = $"That is {view}, and does not tell when or whether the cluster had none.";
+        return $"{start}{end} {LeaderVacancy.DescribeStepDown(facts, all) ?? limit}";
     }
 
     private static string DescribeServerless(LogFacts facts, List<Report> same)

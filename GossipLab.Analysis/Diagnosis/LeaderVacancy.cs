@@ -127,6 +127,22 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
                 + "election since, so writes may fail." : null;
     }
 
+    /// <summary>Tells of a leader that stepped down when a past gap began, and had no successor; else null.</summary>
+    public static string? DescribeStepDown(LogFacts facts, Interruption gap)
+    {
+        var changes = facts.Log.Elections
+            .Where(found => found.At >= gap.From - 3 * UsualElection && found.At < gap.Until - Spreading)
+            .Where(found => found.IsElection || found.Kind == LogEventKind.LeadershipLost).ToList();
+        if (changes is not [{ Kind: LogEventKind.LeadershipLost } end, ..] || changes.Exists(one => one.IsElection)
+            || (end.At - gap.From).Duration() > UsualElection || gap.Members.Intersect(facts.Servers).Count() < 2)
+        {
+            return null;
+        }
+
+        return $"{facts.NameOf(end.Author)} had stepped down as the leader at {facts.TimeOf(end.At)}, and these logs "
+            + "have no election in between. Unless another server led, writes failed.";
+    }
+
     /// <summary>Adds to a freeze that its member was the leader, if another server was elected meanwhile.</summary>
     public static LikelyCause WithSuccessor(LogFacts facts, LikelyCause cause)
     {

@@ -48,11 +48,11 @@ internal static class MajorityLosses
             .Any(found => facts.By(found.Author).LastOf(one => one.Kind == LogEventKind.Available || IsRefusal(one))
                 is { Kind: LogEventKind.Available } state && state.At < found.At);
 
-    /// <summary>Returns whether most nodes served again long before a refusal of others ended.</summary>
+    /// <summary>Returns whether most nodes served again well before a refusal of others ended.</summary>
     /// <remarks>Their own refusals can have begun before their logs.</remarks>
     public static bool HaveMostServed(LogFacts facts, Interruption refusal)
     {
-        var earlier = facts.Within(refusal.From, (refusal.Until ?? facts.End) - Together / 2)
+        var earlier = facts.Within(refusal.From, (refusal.Until ?? facts.End) - WritableDelay)
             .Where(found => found.Kind == LogEventKind.Available).Select(found => found.Author);
         return 2 * earlier.Except(refusal.Members).Count() > facts.Authors.Count;
     }

@@ -104,9 +104,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
                 + $"{(missing == 1 ? "is" : "are")} missing."),
-            { Disputed.Count: > 0, Silent.Count: 0 } when down > 0 && facts.IsOutageUnanimous =>
+            { Disputed.Count: > 0, Silent.Count: 0 } or { Disputed.Count: 0, Silent.Count: > 0, Down.Count: > 0 }
+                when down > 0 && facts.IsOutageUnanimous =>
                 (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or cut off. Requests fail."),
-            { Disputed.Count: > 0 } or { Silent.Count: > 0, Down.Count: 0 } when down > 0 =>
+            { Disputed.Count: > 0 } or { Silent.Count: > 0 } when down > 0 =>
                 (VerdictKind.Down, $"At least {Share(down, all, "is", "are")} down or cut off."),
             _ when down > 0 && facts.IsOutageUnanimous =>
                 (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off. Requests fail."),

@@ -41,6 +41,11 @@ public sealed class RotatedLogTests
         Of("redis-tails-with-a-late-flag").Interruptions, one => one.Text.StartsWith("n1 could not serve commands"));
 
     [Fact]
+    public void A_leader_that_steps_down_shows_an_outage_without_the_line_of_its_election() => Assert.Single(
+        Of("consul-tails-of-a-step-down").Interruptions,
+        one => one.Text.Contains("n3 had stepped down as the leader at 01:23:31"));
+
+    [Fact]
     public void The_crash_of_a_server_does_not_hide_an_earlier_error_of_a_client() => Assert.Single(
         Of("consul-blocked-client-before-a-crash").Notes,
         note => note.StartsWith("A request of n4 failed at 00:27:18, before the incidents that last"));

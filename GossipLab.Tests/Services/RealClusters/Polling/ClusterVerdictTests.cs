@@ -50,6 +50,19 @@ public sealed class ClusterVerdictTests
             (failure.Member, failure.Kind, failure.To - failure.From));
     }
 
+    [Theory]
+    [InlineData(false, "")]
+    [InlineData(true, " Requests fail.")]
+    public void A_silent_member_makes_the_count_of_failed_ones_a_lower_bound(bool isOutage, string effect)
+    {
+        MemberReading[] members =
+            [new("n0", MemberCondition.Healthy), new("n1", MemberCondition.Silent), new("n2", MemberCondition.Down)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { IsOutageUnanimous = isOutage });
+
+        Assert.Equal($"At least 1 of 3 members is down or cut off.{effect}", verdict.Headline);
+    }
+
     [Fact]
     public void A_member_that_all_doubt_is_told_from_those_that_only_it_doubts()
     {
