@@ -50,34 +50,6 @@ public sealed class ClusterVerdictTests
             (failure.Member, failure.Kind, failure.To - failure.From));
     }
 
-    [Theory]
-    [InlineData(false, "")]
-    [InlineData(true, " Requests fail.")]
-    public void A_silent_member_makes_the_count_of_failed_ones_a_lower_bound(bool isOutage, string effect)
-    {
-        MemberReading[] members =
-            [new("n0", MemberCondition.Healthy), new("n1", MemberCondition.Silent), new("n2", MemberCondition.Down)];
-
-        var verdict = ClusterVerdict.Of(members, new ClusterFacts { IsOutageUnanimous = isOutage });
-
-        Assert.Equal($"At least 1 of 3 members is down or cut off.{effect}", verdict.Headline);
-    }
-
-    [Fact]
-    public void A_member_that_all_doubt_is_told_from_those_that_only_it_doubts()
-    {
-        MemberReading[] members =
-        [
-            new("n0", MemberCondition.Disputed) { Doubters = 1 }, new("n1", MemberCondition.Disputed) { Doubters = 1 },
-            new("n2", MemberCondition.Disputed) { Doubters = 2 }, new("n3", MemberCondition.Down),
-        ];
-
-        var verdict = ClusterVerdict.Of(members, new ClusterFacts());
-
-        Assert.Equal("At least 1 of 4 members is down or cut off.", verdict.Headline);
-        Assert.StartsWith("Only n2 is doubted by all others that answer", Assert.Single(verdict.Notes));
-    }
-
     [Fact]
     public void A_suspect_that_is_removed_between_two_answers_has_failed()
     {

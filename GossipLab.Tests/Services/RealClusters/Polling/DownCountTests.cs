@@ -1,0 +1,35 @@
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>Beside silent or disputed members, the number of those that are down is a lower bound.</summary>
+public sealed class DownCountTests
+{
+    [Theory]
+    [InlineData(false, "")]
+    [InlineData(true, " Requests fail.")]
+    public void A_silent_member_makes_the_count_of_failed_ones_a_lower_bound(bool isOutage, string effect)
+    {
+        MemberReading[] members =
+            [new("n0", MemberCondition.Healthy), new("n1", MemberCondition.Silent), new("n2", MemberCondition.Down)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { IsOutageUnanimous = isOutage });
+
+        Assert.Equal($"At least 1 of 3 members is down or cut off.{effect}", verdict.Headline);
+    }
+
+    [Fact]
+    public void A_member_that_all_doubt_is_told_from_those_that_only_it_doubts()
+    {
+        MemberReading[] members =
+        [
+            new("n0", MemberCondition.Disputed) { Doubters = 1 }, new("n1", MemberCondition.Disputed) { Doubters = 1 },
+            new("n2", MemberCondition.Disputed) { Doubters = 2 }, new("n3", MemberCondition.Down),
+        ];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts());
+
+        Assert.Equal("At least 1 of 4 members is down or cut off.", verdict.Headline);
+        Assert.StartsWith("Only n2 is doubted by all others that answer", Assert.Single(verdict.Notes));
+    }
+}
