@@ -10,8 +10,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="To">Time of the first line after it.</param>
 internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan From, TimeSpan To)
 {
+    /// <summary>The time can go back by less than this without a change of the clock or of the log.</summary>
+    public static readonly TimeSpan MinStep = TimeSpan.FromMinutes(2);
+
     private const string Remedy = "Give only the lines before that place or after it, from all logs.";
-    private static readonly TimeSpan MinStep = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan MaxRestart = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
@@ -60,6 +62,18 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
             {
                 ClockChange = $"{joined.Place}, and the logs seem to be in different time zones. So that member may "
                     + $"have changed its zone there, and the order of the events is not known. {Remedy}",
+            };
+        }
+
+        // Rotated files begin at any time, so their steps seldom all have such a length.
+        var all = steps.FindAll(step => !step.Before.HasTimes);
+        if (all.DistinctBy(step => step.After.Path).Count() > 1 && all.TrueForAll(one => FitsZone(one.From - one.To)))
+        {
+            return log with
+            {
+                ClockChange = $"{joined.Place}, and other logs have such a step too. So the clocks or the time zone "
+                    + $"seem to have changed there, and the order of the events is not known. {Remedy} If rotated "
+                    + "files were joined newest first, give them as separate files.",
             };
         }
 

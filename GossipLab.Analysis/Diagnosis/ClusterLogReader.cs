@@ -256,12 +256,14 @@ public sealed class ClusterLogReader
         return source;
     }
 
-    // Another process that goes back in time begins another log in the same text. Returns the log of the line.
+    // Another process that goes back in time begins another log in the same text. Its first lines need not tell the
+    // process, but their form shows that the time is their own. Returns the log of the line.
     private LogSource Advance(int path, TimeSpan now, ReadOnlySpan<char> line, bool isNewRole)
     {
         var source = _latest[path];
         var process = AuthorTrail.FindProcess(line);
-        if (now < source.Now && source.Trail.IsNew(process) && _sources.Count < MaxMembers)
+        var isFarBack = source.IsBefore(now + ClockStep.MinStep) && HasKnownForm(line);
+        if (now < source.Now && (isFarBack || source.Trail.IsNew(process)) && _sources.Count < MaxMembers)
         {
             source = BeginSource(path);
         }

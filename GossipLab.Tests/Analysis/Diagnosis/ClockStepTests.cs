@@ -62,10 +62,12 @@ public sealed class ClockStepTests
         Assert.Contains(Diagnose(logs).Notes, note => note.EndsWith("do not overlap in time: check their time zones."));
     }
 
-    [Fact]
-    public void A_part_that_is_whole_hours_older_than_all_logs_is_no_rotated_file()
+    [Theory]
+    [InlineData("valkey-restart-five-hours-behind")]
+    [InlineData("redis-restart-five-hours-behind")] // Its process begins with a warning, not with the line of a start.
+    public void A_part_that_is_whole_hours_older_than_all_logs_is_no_rotated_file(string recording)
     {
-        var diagnosis = Of("valkey-restart-five-hours-behind");
+        var diagnosis = Of(recording);
 
         Assert.Empty(diagnosis.Incidents);
         Assert.Contains("that member may have changed its zone there", diagnosis.Summary);
@@ -105,8 +107,18 @@ public sealed class ClockStepTests
     }
 
     [Fact]
-    public void On_another_day_the_parts_count_as_rotated_files_and_a_note_says_so() => Assert.Contains(
-        Diagnose(WithStepBack("26 Oct 2026")).Notes, note => note.Contains("If the clock or the time zone changed"));
+    public void On_another_day_a_step_of_an_hour_in_several_logs_is_a_change_of_the_clocks_too()
+    {
+        var diagnosis = Diagnose(WithStepBack("26 Oct 2026"));
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains("and other logs have such a step too", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void After_a_step_of_another_length_the_parts_count_as_rotated_files_and_a_note_says_so() => Assert.Contains(
+        Diagnose(WithStepBack("26 Oct 2026").Replace("2026 02:00", "2026 02:07")).Notes,
+        note => note.Contains("If the clock or the time zone changed"));
 
     // The recording runs from 11:46 to 11:48. Here its last minute follows 02:59 as 02:00.
     private static string WithStepBack(string day) => Regex.Replace(Read(Recording), @"31 Dec 2026 11:4(\d)",
