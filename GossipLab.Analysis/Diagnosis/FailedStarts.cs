@@ -9,7 +9,7 @@ internal static class FailedStarts
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private static readonly PhraseSearch InUse = new(ProgramCatalog.Logs.SelectMany(log => log.InUseMarks));
 
-    /// <summary>Returns an incident for each such member that is missed without a cause.</summary>
+    /// <summary>Returns an incident for each such member that is missed or unlisted without a cause.</summary>
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes)
     {
         var lasting = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
@@ -37,6 +37,8 @@ internal static class FailedStarts
             stopped.Add(cause with { Outages = [outage] });
         }
 
+        var others = facts.Authors.Except(lasting).Except(stopped.SelectMany(cause => cause.Members));
+        stopped.AddRange([.. others.Select(member => FindUnlisted(facts, member)).OfType<LikelyCause>()]);
         return stopped;
     }
 
@@ -100,6 +102,32 @@ internal static class FailedStarts
         var failing = facts.Authors.Where(member => FindError(facts, member) is not null);
         int[] members = [.. failing.Union(FindRejected(facts.Log).Select(found => found.Author)).Order()];
         return members.Length == 0 ? null : $"The last start of {facts.NamesOf(members)} failed with an error.";
+    }
+
+    // After a restart of all members, nobody misses one that stays down. An old process that ran on would be listed.
+    private static LikelyCause? FindUnlisted(LogFacts facts, int member)
+    {
+        if (FindError(facts, member) is null || !facts.Log.Program.ReportsProbes || facts.Log.IsFiltered
+            || facts.OutagesOf(member).Any(outage => outage.IsOpen) || facts.HasLeft(member))
+        {
+            return null;
+        }
+
+        var failures = facts.By(member).LatestFirst().TakeWhile(one => one.Kind == LogEventKind.StartFailed).ToList();
+        var listedAt = facts.About(member).LastOf(found => found.Kind == LogEventKind.Joined)?.At;
+        var ranAt = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed)?.At;
+        var isUnlisted = facts.Restarts.Any(start => !(start.At - Ending <= listedAt) && !(start.At <= ranAt)
+            && facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At - Ending) is not null);
+        return !isUnlisted ? null : new LikelyCause(FaultKind.StoppedProcess, [member])
+        {
+            Title = TitleOf(facts, member),
+            Advice = StoppedProcesses.Advice,
+            IsStated = true,
+            From = failures[^1].At,
+            To = failures[0].At,
+            Period = new IncidentPeriod(failures[^1].At, Until: null),
+            For = [facts.Cite("Its log ends with this error.", failures, _ => true)],
+        };
     }
 
     private static string TitleOf(LogFacts facts, int member) =>

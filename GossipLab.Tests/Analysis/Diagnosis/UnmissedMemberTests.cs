@@ -68,4 +68,13 @@ public sealed class UnmissedMemberTests
     [InlineData(270_000, "3 days 3 h")]
     public void Long_durations_have_larger_units(double seconds, string text) =>
         Assert.Equal(text, LogFacts.Duration(TimeSpan.FromSeconds(seconds)));
+
+    [Fact]
+    public void A_server_that_fails_to_start_after_a_power_failure_is_down()
+    {
+        var diagnosis = Of("consul-damaged-raft-after-a-power-failure");
+
+        Assert.Contains("s3 is down", diagnosis.State?.Headline);
+        Assert.Contains("Failed to start Raft: invalid database", diagnosis.OngoingFirst[0].Advice);
+    }
 }
