@@ -43,6 +43,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
         // Without its later attempts, a time would seem to end while it lasts.
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
+            .SelectMany(SplitByAgent)
             .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)))
             .Where(part => !causes.Any(cause => PartialPartitions.Explains(cause, part[^1])));
         return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
@@ -169,6 +170,29 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // Only a leader reports a connection that works, so that tells nothing about other agents.
     private TimeSpan? FindRepair(LogFacts facts) => Authors is [_] ? RaftPort.FindRepair(facts, Attempts) : null;
+
+    // An agent that alone fails at several servers has a fault of its own. If only others fail later, that is another.
+    private static List<List<LogEvent>> SplitByAgent(List<LogEvent> attempts)
+    {
+        var parts = new List<List<LogEvent>>();
+        var lastOf = attempts.GroupBy(found => found.Author).ToDictionary(own => own.Key, own => own.Last().At);
+        foreach (var run in LogFacts.Split(attempts, MaxAttempt))
+        {
+            if (parts is [.., var earlier] && !(IsOfOneAgent(earlier) && lastOf[earlier[0].Author] < run[0].At))
+            {
+                earlier.AddRange(run);
+            }
+            else
+            {
+                parts.Add(run);
+            }
+        }
+
+        return parts;
+
+        static bool IsOfOneAgent(List<LogEvent> lines) => lines.TrueForAll(found => found.Author == lines[0].Author)
+            && lines.Exists(found => found.Subject != lines[0].Subject);
+    }
 
     private static FailedRequests Of(LogFacts facts, List<LogEvent> attempts)
     {

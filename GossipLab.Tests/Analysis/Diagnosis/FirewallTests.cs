@@ -123,4 +123,14 @@ public sealed class FirewallTests
         Assert.All(incidents, one => Assert.Equal(IncidentStatus.Over, one.Period.Status));
         Assert.Contains(incidents, one => $"{one.Period}".StartsWith("noticed at 17:40:42, until 17:41:45"));
     }
+
+    // The requests of c1 are dropped until 03:40:48. From 03:41:08 on, s1 drops new connections.
+    [Fact]
+    public void A_repaired_block_at_a_client_is_not_joined_with_a_later_one_at_a_server() => Assert.Equal(
+        [
+            "Requests of c1 failed, because connections to s2 and s3 timed out",
+            "Requests of s3 failed, because connections to s1 timed out",
+        ],
+        Of("consul-two-blocks-of-requests-in-turn").Incidents.Select(one => one.Title.Split('.')[0])
+            .Where(title => title.StartsWith("Requests of")));
 }
