@@ -202,7 +202,8 @@ internal sealed class ClusterLogBuilder
         log = OwnLines.WithoutAbortedShutdowns(log);
         log = OwnLines.WithExitsAsStops(log);
         log = LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] });
-        log = SideEvents.SetApart(ReusedAddresses.Resolve(log));
+        log = KeyMismatches.TieSenders(ReusedAddresses.Resolve(log));
+        log = SideEvents.SetApart(log);
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateElections.Remove(log);
         log = ReplacedConnections.Remove(log);

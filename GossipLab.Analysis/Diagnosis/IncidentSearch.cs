@@ -19,7 +19,7 @@ internal sealed class IncidentSearch(LogFacts facts)
     // In the order of their evidence: each sees only the problems that those before it do not explain.
     private static readonly Func<LogFacts, Explanation?>[] Specific =
     [
-        MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
+        MemberCauses.Rejected, MemberCauses.NameConflict, KeyMismatches.Find, MemberCauses.LeftInRing,
         MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find, TakeoverSplits.Find,
         MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags, SwappedAddresses.FindNeedlessFailovers,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,

@@ -160,6 +160,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>Whether it is no fault.</summary>
     public bool IsHarmless => Kind is FaultKind.StrayTraffic or FaultKind.PlannedFailover or FaultKind.SingleInstance;
 
+    /// <summary>Whether the others refuse its member, for its key, its id or its data center.</summary>
+    internal bool IsRejection => Kind is FaultKind.KeyMismatch or FaultKind.Rejected;
+
     /// <summary>Share of the reported problems that the cause explains; 0 to 1.</summary>
     public double Share { get; init; }
 

@@ -1,6 +1,6 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds members with an address that changed, a wrong key, or errors of their own.</summary>
+/// <summary>Finds members with an address that changed, a rejected identity, or errors of their own.</summary>
 internal static class MemberCauses
 {
     private const int MinRefusals = 2;
@@ -62,48 +62,6 @@ internal static class MemberCauses
                 $"Two addresses claimed the name {name}: it returned at a new address, or the name was used twice."
                 + restart),
         };
-    }
-
-    /// <summary>Finds members whose encryption key or label differs.</summary>
-    public static Explanation? KeyMismatch(LogFacts facts)
-    {
-        var refused = FirstOccurrence.UntilAccepted(facts, facts.Problems.FindAll(IsMismatch));
-        if (refused.Count == 0)
-        {
-            return null;
-        }
-
-        // Both sides report the mismatch. The member that differs from most others is named.
-        var pairs = refused.SelectMany(found => new[] { (found.Subject, found.Author), (found.Author, found.Subject) })
-            .Distinct().ToLookup(pair => pair.Item1, pair => pair.Item2);
-        var member = pairs.MaxBy(others => others.Count())!.Key; // There are messages.
-        var peers = pairs[member].ToHashSet();
-        var others = facts.NamesOf([.. peers.Order()]);
-        var isRefused = refused.Exists(found => found.Subject == member);
-        var name = ReusedAddresses.NameSender(facts, member, refused[0].At);
-        var exclusion = Exclusion.Of(facts, member, refused.FindAll(Concerns));
-        var crash = exclusion.DescribeCrash(facts);
-        return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
-        {
-            Title = $"{name} has another encryption key or label than {others}.{crash}",
-            Advice = "Compare the keys (encrypt, keyring file) and labels of these members; one side may have none. If "
-                + "an address is not a member's, another cluster or a port scanner sends to the gossip port.",
-            For =
-            [
-                facts.Cite("A wrong or missing key or label is reported in "
-                    + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
-                    found => IsMismatch(found) && Concerns(found) && found.At >= refused[0].At),
-            ],
-        }, found => Concerns(found) && exclusion.Contains(found))
-        {
-            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {others}.{crash}"),
-        };
-
-        // Other problems of a member that only received such packets have another cause.
-        bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
-            || (found.Author == member && peers.Contains(found.Subject));
-
-        static bool IsMismatch(LogEvent found) => found.Kind is LogEventKind.KeyMismatch or LogEventKind.Unencrypted;
     }
 
     /// <summary>Finds a member that the others refuse, because of its id or its data center.</summary>

@@ -209,7 +209,7 @@ internal static class Onsets
         var from = cause.Period.From;
 
         // The others can miss a member long before it starts with the wrong setting.
-        if (cause.Kind is FaultKind.KeyMismatch or FaultKind.Rejected)
+        if (cause.IsRejection)
         {
             return cause.Problems.FirstOf(found => found.Kind is LogEventKind.KeyMismatch or LogEventKind.Unencrypted
                 or LogEventKind.SameId or LogEventKind.OtherDatacenter)?.At ?? from;

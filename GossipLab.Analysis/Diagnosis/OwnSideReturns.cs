@@ -30,11 +30,17 @@ internal sealed class OwnSideReturns(ClusterLog log)
                .Where(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
                .DistinctBy(found => found.Author)
            where last.Kind == LogEventKind.Left && last.At < back && last.Author != member
-           where facts.Log.Members[last.Author].Last > back + Probing && facts.Authors.Count <= MaxComplete
-           where facts.Next(last.Author, LogEventKind.Started, last.At) is null && !facts.Log.IsFiltered
+           where WouldReport(facts, last.Author, back)
+           where facts.Next(last.Author, LogEventKind.Started, last.At) is null
            orderby last.Author
            select last.Author,
     ];
+
+    /// <summary>Returns whether a member writes on well after the return of another, and still misses it.</summary>
+    public static bool StillMisses(LogFacts facts, int author, int member, TimeSpan back) =>
+        WouldReport(facts, author, back) && facts.About(member, TimeSpan.MinValue, back + Probing).LastOf(found =>
+                found.Author == author && found is { IsAnnouncement: true, IsReconnect: false, IsSecondPool: false })
+            is { Kind: not LogEventKind.Joined };
 
     /// <summary>
     /// Returns the members across a cut that keep their verdict, if only the own side reports the end of an outage.
@@ -75,6 +81,9 @@ internal sealed class OwnSideReturns(ClusterLog log)
         bool IsFollowedByMiss(LogEvent join) => _by.Of(join.Author, join.At + Spreading, join.At + Probing)
             .Any(found => found.Kind != LogEventKind.Joined && found.Subject == join.Subject);
     }
+
+    private static bool WouldReport(LogFacts facts, int author, TimeSpan back) =>
+        facts.Log.Members[author].Last > back + Probing && facts.Authors.Count <= MaxComplete && !facts.Log.IsFiltered;
 
     private static bool IsOfMembership(LogEvent found) =>
         !found.IsSecondPool && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Suspicion);

@@ -18,7 +18,7 @@ internal static class Reservations
         var isRepair = incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
             or FaultKind.SecondPool or FaultKind.ReplicationBroken or FaultKind.DiskWriteFailed
             or FaultKind.TlsMismatch or FaultKind.PartialPartition;
-        var isExclusion = incident.Kind is FaultKind.KeyMismatch or FaultKind.Rejected or FaultKind.WrongAddress;
+        var isExclusion = incident.IsRejection || incident.Kind == FaultKind.WrongAddress;
         return incident.Period.Status switch
         {
             IncidentStatus.Over when isRepair || isExclusion =>
@@ -97,7 +97,7 @@ internal static class Reservations
                 + "log of another member can tell.";
         }
 
-        if (cause is { Kind: FaultKind.Rejected or FaultKind.KeyMismatch, Problems: [var first, ..] }
+        if (cause is { IsRejection: true, Problems: [var first, ..] }
             && (first.IsFailure || first.Kind is LogEventKind.Suspicion or LogEventKind.FailedPing))
         {
             yield return "It was missed before the first such line. That can be the end of an earlier process.";

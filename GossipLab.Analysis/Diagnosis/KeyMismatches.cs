@@ -1,0 +1,160 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds members whose encryption key or label differs. A line shows that only for two processes: after a restart of
+/// either, it tells nothing. So a new key that is rolled out by restarts gives one incident for each restart.
+/// </summary>
+internal static class KeyMismatches
+{
+    private const string Advice = "Compare the keys (encrypt, keyring file) and labels of these members; one side may "
+        + "have none. If an address is not a member's, another cluster or a port scanner sends to the gossip port.";
+
+    private const int MaxAttempts = 100;
+
+    // Both ends of a connection write their lines within this time, also if their clocks differ a little.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Ties the lines about a sender to the member whose joins fail at the same times.</summary>
+    /// <remarks>The receivers name only an address, and a log without its start does not tell its own.</remarks>
+    public static ClusterLog TieSenders(ClusterLog log)
+    {
+        LogEvent[] lines = [.. log.Events.Where(IsMismatch)];
+        var senders = lines.Where(found => found.IsJoin && log.Members[found.Author].Addresses.Count == 0)
+            .TakeLast(MaxAttempts).GroupBy(found => found.Author)
+            .Select(attempts => (Member: attempts.Key, Addresses: FindSenders(log, lines, attempts)))
+            .ToList();
+        var owners = senders.SelectMany(one => one.Addresses, (one, address) => (address, one))
+            .GroupBy(pair => pair.address, pair => pair.one)
+            .Where(same => same.ToList() is [{ Addresses.Count: 1 }])
+            .ToDictionary(same => same.Key, same => same.First().Member);
+        return owners.Count == 0 ? log : log with { Events = log.Events.Select(WithOwner).ToArray() };
+
+        LogEvent WithOwner(LogEvent found) =>
+            owners.TryGetValue(found.Subject, out var owner) ? found with { Subject = owner } : found;
+    }
+
+    /// <summary>Finds the member that the first of the remaining lines are about.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var refused = FirstOccurrence.UntilAccepted(facts, facts.Problems.FindAll(IsMismatch));
+        if (refused.Count == 0)
+        {
+            return null;
+        }
+
+        var member = FindOutsider(facts, refused);
+        var own = refused.FindAll(found => found.Concerns(member));
+        var lastLines = own.LatestFirst().DistinctBy(found => PeerOf(member, found)).ToList();
+        var peers = lastLines.Select(found => PeerOf(member, found)).ToHashSet();
+        var isRefused = own.Exists(found => found.Subject == member);
+        var name = ReusedAddresses.NameSender(facts, member, refused[0].At);
+        var exclusion = Exclusion.Of(facts, member, own);
+        var crash = exclusion.DescribeCrash(facts);
+        var unchanged = lastLines.Select(last => (Peer: PeerOf(member, last), last.At))
+            .Where(one => facts.Next(one.Peer, LogEventKind.Started, one.At + Moment) is null).Select(one => one.Peer);
+        var period = FindPeriod(facts, exclusion, lastLines);
+        var present = DescribePeers(facts, unchanged.ToList() is [_, ..] lasting ? lasting : peers);
+        var past = period.Status == IncidentStatus.Unknown ? present : DescribePeers(facts, peers);
+        return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
+        {
+            Title = $"{name} has another encryption key or label than {present}{crash}",
+            Advice = Advice,
+            Period = period,
+            For =
+            [
+                facts.Cite($"A wrong or missing key or label is reported in {LogFacts.Count(own.Count, "line")}.",
+                    found => IsMismatch(found) && Concerns(found) && found.At >= refused[0].At),
+            ],
+        }, found => Concerns(found) && exclusion.Contains(found))
+        {
+            Recurrence = new(Recovery.Join, $"{name} had another encryption key or label than {past}{crash}"),
+        };
+
+        // Other problems of a member that only received such packets have another cause.
+        bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
+            || (found.Author == member && peers.Contains(found.Subject));
+    }
+
+    private static bool IsMismatch(LogEvent found) =>
+        found.Kind is LogEventKind.KeyMismatch or LogEventKind.Unencrypted;
+
+    private static int PeerOf(int member, LogEvent line) => line.Author == member ? line.Subject : line.Author;
+
+    // Returns the addresses without a member from which others got a connection at each of the attempts.
+    private static List<int> FindSenders(ClusterLog log, LogEvent[] lines, IEnumerable<LogEvent> attempts)
+    {
+        var received = attempts.Select(attempt => EventIndex.Within(lines, attempt.At - Moment, attempt.At + Moment)
+                .Where(found => !found.IsJoin && found.Author != attempt.Author).Select(found => found.Subject))
+            .Where(senders => senders.Any()).DefaultIfEmpty([]);
+        var common = received.Aggregate((earlier, later) => [.. earlier.Intersect(later)]);
+        return [.. common.Distinct().Where(sender => log.Members[sender].IsAddress)];
+    }
+
+    // Both sides report the mismatch. The member that differs from most others before any of them restarts is named.
+    // Of two, it is the one that has restarted last.
+    private static int FindOutsider(LogFacts facts, List<LogEvent> lines)
+    {
+        var inAll = CountPeers(lines);
+        var restart = facts.Restarts
+            .FirstOf(found => found.At > lines[0].At + Moment && inAll.ContainsKey(found.Author));
+        var atFirst = CountPeers(lines.TakeWhile(found => !(found.At >= restart?.At)));
+        return atFirst.MaxBy(one => (one.Value, inAll[one.Key], LastRestartOf(one.Key))).Key;
+
+        TimeSpan? LastRestartOf(int member) =>
+            facts.Restarts.LastOf(found => found.Author == member && found.At <= lines[0].At + Moment)?.At;
+    }
+
+    private static Dictionary<int, int> CountPeers(IEnumerable<LogEvent> lines) => lines
+        .SelectMany(found => new[] { (found.Subject, found.Author), (found.Author, found.Subject) })
+        .Distinct().CountBy(pair => pair.Item1).ToDictionary();
+
+    // Members with the same key accept one that the others refuse in the same attempt, or go on to miss. That does not
+    // end the mismatch. Returns the default in all other cases.
+    private static IncidentPeriod FindPeriod(LogFacts facts, Exclusion exclusion, List<LogEvent> lastLines)
+    {
+        if (exclusion is not { Member: var member, AcceptedAt: { } accepted })
+        {
+            return default;
+        }
+
+        var refusals = lastLines.FindAll(last =>
+            accepted - last.At <= Moment || OwnSideReturns.StillMisses(facts, PeerOf(member, last), member, accepted));
+        var ends = refusals.ConvertAll(last => FindEnd(facts, member, last));
+        if (ends.Contains(null))
+        {
+            return new IncidentPeriod(exclusion.From, Until: null) { LastSeen = lastLines[0].At };
+        }
+
+        return ends.Max() > accepted + Moment
+            ? new IncidentPeriod(exclusion.From, ends.Max()) { MayEndEarlier = true } : default;
+    }
+
+    // A member lists all that its contact does. So its own line counts only if the log of the peer is missing.
+    private static TimeSpan? FindEnd(LogFacts facts, int member, LogEvent last)
+    {
+        var peer = PeerOf(member, last);
+        var isWitness = facts.Log.Members[peer].HasLog;
+        return facts.Within(last.At, facts.End).FirstOf(found => found.Kind switch
+        {
+            LogEventKind.Started => found.Author == member || found.Author == peer,
+            LogEventKind.Joined when isWitness => found.Author == peer && found.Subject == member,
+            LogEventKind.Joined => found.Author == member
+                && (found.Subject == peer || facts.Log.Members[peer].IsAddress),
+            _ => false,
+        })?.At;
+    }
+
+    // In logs without their start, no line ties the names of the members to their addresses.
+    private static string DescribePeers(LogFacts facts, IEnumerable<int> peers)
+    {
+        var byForm = peers.Order().ToLookup(peer => facts.Log.Members[peer].IsAddress);
+        int[] named = [.. byForm[false]];
+        int[] addresses = [.. byForm[true]];
+        if (addresses.Length == 0 || Array.TrueForAll(named, peer => facts.Log.Members[peer].Addresses.Count > 0))
+        {
+            return $"{facts.NamesOf([.. named, .. addresses])}.";
+        }
+
+        return $"{facts.NamesOf(named)}. The lines also name {facts.NamesOf(addresses)}, which can be the same.";
+    }
+}
