@@ -77,6 +77,11 @@ internal static class AbsenceSentences
             return DividedViews.WhoTries(facts, absent);
         }
 
+        if (absent.Kind == Absence.Silent && SilentMembers.FindUncleared(facts, absent.Member) is [_, ..] flagged)
+        {
+            return $", or cut off from {facts.NamesOf(flagged)}, whose return the others report";
+        }
+
         if (absent.Kind == Absence.Suspected && facts.OnlyAuthor < 0
             && facts.OutagesOf(absent.Member).LastOrDefault()?.Accusers.ToList() is [var only])
         {
@@ -106,7 +111,7 @@ internal static class AbsenceSentences
         if (same[0].Kind == Absence.Silent)
         {
             var last = same.Select(absent => absent.Since).MaxBy(since => since.At).Write(facts.Log.Times);
-            return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down";
+            return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down{byWhom}";
         }
 
         if (same[0].Kind == Absence.Disputed)

@@ -76,7 +76,8 @@ internal static class Consistency
     public static string? FindLastTrouble(LogFacts facts, EndState state, List<Interruption> interruptions)
     {
         const string Advice = "A verdict can take half a minute: look at the processes, or copy the logs again.";
-        if (interruptions.Exists(one => one.IsOngoing))
+        var hasRefusal = LastEvidence.HasRefusingAddress(facts, state.Absent);
+        if (interruptions.Exists(one => one.IsOngoing) && !hasRefusal)
         {
             return "The gossip shows no fault, but the cluster may not serve its clients at the end of the logs.";
         }
@@ -101,7 +102,7 @@ internal static class Consistency
         }
 
         var hasLostPrimary = facts.Authors.Any(member => ReplicaCauses.FindLastingLoss(facts, member) is not null);
-        if (hasLostPrimary || LastEvidence.HasRefusingAddress(facts, state.Absent))
+        if (hasLostPrimary || hasRefusal)
         {
             return $"Nobody has been declared failed, but the logs end with a replica without its primary. {Advice}";
         }

@@ -58,7 +58,8 @@ internal static class DividedViews
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];
 
     /// <summary>Says which of the failed members ran after the verdict, and whether they miss their accusers.</summary>
-    public static IEnumerable<string> Describe(LogFacts facts, List<AbsentMember> absent)
+    public static IEnumerable<string> Describe(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
         if (!facts.Log.Program.ReportsProbes)
         {
@@ -76,7 +77,11 @@ internal static class DividedViews
 
         var limit = LastLines.AsOf(facts, running);
         yield return $"{facts.NamesOf(running)} still ran after being listed as failed{limit}.";
-        if (outages.Exists(outage => running.Contains(outage.Member) && IsMutual(facts, outage)))
+
+        // A member that the others refuse misses them too.
+        var refused = causes.Where(cause => cause is { IsRejection: true, Period.Until: null })
+            .SelectMany(cause => cause.Members);
+        if (outages.Exists(outage => running.Except(refused).Contains(outage.Member) && IsMutual(facts, outage)))
         {
             yield return "Members that ran have missed each other, which points to the network (such as a partition) "
                 + "or to overload.";

@@ -99,11 +99,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         [
             .. DescribeSilence(facts, causes, absent),
             .. NewIdentities.DescribeOldIds(facts, absent),
+            .. Recoveries.DescribeHolders(facts, absent),
             .. Recoveries.DescribeQuiet(facts, absent),
             .. UnjoinedMembers.DescribeSilent(facts, absent),
             .. SilentMembers.DescribeEndedLogs(facts, causes, absent),
             .. RaftPort.DescribeLostHosts(facts, absent),
-            .. DividedViews.Describe(facts, absent),
+            .. DividedViews.Describe(facts, causes, absent),
             .. AbsenceSentences.DescribeRunning(facts, absent),
             .. LastLines.DescribeReturns(facts, absent),
             .. LastEvidence.DescribeDoubts(facts, absent, listed),

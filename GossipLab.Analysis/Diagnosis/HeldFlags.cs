@@ -27,6 +27,14 @@ internal static class HeldFlags
         cause is { Kind: FaultKind.StoppedOrHung or FaultKind.MassRestart, IsStated: false } && HasFlags(facts)
         && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen && facts.End - outage.From < Noticing);
 
+    /// <summary>Returns whether a primary that is still flagged has been replaced.</summary>
+    /// <remarks>A node that has refused commands for a flag serves again only without it, or after that.</remarks>
+    public static bool HaveSlotsMoved(LogFacts facts, LogOutage outage) => outage.IsOpen
+        && outage.Listers.Any(lister => facts.By(lister, outage.From, facts.End)
+            .TakeWhile(found => found.Kind != LogEventKind.Started)
+            .SkipWhile(found => found.Kind != LogEventKind.Unavailable)
+            .Any(found => found.Kind == LogEventKind.Available));
+
     /// <summary>Returns the reservation for members that may have woken up.</summary>
     public static string DescribeAwake(LogFacts facts, IReadOnlyList<int> members)
     {
@@ -153,8 +161,7 @@ internal static class HeldFlags
             return false;
         }
 
-        // A node that has refused commands for a flag serves again only without it, or once the slots have moved.
-        if (outage.IsOpen && outage.Listers.Any(lister => ServesDespiteFlag(facts, lister, outage)))
+        if (HaveSlotsMoved(facts, outage))
         {
             return false;
         }
@@ -170,10 +177,6 @@ internal static class HeldFlags
             && !outage.Listers.SelectMany(lister => facts.By(lister, failover.At, lastHeld))
                 .Any(found => found.Kind == LogEventKind.Available);
     }
-
-    private static bool ServesDespiteFlag(LogFacts facts, int lister, LogOutage outage) => facts
-        .By(lister, outage.From, facts.End).TakeWhile(found => found.Kind != LogEventKind.Started)
-        .SkipWhile(found => found.Kind != LogEventKind.Unavailable).Any(found => found.Kind == LogEventKind.Available);
 
     // After a rotation, the lines of snapshots can be all that tells the role.
     private static bool SavedAsReplica(LogFacts facts, LogOutage outage) =>

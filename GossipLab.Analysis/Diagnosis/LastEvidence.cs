@@ -84,8 +84,16 @@ internal static class LastEvidence
             .Where(refusal => absent.Exists(one => CanHave(facts, one, refusal, absent))).ToList();
         if (refusals.Count > 0)
         {
-            var owners = absent.Where(one => refusals.Exists(refusal => CanHave(facts, one, refusal, absent)))
-                .Select(one => facts.NameOf(one.Member)).ToList();
+            var named = absent.FindAll(one => refusals.Exists(refusal => CanHave(facts, one, refusal, absent)));
+            var owners = named.ConvertAll(one => facts.NameOf(one.Member));
+
+            // Nodes that are only silent are no likelier than any other primary that has written nothing since.
+            if (named.TrueForAll(one => one.Kind == Absence.Silent))
+            {
+                owners.AddRange(FindRefusing(facts).Distinct().Except(absent.Select(one => one.Member))
+                    .Where(author => ReplicaCauses.IsPrimary(facts, author)).Select(facts.NameOf));
+            }
+
             var addresses = refusals.Select(refusal => refusal.Address).Order(StringComparer.Ordinal).ToList();
             var what = LogFacts.List(addresses, addresses.Count > owners.Count ? "or" : "and");
             var whom = LogFacts.List(owners, owners.Count > addresses.Count ? "or" : "and");
@@ -181,6 +189,18 @@ internal static class LastEvidence
         where refusal.Owner == author || (refusal.Owner is null && AddressOf(facts, author) is null
             && facts.Log.Members[author].Last < refusal.First.At)
         select author;
+
+    /// <summary>Returns the effect of the primaries that refuse connections while the other nodes serve.</summary>
+    public static IEnumerable<Interruption> FindUnservedShards(LogFacts facts, EndState state) =>
+        from refusal in state.MayLackMembers ? [] : FindLastingRefusals(facts, [])
+        let replica = refusal.First.Author
+        where facts.Next(replica, LogEventKind.Promoted, refusal.Last) is null
+        select new Interruption([replica], refusal.First.At, Until: null, IsOngoing: true)
+        {
+            Basis = TimeBasis.Latest,
+            Text = $"{facts.NameOf(replica)} has not replaced its primary at {refusal.Address}, which has refused its "
+                + $"connections {SinceOf(facts, [refusal])}. If clients are refused too, requests to that shard fail.",
+        };
 
     /// <summary>Returns whether a replica is refused by a primary that ran on after the first refusal.</summary>
     public static bool IsRefusedByRunning(LogFacts facts, int replica) =>

@@ -32,8 +32,7 @@ internal static class LostService
         }
 
         // A member that the others refuse finds no server, however many run.
-        var refused = causes.Where(cause => cause.Kind is FaultKind.KeyMismatch or FaultKind.Rejected)
-            .SelectMany(cause => cause.Affected).ToList();
+        var refused = causes.Where(cause => cause.IsRejection).SelectMany(cause => cause.Affected).ToList();
         var reported = InterruptionSearch.FindReported(facts, state).ToList();
         var losses = reported
             .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
@@ -150,15 +149,15 @@ internal static class LostService
             && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down);
     }
 
-    // The cluster has served with these members flagged, so their start does not end a later outage.
+    // The cluster has served with these members flagged, so their start does not end another outage.
     private static bool WasSurvived(LogFacts facts, LikelyCause end, EndState state)
     {
         var verdicts = end.Outages.Where(outage => outage.IsOpen).ToList();
         var refusal = facts.Authors.Except(state.Absent.Select(one => one.Member))
             .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
             .Min(member => facts.By(member).LastOf(MajorityLosses.IsRefusal)?.At);
-        return verdicts.Count > 0 && verdicts.TrueForAll(outage =>
-            outage.First.Kind != LogEventKind.Unheard && refusal - outage.To > Recoveries.Spreading);
+        return verdicts.Count > 0 && verdicts.TrueForAll(outage => outage.First.Kind != LogEventKind.Unheard
+            && (refusal - outage.To > Recoveries.Spreading || HeldFlags.HaveSlotsMoved(facts, outage)));
     }
 
     // Only a majority reaches a verdict.
@@ -202,8 +201,7 @@ internal static class LostService
             return "Even if you planned the restart, it came back with other settings: see its other incident.";
         }
 
-        var isRefused = later.Exists(other =>
-            other.Kind is FaultKind.Rejected or FaultKind.KeyMismatch && other.From <= restart + MaxElection);
+        var isRefused = later.Exists(other => other.IsRejection && other.From <= restart + MaxElection);
         return isRefused ? "Even if you planned the restart, a refusal followed it: see that incident." : null;
     }
 

@@ -118,6 +118,19 @@ internal static class Recoveries
         }
     }
 
+    /// <summary>Says which nodes run on with a flag that the others have long cleared.</summary>
+    public static IEnumerable<string> DescribeHolders(LogFacts facts, List<AbsentMember> absent) =>
+        from one in absent
+        where one.Kind == Absence.StillFlagged
+        let clear = facts.About(one.Member, one.Since.At, facts.End)
+            .LastOf(found => found is { Kind: LogEventKind.Joined, IsInferred: false })?.At
+        let holders = facts.Authors.Where(other => facts.Log.Members[other].Last - clear > Spreading)
+            .Where(other => HoldsFlag(facts, other, one.Member)).ToList()
+        where holders.Count > 0
+        let name = facts.NameOf(one.Member)
+        select $"Others had cleared the flag of {name} by {facts.TimeOf(clear.GetValueOrDefault())}, but not "
+            + $"{facts.NamesOf(holders)}: check the network from there to {name}.";
+
     /// <summary>Says which nodes replicate again without any cleared flag. That of a replica goes at once.</summary>
     public static IEnumerable<string> DescribeUncleared(LogFacts facts, EndState state) =>
         from one in state.Absent

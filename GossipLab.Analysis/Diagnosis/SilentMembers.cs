@@ -44,6 +44,22 @@ internal static class SilentMembers
         return new AbsentMember(member, Absence.Silent, since);
     }
 
+    /// <summary>Returns the nodes whose flag a silent one has not cleared, if nothing else speaks against it.</summary>
+    /// <remarks>A running node that is still cut off from only these writes nothing either.</remarks>
+    public static int[] FindUncleared(LogFacts facts, int member)
+    {
+        var last = LastOf(facts, member);
+        if (facts.Log.Program.ReportsProbes || HasStoppedTrying(facts, member, last)
+            || IsStillUnheard(facts, member, last))
+        {
+            return [];
+        }
+
+        var owed = FindOwed(facts, member).ToList();
+        return owed.TrueForAll(found => found.Kind == LogEventKind.Joined)
+            ? [.. owed.Select(found => found.Subject).Distinct().Order()] : [];
+    }
+
     /// <summary>Returns whether a suspicion without a verdict or an answer can last at the end of the logs.</summary>
     public static bool MayBeSuspected(LogFacts facts, LogOutage outage)
     {

@@ -33,4 +33,14 @@ public sealed class EndedPrimaryTests
         Assert.Contains(diagnosis.Causes, cause => cause.Title == "redis-1 stopped.");
         Assert.DoesNotContain("may be back", diagnosis.State?.Text, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_primary_that_has_ended_has_an_effect_before_it_is_flagged() => Assert.Equal(
+        "n4 has not replaced its primary at 10.61.0.13:6379, which has refused its connections since 03:38:24 at the "
+            + "latest. If clients are refused too, requests to that shard fail.",
+        Assert.Single(Of("redis-kill-after-a-lost-majority").Interruptions, one => one.IsOngoing).Text);
+
+    [Fact]
+    public void An_address_that_refuses_can_be_that_of_any_primary_that_has_been_silent_since() => Assert.Contains(
+        "10.61.0.13:6379 can belong to n1, n2 or n3.", Of("redis-tails-of-a-kill-after-a-lost-majority").State?.Text);
 }

@@ -1,0 +1,232 @@
+using static GossipLab.Analysis.Diagnosis.InterruptionReport;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds the times in which nodes refused commands, and whether that held for the whole cluster.</summary>
+internal static class RefusalSearch
+{
+    private const string OwnView = "That is the view of this node alone. It misses several others, so it may be the "
+        + "one that is cut off: ask another node with CLUSTER INFO.";
+
+    private const int MinWitnesses = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns these times, in any order.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="state">Who is missing at its end.</param>
+    /// <param name="silent">Those of the missing members whose logs end early.</param>
+    /// <param name="doubted">The members that may have ended.</param>
+    public static IEnumerable<Interruption> Find(
+        LogFacts facts, EndState state, List<AbsentMember> silent, HashSet<int> doubted)
+    {
+        var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member))
+            .Where(report => report.Until is not null || !doubted.Contains(report.First.Author));
+        var outages = Longest(facts, Join(facts, Group(refusals.Where(one => one.IsTelling(state)), IsSame)));
+        var described = outages.Select(same => Summarize(same) with
+        {
+            Text = DescribeRefusal(facts, same, silent),
+            Basis = TimeBasis.Exact,
+        });
+        return RefusalPeriods.Merge(facts, described)
+            .Concat(FindLastRefusals(facts, doubted))
+            .Concat(RefusalPeriods.FindEarlier(facts))
+            .Concat(RefusalPeriods.FindBeforeRestarts(facts))
+            .Concat(RefusalPeriods.FindAroundSilences(facts))
+            .Concat(RefusalPeriods.FindSinceStarts(facts, state));
+    }
+
+    private static IEnumerable<InterruptionReport> RefusalsOf(LogFacts facts, int member)
+    {
+        LogEvent? first = null;
+        foreach (var found in facts.By(member))
+        {
+            if (found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority)
+            {
+                first ??= found;
+            }
+            else if (found.Kind == LogEventKind.Started && first is not null)
+            {
+                first = found; // The time before is told apart: the node was down for a part of it.
+            }
+            else if (found.Kind == LogEventKind.Available && first is { } start)
+            {
+                var isTold = start.Kind == LogEventKind.Started
+                    ? found.At - start.At > SameEnd : RefusalPeriods.FindSilence(facts, start, found.At) is null;
+                if (isTold)
+                {
+                    yield return WithCut(facts, new InterruptionReport(start, found.At, found.At, IsOngoing: false));
+                }
+
+                first = null;
+            }
+        }
+
+        if (first is { } open)
+        {
+            yield return WithCut(facts, new InterruptionReport(open, facts.End, Until: null, IsOngoing: true));
+        }
+    }
+
+    private static InterruptionReport WithCut(LogFacts facts, InterruptionReport refusal) => refusal with
+    {
+        IsCutOff = facts.By(refusal.First.Author, refusal.First.At + Moment, refusal.Last)
+            .TakeWhile(found => found.Kind != LogEventKind.Started)
+            .Any(found => found.Kind == LogEventKind.LostMajority),
+    };
+
+    // These nodes are missed and write nothing more, so no line tells whether their refusal lasts.
+    private static IEnumerable<Interruption> FindLastRefusals(LogFacts facts, HashSet<int> doubted)
+    {
+        var open = doubted.Order().SelectMany(member => RefusalsOf(facts, member)).Where(one => one.IsOngoing).ToList();
+        if (open.Count > 0)
+        {
+            var all = Summarize(open);
+            var later = open.Count == 1 ? "" : " or later";
+            yield return all with
+            {
+                IsOngoing = false,
+                Basis = TimeBasis.Exact,
+                Text = $"{facts.NamesOf(all.Members)} began to refuse commands at {facts.TimeOf(all.From)}"
+                    + $"{later}, and no known line ends that. It lasts while the process runs.",
+            };
+        }
+    }
+
+    // Nodes regain the majority at different times, and a failover that had to wait for it follows at once.
+    private static List<List<InterruptionReport>> Join(LogFacts facts, List<List<InterruptionReport>> groups)
+    {
+        var joined = new List<List<InterruptionReport>>();
+        foreach (var group in groups)
+        {
+            if (joined.TakeLast(MaxListed).LastOrDefault(earlier => Continues(facts, earlier, group)) is { } outage)
+            {
+                outage.AddRange(group);
+            }
+            else
+            {
+                joined.Add(group);
+            }
+        }
+
+        return joined;
+    }
+
+    private static bool Continues(LogFacts facts, List<InterruptionReport> earlier, List<InterruptionReport> later)
+    {
+        var start = later[0].First.At;
+        if (start > EndOf(earlier) + Moment || EndOf(later) < EndOf(earlier) - 2 * SameEnd)
+        {
+            return false;
+        }
+
+        // One node that refuses throughout does not tie together two outages of those that served in between.
+        var own = earlier.FindAll(report => later.Exists(next => next.First.Author == report.First.Author));
+        if (own.Count > 0 && start > EndOf(own) + SameStart)
+        {
+            return false;
+        }
+
+        var isTogether = start - earlier[0].First.At <= SameStart && EndOf(later) <= EndOf(earlier) + 2 * SameEnd
+            && earlier[0].IsOngoing == later[0].IsOngoing && !earlier.Concat(later).Any(IsForAll);
+        return isTogether ? IsWide(facts, [.. earlier, .. later]) : IsWide(facts, earlier) && IsWide(facts, later);
+    }
+
+    // A node that has just learned of a failure refuses commands for a reason that holds for all.
+    private static bool IsForAll(InterruptionReport report) =>
+        report is { First: { Kind: LogEventKind.Unavailable, IsForSlots: false }, IsCutOff: false };
+
+    // Nodes that are declared failed meanwhile are on the side without the majority.
+    private static bool IsWide(LogFacts facts, List<InterruptionReport> same)
+    {
+        var members = same.Select(report => report.First.Author).ToHashSet();
+        return same.Exists(one => IsForAll(one) && !(one.IsOngoing && MajorityLosses.OthersServeOn(facts, one.First)))
+            || (members.Count >= MinWitnesses && 2 * members.Count >= facts.Authors.Count
+            && !facts.Within(same[0].First.At - SameStart, same[0].First.At + SameStart).Any(found =>
+                found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed && members.Contains(found.Subject)));
+    }
+
+    private static string DescribeRefusal(LogFacts facts, List<InterruptionReport> same, List<AbsentMember> silent)
+    {
+        var lasting = same.FindAll(report => report.IsOngoing);
+        var text = lasting.Count > 0 ? DescribeLasting(facts, lasting, silent) : DescribeEnded(facts, same);
+        if (lasting.Count > 0 && lasting.Count < same.Count)
+        {
+            var ended = same.FindAll(report => !report.IsOngoing);
+            var names = facts.NamesOf(Summarize(ended).Members);
+            text += $" {names} also could not serve commands {DescribeTime(facts, ended)}; "
+                + "only those refusals have ended.";
+        }
+
+        return text;
+    }
+
+    private static string DescribeLasting(LogFacts facts, List<InterruptionReport> lasting, List<AbsentMember> silent)
+    {
+        var all = Summarize(lasting);
+        var isServed = facts.Within(all.From, facts.End).Any(found => found.Kind == LogEventKind.Available
+            && !MajorityLosses.WasUnavailable(facts.By(found.Author), TimeSpan.MaxValue));
+        var isAlone = facts.OnlyAuthor >= 0 && MayBeCutOff(facts, all.From);
+        var isWhole = IsWide(facts, lasting) && !isServed && !isAlone;
+        var whole = isWhole ? $"The cluster is unavailable{ConditionOf(lasting)}: " : "";
+        var latest = lasting.Max(report => report.First.At);
+        var have = all.Members.Count == 1 ? "has" : "have";
+        var process = all.Members.Count == 1 ? "its process has" : "their processes have";
+        var limit = all.Members.All(member => silent.Exists(one => one.Member == member))
+            ? $" unless {process} ended" : LastLines.AsOf(facts, all.Members);
+        var since = facts.TimeOf(all.From);
+        if (latest - all.From > Moment)
+        {
+            return $"{whole}{facts.NamesOf(all.Members)} have refused commands, still going on{limit}. The first "
+                + $"began at {since}, the last at {facts.TimeOf(latest)}.";
+        }
+
+        var text = $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on{limit}.";
+        return isAlone ? $"{text} {OwnView}" : text;
+    }
+
+    // A node that already refuses commands shows a cut only by missing several others.
+    private static bool MayBeCutOff(LogFacts facts, TimeSpan from) => facts.Within(from, facts.End)
+        .Where(found => found.Kind == LogEventKind.PossiblyFailing).DistinctBy(found => found.Subject).Count() > 1;
+
+    private static string DescribeEnded(LogFacts facts, List<InterruptionReport> same)
+    {
+        var all = Summarize(same);
+        var isOfOldVerdict = same is [var only] && Recoveries.FollowsOldVerdict(facts, only.First);
+        var isWhole = IsWide(facts, same) && !isOfOldVerdict && !MajorityLosses.HaveMostServed(facts, all);
+        var whole = isWhole ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
+
+        // A primary that is flagged because of old suspicions has served all the time.
+        var mayBeHealthy = isOfOldVerdict || facts.AllOutages.Any(outage =>
+            (outage.From - all.From).Duration() <= SameEnd && Recoveries.FindLossBefore(facts, outage) is not null);
+        var before = IsCertain(same) && !mayBeHealthy
+            ? RefusalPeriods.DescribeTimeBefore(facts, same.First(IsForAll).First)
+            : RefusalPeriods.DescribeRefusedReplicas(facts, all.From);
+
+        // A node can also freeze while it refuses commands, and without a majority no line shows that.
+        return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(facts, same)}{before}.";
+    }
+
+    // One duration stands for several nodes only if they began together and ended together.
+    private static string DescribeTime(LogFacts facts, List<InterruptionReport> ended)
+    {
+        var from = ended.Min(report => report.First.At);
+        var until = EndOf(ended);
+        var length = LogFacts.Duration(until - from);
+        var when = facts.TimeOf(until) == facts.TimeOf(from)
+            ? $"at {facts.TimeOf(from)}" : $"from {facts.TimeOf(from)} to {facts.TimeOf(until)}";
+        var isShared = ended.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);
+        var most = ended.Select(report => report.Last).Order().ElementAt(ended.Count / 2);
+        var early = until - most > SameStart ? $" (most only until {facts.TimeOf(most)})" : "";
+        return isShared ? $"for {length}, {when}" : $"for some or all of the {length} {when}{early}";
+    }
+
+    private static bool IsCertain(List<InterruptionReport> same)
+    {
+        var from = same.Min(report => report.First.At);
+        return same.Exists(report => IsForAll(report) && report.First.At - from <= SameEnd);
+    }
+
+    // No line tells how many nodes there are, so those without a majority may be a small part.
+    private static string ConditionOf(List<InterruptionReport> same) =>
+        IsCertain(same) ? "" : ", if these are the logs of all nodes";
+}
