@@ -51,6 +51,12 @@ internal static class WatchCommand
         Description = "Ends when all members have been asked. Default: shows changes until Ctrl+C",
     };
 
+    private static readonly Option<bool> GossipOnly = new("--gossip-only")
+    {
+        Description = "Checks only the membership of Consul or Nomad, and does not contact the RPC port. A cluster "
+            + "without a leader can then be healthy. Default: each server is asked for its leader",
+    };
+
     private static readonly Option<bool> Json = new("--json") { Description = "Prints one JSON object per line" };
 
     private static readonly Option<string?> Networks = new("--networks")
@@ -87,8 +93,8 @@ internal static class WatchCommand
             + "3: members are down or disagree, servers have no leader, or that is unknown; 2: the input is wrong, or "
             + "the address does not answer.")
         {
-            Address, Redis, Once, Expect, Json, Metrics, AllowedHosts, Networks, Label, Keys, User, PasswordFile, Tls,
-            CertificateFile,
+            Address, Redis, Once, Expect, GossipOnly, Json, Metrics, AllowedHosts, Networks, Label, Keys, User,
+            PasswordFile, Tls, CertificateFile,
         };
         command.SetAction(async (given, interrupt) =>
         {
@@ -122,7 +128,10 @@ internal static class WatchCommand
             return await RunAsync(poller, writer, given.GetValue(Once), interrupt);
 
             ClusterPoller PollerOf(bool isRedis) =>
-                new(QueryOf(given, networks, isRedis), TimeProvider.System, given.GetValue(Expect) ?? 0);
+                new(QueryOf(given, networks, isRedis), TimeProvider.System, given.GetValue(Expect) ?? 0)
+                {
+                    IsGossipOnly = given.GetValue(GossipOnly),
+                };
         });
         return command;
     }
@@ -206,6 +215,11 @@ internal static class WatchCommand
     private static IMemberQuery QueryOf(ParseResult given, AllowedNetworks networks, bool isRedis)
     {
         var connections = new GuardedConnections(networks);
+        if (isRedis && given.GetValue(GossipOnly))
+        {
+            throw new FormatException("--gossip-only is for Consul and Nomad, not for Redis");
+        }
+
         if (isRedis)
         {
             var access = new RedisAccess(given.GetValue(User) ?? "", given.GetValue(PasswordFile) is { } passwordFile

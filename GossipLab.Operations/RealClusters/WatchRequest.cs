@@ -39,6 +39,9 @@ public sealed class WatchRequest(WatchedProgram program, string address)
     /// </summary>
     public MembershipPreset? Settings { get; init; }
 
+    /// <summary>Whether the servers of Consul and Nomad are not asked for their leader. Default false.</summary>
+    public bool IsGossipOnly { get; init; }
+
     /// <summary>Whether the nodes of a Redis Cluster accept only TLS.</summary>
     public bool UsesTls { get; init; }
 

@@ -132,6 +132,24 @@ public sealed class AttachJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_page_can_check_only_the_gossip_of_a_server_that_cannot_be_asked()
+    {
+        using var agents = await SerfAgents.StartAsync(1, "-tag=role=consul", "-tag=build=1.7.3", "-tag=port=1");
+        await using var visit = await WatchAsync("attach-memberlist", agents.AddressOf(0), members: 1);
+        await Expect(visit.Find("watch-state")).ToContainTextAsync("choose \"Check only the gossip\"");
+        await visit.Find("real-stop").ClickAsync();
+
+        await visit.Find("attach-more").GetByText("Agent logs and settings").ClickAsync();
+        await visit.Find("attach-gossip-only").CheckAsync();
+        await visit.Find("attach-address").FillAsync(agents.AddressOf(0));
+        await visit.Page.Keyboard.PressAsync("Enter");
+
+        await Expect(visit.Find("watch-state")).ToContainTextAsync("Only membership was checked.");
+        await Expect(visit.Find("watch-state")).ToHaveAttributeAsync("data-level", "well");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_page_joins_a_Serf_cluster_after_a_warning_and_leaves_it()
     {
         using var agents = await SerfAgents.StartAsync(2);

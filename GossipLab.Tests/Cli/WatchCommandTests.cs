@@ -39,6 +39,20 @@ public sealed class WatchCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_server_without_a_leader_is_healthy_only_in_a_check_of_the_gossip()
+    {
+        using var agents = await SerfAgents.StartAsync(
+            1, "-profile=local", "-tag=role=consul", "-tag=build=1.7.3", "-tag=port=1");
+
+        var whole = await RunAsync("watch", agents.AddressOf(0), "--once");
+        var gossip = await RunAsync("watch", agents.AddressOf(0), "--once", "--gossip-only");
+
+        Assert.Equal((ExitCode.NotWhole, ExitCode.Done), (whole, gossip));
+        Assert.Matches("UNKNOWN: .* use --gossip-only", $"{_out}");
+        Assert.Contains("HEALTHY: The only member answers. Only membership was", $"{_out}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_line_of_JSON_has_the_beliefs_of_each_member()
     {
         using var agents = await SerfAgents.StartAsync(2, "-profile=local");
@@ -91,6 +105,7 @@ public sealed class WatchCommandTests : IDisposable
     [Theory]
     [InlineData("--networks must be networks such as 10.0.0.0/8", "127.0.0.1", "--networks", "10.0.0.1")]
     [InlineData("--metrics must be PORT or IP:PORT", "127.0.0.1", "--metrics", "70000")]
+    [InlineData("--gossip-only is for Consul and Nomad", "127.0.0.1", "--redis", "--gossip-only")]
     [InlineData("a b: must be HOST or HOST:PORT", "a b")]
     [InlineData("no program listens on this port", "127.0.0.1:1")]
     [InlineData("nowhere: file not found", "127.0.0.1", "--key-file", "nowhere")]

@@ -49,6 +49,9 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         }
     }
 
+    /// <summary>Whether only member lists are asked for, so that no RPC port is contacted. Default false.</summary>
+    public bool IsGossipOnly { get; init; }
+
     /// <summary>The answers so far. It changes only while the next update is awaited.</summary>
     public PolledCluster Cluster { get; } = new();
 
@@ -159,7 +162,11 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
                 yield return update;
             }
 
-            Leaders.Poll(Now, cancel);
+            if (!IsGossipOnly)
+            {
+                Leaders.Poll(Now, cancel);
+            }
+
             UpdateReport(isUrgent: false);
             if (hasAnswer.IsCompleted)
             {
@@ -208,7 +215,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
         _assessor ??= new MemberAssessor(Cluster) { Expected = expected, Contact = _contact };
         var (members, facts) = _assessor.Read(now);
-        facts = facts with { Leaders = Leaders.Read(members, now) };
+        facts = facts with { IsGossipOnly = IsGossipOnly, Leaders = IsGossipOnly ? [] : Leaders.Read(members, now) };
         _report = Tuple.Create(_recorder.Record(members, facts, time.GetLocalNow()), now);
 
         // Others tell when a member returns. If nobody answers, a new member may have its address.

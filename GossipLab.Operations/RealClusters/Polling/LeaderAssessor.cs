@@ -39,10 +39,15 @@ internal sealed class LeaderAssessor
             not null => new(VerdictKind.Unknown, $"The servers{_place} may be electing a leader."),
             _ when isAwaited => new(VerdictKind.Unknown, $"Not all servers{_place} have named their leader yet."),
 
-            // Agents and servers need that port too. A server that wants TLS has at least taken the connection.
+            // Agents and servers need that port too.
             _ when _running.Exists(server => server.Answer is { Problem: not null, IsRejected: false }) =>
                 new(VerdictKind.Unknown, $"GossipLab does not reach the RPC port of every server{_place}. If the "
-                    + "members do not either, writes fail."),
+                    + "members do not either, writes fail.") { LacksAccess = true },
+            _ when _answering.Count < _running.Count =>
+                new(VerdictKind.Unknown, $"GossipLab cannot ask every server{_place} for its leader.")
+                {
+                    LacksAccess = true,
+                },
             _ => new LeaderFinding(VerdictKind.Healthy, ""),
         };
         string?[] notes =

@@ -56,7 +56,7 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
             return (null, $"Address: \"{request.Address}\" is not a host or host:port, such as 10.0.0.7:7946.");
         }
 
-        var poller = new ClusterPoller(query, time);
+        var poller = new ClusterPoller(query, time) { IsGossipOnly = request.IsGossipOnly && query.Rules.UsesSwim };
         if (await poller.FindMembersAsync([.. contacts.OfType<string>()], cancel) is { } refusal)
         {
             return (null, $"{refusal.Text}.");

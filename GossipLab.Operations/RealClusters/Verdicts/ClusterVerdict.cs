@@ -29,6 +29,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private const string OutOfSight = "The node that answers is no member of any cluster: it knows no other node and "
         + "has no slots. The state of the cluster is unknown from here. Ask another node.";
 
+    private const string GossipOnlyHint = "To check only the membership, use --gossip-only. In the dashboard, choose "
+        + "\"Check only the gossip\" below \"Agent logs and settings\" when you start watching.";
+
     /// <summary>The verdict before the first answer.</summary>
     public static ClusterVerdict None { get; } = new(VerdictKind.Unknown, "No member has answered yet.");
 
@@ -133,11 +136,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
             _ when facts.Unlinked.Count > 0 =>
                 (VerdictKind.Unknown, "The members agree, but a failover now could lose writes."),
-            _ => (VerdictKind.Healthy,
-                all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
+            _ when IsLeaderUnasked(facts) => (VerdictKind.Unknown, "No server tells where to ask for the leader."),
+            _ => (VerdictKind.Healthy, HealthyHeadline(all, facts)),
         };
-        var limits = kind == VerdictKind.Healthy && facts.HasServers
-            ? LimitsOf(NamesOf(MemberCondition.Gone), facts) : [];
+        var limits = LimitsOf(kind, NamesOf(MemberCondition.Gone), facts);
         var notes = verdict.NotesOf(members, facts, missing).OfType<string>();
         return verdict with
         {
@@ -181,13 +183,40 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
     ];
 
-    private static IEnumerable<string> LimitsOf(string[] gone, ClusterFacts facts) => new[]
+    private static string HealthyHeadline(int all, ClusterFacts facts)
     {
-        Sentence("Not counted, as they have left or were replaced:", gone),
-        "Blocked UDP shows only in the logs, since members then probe over TCP.",
-        facts.Leaders.Count > 0 ? "No write is tried, so a full disk or a firewall between members can go unnoticed."
-            : "Only gossip is checked, not whether the servers have a leader and can write (Raft).",
-    }.OfType<string>();
+        var agreement = all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree.";
+        return facts.IsGossipOnly ? $"{agreement} Only membership was checked." : agreement;
+    }
+
+    private static bool IsLeaderUnasked(ClusterFacts facts) =>
+        facts is { HasServers: true, IsGossipOnly: false, Leaders: [] };
+
+    private static List<string> LimitsOf(VerdictKind kind, string[] gone, ClusterFacts facts)
+    {
+        var limits = new List<string?>();
+        if (kind == VerdictKind.Healthy && facts.HasServers)
+        {
+            limits.Add(Sentence("Not counted, as they have left or were replaced:", gone));
+            limits.Add("Blocked UDP shows only in the logs, since members then probe over TCP.");
+        }
+
+        if (facts is { HasServers: true, IsGossipOnly: true })
+        {
+            limits.Add("Only gossip is checked, not whether the servers have a leader and can write (Raft).");
+        }
+        else if (kind == VerdictKind.Healthy && facts.HasServers)
+        {
+            limits.Add("No write is tried, so a full disk or a firewall between members can go unnoticed.");
+        }
+
+        if (kind == VerdictKind.Unknown && (IsLeaderUnasked(facts) || facts.Leaders.Any(one => one.LacksAccess)))
+        {
+            limits.Add(GossipOnlyHint);
+        }
+
+        return [.. limits.OfType<string>()];
+    }
 
     private static IEnumerable<LeaderFinding> WorstFirst(IReadOnlyList<LeaderFinding> findings) =>
         findings.OrderBy(finding => finding.Kind switch

@@ -14,6 +14,9 @@ public sealed record LeaderFinding(VerdictKind Kind, string Headline)
     /// <summary>Whether at least one server has answered.</summary>
     public bool IsChecked { get; init; }
 
+    /// <summary>Whether the only problem is that a server cannot be asked.</summary>
+    public bool LacksAccess { get; init; }
+
     /// <summary>Whether an answer is awaited, or a problem is so new that it can be a quick election.</summary>
     public bool IsPending { get; init; }
 }

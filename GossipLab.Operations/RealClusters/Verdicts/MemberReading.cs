@@ -81,6 +81,9 @@ public sealed record ClusterFacts
     /// <summary>Whether the program needs servers, and none of the expected members is one.</summary>
     public bool HasOnlyClients { get; init; }
 
+    /// <summary>Whether the operator asked only for the gossip, so that no server is asked for its leader.</summary>
+    public bool IsGossipOnly { get; init; }
+
     /// <summary>What the servers of each datacenter or region say about their leader.</summary>
     public IReadOnlyList<LeaderFinding> Leaders { get; init; } = [];
 

@@ -27,6 +27,7 @@ public sealed partial class AttachForm
     private string _label = "";
     private string _user = "";
     private bool _usesTls;
+    private bool _isGossipOnly;
     private string _certificates = "";
     private string _agents = "";
     private string _agentKey = "";
@@ -78,6 +79,6 @@ public sealed partial class AttachForm
     private Task AttachAsync() => Wanted.InvokeAsync(new WatchRequest(_program, _address)
     {
         Secret = _secret, Label = _label, User = _user, AgentAddresses = _agents, AgentKey = _agentKey,
-        Settings = _settings, UsesTls = _usesTls, Certificates = _certificates,
+        Settings = _settings, UsesTls = _usesTls, Certificates = _certificates, IsGossipOnly = _isGossipOnly,
     });
 }

@@ -86,6 +86,8 @@ internal static class AttachText
     public const string Settings = "Settings of the cluster";
     public const string SettingsHint = "for the simulation and for joining";
     public const string ProgramDefaults = "Defaults of the recognized program";
+    public const string GossipOnly = "Check only the gossip";
+    public const string GossipOnlyHint = "Servers of Consul and Nomad are not asked for their leader at their RPC port";
     public const string UsesTls = "The nodes use TLS";
     public const string Certificates = "Certificates (PEM)";
     public const string CertificatesHint =
@@ -113,6 +115,7 @@ internal static class LaunchTestIds
     public const string AttachAddress = "attach-address";
     public const string AttachSecret = "attach-secret";
     public const string AttachTls = "attach-tls";
+    public const string AttachGossipOnly = "attach-gossip-only";
     public const string AttachMore = "attach-more";
     public const string AttachAgents = "attach-agents";
     public const string AttachAccess = "attach-access";

@@ -1,3 +1,4 @@
+using System.Net;
 using GossipLab.Core.Protocol;
 using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Polling;
@@ -47,6 +48,42 @@ public sealed class ClusterPollerTests
         time.Advance(TimeSpan.FromSeconds(6));
 
         Assert.Equal(ClusterVerdict.Outdated, poller.Report.Verdict);
+    }
+
+    [Theory]
+    [InlineData(false, 1, "Unknown: GossipLab cannot ask every server for its leader.")]
+    [InlineData(true, 0, "Healthy: The only member answers. Only membership was checked.")]
+    public async Task A_check_of_only_the_gossip_says_so_and_contacts_no_RPC_port(
+        bool isGossipOnly, int questions, string verdict)
+    {
+        using var patience = new CancellationTokenSource(Patience.Max);
+        var server = new SecureServer();
+        var poller = new ClusterPoller(server, new UnevenClock()) { IsGossipOnly = isGossipOnly };
+        await poller.FindMembersAsync(["127.0.0.1:8301"], patience.Token);
+
+        var last = await poller.WatchAsync(patience.Token).Take(5).Select(_ => poller.Report.Verdict)
+            .LastAsync(patience.Token);
+
+        Assert.Equal((questions, verdict), (server.LeaderQuestions, $"{last.Kind}: {last.Headline}"));
+    }
+
+    private sealed class SecureServer : IMemberQuery
+    {
+        private static readonly PolledMember Self = new("n0", "127.0.0.1:8301", MemberState.Alive, 1)
+        {
+            Servers = new ServerGroup("dc1", 1), Rpc = new RpcPort(new IPEndPoint(IPAddress.Loopback, 8300), 0),
+        };
+
+        public int LeaderQuestions { get; private set; }
+
+        public Task<PollAnswer> AskAsync(string address, CancellationToken cancel) =>
+            Task.FromResult(new PollAnswer("n0", [Self]));
+
+        public Task<LeaderAnswer> AskLeaderAsync(string address, RpcPort rpc, CancellationToken cancel)
+        {
+            LeaderQuestions++;
+            return Task.FromResult(new LeaderAnswer { Problem = "TLS", IsRejected = true });
+        }
     }
 
     private sealed class OneMember : IMemberQuery

@@ -20,6 +20,7 @@ public sealed class ClusterVerdictTests
     private MemberAssessor _assessor;
     private PollAnswer _answer = new(null, []);
     private Instant _now;
+    private bool _isGossipOnly;
 
     public ClusterVerdictTests() => _assessor = new MemberAssessor(_cluster);
 
@@ -134,6 +135,7 @@ public sealed class ClusterVerdictTests
     public void Healthy_says_that_the_leader_of_the_servers_is_not_checked()
     {
         var server = Third with { Servers = new ServerGroup("dc1", 1) };
+        _isGossipOnly = true;
 
         Assert.EndsWith(
             "not whether the servers have a leader and can write (Raft).", TextOf(Round([server], answering: server)));
@@ -340,9 +342,13 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void Healthy_names_the_members_that_have_left_and_says_that_UDP_is_not_checked() => Assert.Contains(
-        "left or were replaced: n2. Blocked UDP shows only in the logs",
-        TextOf(Round([Left with { Servers = new ServerGroup("dc1", 0) }])));
+    public void Healthy_names_the_members_that_have_left_and_says_that_UDP_is_not_checked()
+    {
+        _isGossipOnly = true;
+
+        Assert.Contains("left or were replaced: n2. Blocked UDP shows only in the logs",
+            TextOf(Round([Left with { Servers = new ServerGroup("dc1", 0) }])));
+    }
 
     [Fact]
     public void An_agent_that_has_left_and_returns_with_another_key_rules_out_health()
@@ -480,6 +486,7 @@ public sealed class ClusterVerdictTests
     private WatchReport Read()
     {
         var (members, facts) = _assessor.Read(_now);
+        facts = facts with { IsGossipOnly = _isGossipOnly };
         return _recorder.Record(members, facts, DateTimeOffset.UnixEpoch.AddSeconds(_now.Seconds));
     }
 }

@@ -11,6 +11,9 @@ namespace GossipLab.Tests.Services.RealClusters.Polling;
 /// <summary>The verdict on the servers n0 to n2, which believe each other alive.</summary>
 public sealed class LeaderVerdictTests
 {
+    private const string Hint = "To check only the membership, use --gossip-only. In the dashboard, choose \"Check "
+        + "only the gossip\" below \"Agent logs and settings\" when you start watching.";
+
     private static readonly LeaderAnswer None = new();
     private static readonly LeaderAnswer Blocked = new() { Problem = "blocked" };
     private static readonly LeaderAnswer Rejected = new() { Problem = "TLS", IsRejected = true };
@@ -146,15 +149,31 @@ public sealed class LeaderVerdictTests
     public void A_blocked_port_is_not_healthy_and_is_tried_again()
     {
         Assert.Equal("Unknown: GossipLab does not reach the RPC port of every server. If the members do not either, "
-            + "writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked.",
+            + $"writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked. {Hint}",
             Lasting(Blocked, Blocked, Blocked));
         Assert.Equal(VerdictKind.Unknown, After(10, Names(0), Names(0), Blocked).Kind);
         Assert.Equal(VerdictKind.Down, After(10, None, None, None).Kind);
     }
 
     [Fact]
-    public void Servers_that_require_TLS_keep_the_verdict_of_gossip() => Assert.StartsWith(
-        "Healthy: All 3 members answer and agree. The leader was not checked.", Lasting(Rejected, Rejected, Rejected));
+    public void Servers_that_require_TLS_are_unknown_and_the_text_names_the_option() => Assert.Equal(
+        "Unknown: GossipLab cannot ask every server for its leader. The leader was not checked. RPC to 10.0.0.0:8300 "
+        + $"failed: TLS. {Hint}", Lasting(Rejected, Rejected, Rejected));
+
+    [Fact]
+    public void One_server_that_requires_TLS_rules_out_health() =>
+        Assert.Equal(VerdictKind.Unknown, After(5, Names(0), Names(0), Rejected).Kind);
+
+    [Fact]
+    public void Servers_that_announce_no_RPC_port_are_unknown()
+    {
+        for (var number = 0; number < _members.Length; number++)
+        {
+            _members[number] = _members[number] with { Rpc = null };
+        }
+
+        Assert.Equal($"Unknown: No server tells where to ask for the leader. {Hint}", Lasting());
+    }
 
     [Fact]
     public void One_failed_question_does_not_turn_down_into_healthy()
