@@ -88,8 +88,8 @@ internal sealed class RedisNodes : IDisposable
 
     public string AddressOf(int node) => _nodes[node].Address;
 
-    /// <summary>Runs a command at a node.</summary>
-    public Task RunAsync(int node, params string[] command) =>
+    /// <summary>Runs a command at a node, and returns its reply.</summary>
+    public Task<string> RunAsync(int node, params string[] command) =>
         RunAsync(["-p", _nodes[node].Address.Split(':')[1], .. command]);
 
     /// <summary>Kills a node, and starts it with its data at other ports.</summary>
@@ -132,14 +132,15 @@ internal sealed class RedisNodes : IDisposable
         return (process, $"127.0.0.1:{ports[0]}");
     }
 
-    private Task JoinAsync() =>
+    private Task<string> JoinAsync() =>
         RunAsync(["--cluster", "create", .. _nodes.Select(node => node.Address), "--cluster-yes"]);
 
-    private static async Task RunAsync(string[] arguments)
+    private static async Task<string> RunAsync(string[] arguments)
     {
         var client = await RequiredProgram.RedisCli.FindOrSkipAsync();
         var (code, output) = await ExternalProcess.RunAsync(new ProcessStartInfo(client, arguments),
             Patience.Max, TestContext.Current.CancellationToken);
         Assert.True(code == 0, output);
+        return output;
     }
 }

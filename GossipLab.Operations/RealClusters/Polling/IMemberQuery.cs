@@ -86,6 +86,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>A sentence that says why this member may not work; null if nothing suggests that.</summary>
     public string? Doubt { get; init; }
 
+    /// <summary>Sentences that say what could not be checked at this member.</summary>
+    public IReadOnlyList<string> Unchecked { get; init; } = [];
+
     /// <summary>The name of the other member that the doubt is about; null if it is about this one.</summary>
     public string? DoubtedMember { get; init; }
 

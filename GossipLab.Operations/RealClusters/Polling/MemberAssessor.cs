@@ -81,6 +81,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
             Doubt = FindDoubt(answers, tallies)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
+            Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
                 && answers.Sum(answer => answer.OwnShare) is 1,

@@ -16,6 +16,9 @@ internal static class PollConnection
 
     private const int BufferBytes = 16_384;
 
+    // An answer takes milliseconds, and so does the pause of a manual failover of Redis.
+    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
+
     // More is not read, even to be discarded.
     private const long MaxSkippedBytes = 64 << 20;
 
@@ -48,8 +51,8 @@ internal static class PollConnection
                 EndSending(network.Socket);
             }
 
-            var (bytes, length) = await ReadToEndAsync(stream, question.MaxAnswerBytes, late.Token);
-            return new PollReply(Problem: null) { Bytes = bytes, Length = length, Endpoint = endpoint };
+            var reply = await ReadToEndAsync(stream, question, late.Token);
+            return reply with { Endpoint = endpoint };
         }
         catch (OperationCanceledException)
         {
@@ -89,19 +92,20 @@ internal static class PollConnection
     }
 
     // The rest of a long answer is read too, because the member would log a broken connection.
-    private static async Task<(byte[] Start, long Length)> ReadToEndAsync(
-        Stream stream, int maxBytes, CancellationToken cancel)
+    private static async Task<PollReply> ReadToEndAsync(Stream stream, PollQuestion question, CancellationToken cancel)
     {
         var answer = new ArrayBufferWriter<byte>();
         var length = 0L;
+        int? read = 0;
         try
         {
-            while (length < MaxSkippedBytes
-                && await stream.ReadAsync(answer.GetMemory(BufferBytes), cancel) is > 0 and var read)
+            do
             {
-                answer.Advance(Math.Min(read, maxBytes - answer.WrittenCount));
-                length += read;
+                read = await ReadAsync(stream, answer, question, cancel);
+                answer.Advance(Math.Min(read ?? 0, question.MaxAnswerBytes - answer.WrittenCount));
+                length += read ?? 0;
             }
+            while (read > 0 && length < MaxSkippedBytes);
         }
         catch (IOException reset) when (reset.InnerException is SocketException
         {
@@ -111,7 +115,29 @@ internal static class PollConnection
             // The other side closed the connection before it had read the whole question.
         }
 
-        return (answer.WrittenSpan.ToArray(), length);
+        return new(Problem: null) { Bytes = answer.WrittenSpan.ToArray(), Length = length, IsHeldBack = read is null };
+    }
+
+    // Returns the number of new bytes: 0 at the end, and null if the other side holds back the rest.
+    private static async Task<int?> ReadAsync(
+        Stream stream, ArrayBufferWriter<byte> answer, PollQuestion question, CancellationToken cancel)
+    {
+        if (question.CanBeHeldAfter is not { } canBeHeldAfter)
+        {
+            return await stream.ReadAsync(answer.GetMemory(BufferBytes), cancel);
+        }
+
+        using var held = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var reading = stream.ReadAsync(answer.GetMemory(BufferBytes), held.Token).AsTask();
+        await ((Task)reading).WaitAsync(HoldTime, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (reading.IsCompleted || cancel.IsCancellationRequested || !canBeHeldAfter(answer.WrittenMemory))
+        {
+            return await reading;
+        }
+
+        await held.CancelAsync();
+        await ((Task)reading).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return reading.IsCompletedSuccessfully ? await reading : null;
     }
 }
 
@@ -124,6 +150,9 @@ internal sealed record PollReply(ReachProblem? Problem)
 
     /// <summary>Size of the whole answer in bytes.</summary>
     public long Length { get; init; }
+
+    /// <summary>Whether the rest did not come: see <see cref="PollQuestion.CanBeHeldAfter"/>.</summary>
+    public bool IsHeldBack { get; init; }
 
     /// <summary>The address that answered.</summary>
     public IPEndPoint? Endpoint { get; init; }
@@ -139,6 +168,12 @@ internal sealed record PollQuestion(byte[] Bytes, int MaxAnswerBytes)
 {
     /// <summary>Whether to close the sending half, because the other side would wait for more questions.</summary>
     public bool EndsSending { get; init; }
+
+    /// <summary>
+    /// Returns whether the other side can hold back on purpose what follows this start of an answer. A second of
+    /// silence then ends the answer. Null if it never does.
+    /// </summary>
+    public Func<ReadOnlyMemory<byte>, bool>? CanBeHeldAfter { get; init; }
 
     /// <summary>Encrypts the connection; null for a plain one.</summary>
     public Func<Stream, CancellationToken, Task<Stream>>? Encrypt { get; init; }

@@ -186,7 +186,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string HealthyHeadline(int all, ClusterFacts facts)
     {
         var agreement = all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree.";
-        return facts.IsGossipOnly ? $"{agreement} Only membership was checked." : agreement;
+        return facts switch
+        {
+            { IsGossipOnly: true } => $"{agreement} Only membership was checked.",
+            { Unchecked: [_, ..] } => $"{agreement} Writes were not checked.",
+            _ => agreement,
+        };
     }
 
     private static bool IsLeaderUnasked(ClusterFacts facts) =>
@@ -194,7 +199,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static List<string> LimitsOf(VerdictKind kind, string[] gone, ClusterFacts facts)
     {
-        var limits = new List<string?>();
+        List<string?> limits = kind == VerdictKind.Healthy ? [.. facts.Unchecked] : [];
         if (kind == VerdictKind.Healthy && facts.HasServers)
         {
             limits.Add(Sentence("Not counted, as they have left or were replaced:", gone));

@@ -138,6 +138,9 @@ public sealed record ClusterFacts
     /// <summary>Whether all answers come from nodes that are in no cluster, so that they tell nothing.</summary>
     public bool IsOutOfSight { get; init; }
 
+    /// <summary>Sentences that say what could not be checked, for lack of a permission.</summary>
+    public IReadOnlyList<string> Unchecked { get; init; } = [];
+
     /// <summary>A sentence that says why the evidence is incomplete; null if it is complete.</summary>
     public string? Doubt { get; init; }
 }

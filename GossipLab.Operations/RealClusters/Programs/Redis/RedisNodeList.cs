@@ -45,6 +45,9 @@ internal sealed class RedisNodeList(string address)
     /// <summary>The setting <c>min-replicas-to-write</c> of the node that replied; null if it is unknown.</summary>
     public int? MinReplicas { get; init; }
 
+    /// <summary>Whether the node has postponed a command that may write; null if that was not tested.</summary>
+    public bool? IsPaused { get; init; }
+
     /// <summary>Returns the milliseconds since 1970 from the reply to TIME: seconds and microseconds.</summary>
     public static long? TimeOf(string reply) => reply.Split('\n') is [var seconds, var micros]
         && long.TryParse(seconds, CultureInfo.InvariantCulture, out var whole)
@@ -81,6 +84,7 @@ internal sealed class RedisNodeList(string address)
             IsLinkDown = IsLinkDown(self),
             Doubt = refusal ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
                 ?? DescribeLostReplica(nodes, self) ?? DescribeLag(self),
+            Unchecked = self.Slots > 0 && !isGarnet ? DescribeUnchecked() : [],
             DoubtedMember = unanswered?.Id[..NameLetters],
             MayRefuseWrites = refusal is not null && self.Slots > 0,
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
@@ -164,10 +168,30 @@ internal sealed class RedisNodeList(string address)
             _ when Fact("min_slaves_good_slaves") is not null && Number("min_slaves_good_slaves") < MinReplicas =>
                 $"{name} has fewer good replicas than min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
             _ when Fact("paused_reason") == "client_pause" => $"{name} holds back all writes after CLIENT PAUSE.",
+            _ when IsPaused is true =>
+                $"{name} holds back all writes, as after CLIENT PAUSE, or during a failover or a shutdown.",
             _ when IsOutOfMemory() =>
                 $"{name} has reached maxmemory and evicts nothing, so it refuses writes that need memory (OOM).",
             _ => null,
         };
+    }
+
+    private List<string> DescribeUnchecked()
+    {
+        var limits = new List<string>();
+        if (Fact("maxmemory") is null)
+        {
+            limits.Add("Not checked: whether a primary refuses writes for lack of memory, disk space or replicas. That "
+                + "needs the permission +info.");
+        }
+
+        if (IsPaused is null && Fact("paused_reason") is null)
+        {
+            limits.Add("Not checked: whether a primary holds back writes after CLIENT PAUSE. That needs the "
+                + "permissions +multi and +evalsha.");
+        }
+
+        return limits;
     }
 
     // The buffers of a replication do not count toward the limit.

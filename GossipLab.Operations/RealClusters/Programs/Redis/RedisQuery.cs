@@ -16,7 +16,7 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
 /// +cluster|info the state of the cluster, and with +info the program, its version and the link of a replica.
 /// The first question asks for the node timeout, which needs +config|get. If a node tells it, later questions ask for
-/// the number of replicas that a write needs.
+/// the number of replicas that a write needs. With +multi and +evalsha they notice a pause of writes.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -29,6 +29,11 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
     private const string MinReplicasCommand = "CONFIG GET min-replicas-to-write";
+
+    // During CLIENT PAUSE WRITE, a node postpones a command that may write before it queues it. Nothing runs: EXEC is
+    // never sent, and QUIT drops the transaction. If MULTI is refused, no script can have this name.
+    private const string BeginCommand = "MULTI";
+    private const string PauseCommand = "EVALSHA none 0";
 
     // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
     private const int MaxSimulatedNodes = 100;
@@ -47,6 +52,9 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // A refused command is an entry in the security log of the node, so it is not sent again.
     private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
 
+    // Garnet gets no test of writes, so the first question has none.
+    private volatile bool _testsWrites;
+
     public ProgramQuery Rules => RedisProgram.Query;
 
     /// <summary>The setting <c>cluster-node-timeout</c> of the first node; null if it did not tell.</summary>
@@ -57,10 +65,13 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
         string[] extras = [.. votes
             .Concat(["TIME", .. FactCommands, NodeTimeout is null ? TimeoutCommand : MinReplicasCommand])
-            .Where(one => !_skipped.ContainsKey(KindOf(one)))];
+            .Where(one => !_skipped.ContainsKey(KindOf(one))), .. WriteTests()];
+        var before = access.Password.Length > 0 ? 2 : 1; // AUTH and CLUSTER NODES.
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
             Encrypt = access.UsesTls ? access.EncryptAsync : null,
+            CanBeHeldAfter = extras is [.., PauseCommand]
+                ? start => RepliesOf(start.Span).Count == before + extras.Length - 1 : null,
         };
         var reply = await PollConnection.AskAsync(connections, address, question, cancel);
         if (reply.Problem is not null || reply.Length > MaxBytes)
@@ -68,16 +79,20 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             return PollAnswer.Failed(reply.Problem ?? ReachProblem.Other("the answer is too large"));
         }
 
-        // Latin1 keeps one letter per byte, so that lengths are right.
-        var replies = RedisReply.ReadAll(Encoding.Latin1.GetString(reply.Bytes));
-        var answer = Read(replies, address, extras, access);
+        var replies = RepliesOf(reply.Bytes);
+        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, reply.IsHeldBack);
+        if (answer.Problem is null)
+        {
+            _testsWrites = answer.DetectsFailures;
+        }
+
         if (_failing.Count >= 2 * PolledCluster.MaxMembers)
         {
             _failing.Clear(); // Nodes come and go.
         }
 
         _failing[address] = [.. answer.FailingIds.Take(MaxVotes)];
-        foreach (var (command, result) in extras.Zip(replies.Skip(access.Password.Length > 0 ? 2 : 1)))
+        foreach (var (command, result) in extras.Zip(replies.Skip(before)))
         {
             if (answer.Problem is null && result.IsError && result.Text.StartsWith("NOPERM", StringComparison.Ordinal))
             {
@@ -103,7 +118,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     {
         var question = new PollQuestion(Encoding.UTF8.GetBytes(Command("PING") + Command("QUIT")), MaxBytes);
         var reply = await PollConnection.AskAsync(connections, address, question, cancel);
-        return RedisReply.ReadAll(Encoding.Latin1.GetString(reply.Bytes)) is [_, { Text: "OK" }]
+        return RepliesOf(reply.Bytes) is [_, { Text: "OK" }]
             ? new ReachProblem(ReachProblemKind.OtherProgram, "this is a port of Redis or Valkey: choose that program")
             : null;
     }
@@ -115,8 +130,10 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     /// <param name="address">The address of the node.</param>
     /// <param name="extras">The further commands.</param>
     /// <param name="access">The user and the encryption.</param>
+    /// <param name="isPaused">Whether the node has postponed a further command that may write.</param>
     internal static PollAnswer Read(
-        IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access)
+        IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access,
+        bool isPaused = false)
     {
         var rest = access.Password.Length > 0 && replies is [{ IsError: false }, ..]
             ? replies.Skip(1).ToArray() : replies;
@@ -145,6 +162,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
                 .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
             Facts = string.Join('\n', FactCommands.Select(results.GetValueOrDefault)),
             MinReplicas = NumberOf(results.GetValueOrDefault(MinReplicasCommand, "")),
+            IsPaused = isPaused || results.ContainsKey(PauseCommand) ? isPaused : null,
         };
         return list.Read(nodes.Text);
     }
@@ -166,6 +184,10 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // Valkey 9.1 notices a kill seconds later than the simulated rules of Redis do.
     public bool IsSlowerThanSimulated(string program) => program.StartsWith("Valkey", StringComparison.Ordinal);
 
+    // Latin1 keeps one letter per byte, so that lengths are right.
+    private static IReadOnlyList<RedisReply> RepliesOf(ReadOnlySpan<byte> bytes) =>
+        RedisReply.ReadAll(Encoding.Latin1.GetString(bytes));
+
     // The reply to CONFIG GET has the name and the value.
     private static int? NumberOf(string reply) =>
         int.TryParse(reply.Split('\n')[^1], CultureInfo.InvariantCulture, out var number) ? number : null;
@@ -185,6 +207,11 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             "this Redis server is not part of a cluster",
         _ => $"the node refused the question: {PollText.Clean(error)}",
     };
+
+    // They come last, so that a pause holds back no other reply.
+    private string[] WriteTests() =>
+        _testsWrites && !_skipped.ContainsKey(BeginCommand) && !_skipped.ContainsKey(PauseCommand)
+            ? [BeginCommand, PauseCommand] : [];
 
     // Redis closes the connection after QUIT, which ends the answer.
     private string CommandsFor(string[] extras)

@@ -43,6 +43,46 @@ public sealed class RedisNodeTests
     }
 
     [Fact]
+    public async Task A_pause_of_writes_is_noticed_without_a_write_or_an_error()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0));
+        await watch.UntilAsync(() => watch.Verdict.Text == "All 3 members answer and agree.");
+
+        await nodes.RunAsync(1, "CLIENT", "PAUSE", "3600000", "WRITE");
+        await watch.UntilAsync(() => watch.Verdict is { Silent: [], Notes: [var note] }
+            && note.Contains("holds back all writes", StringComparison.Ordinal));
+        var paused = watch.Verdict;
+        await nodes.RunAsync(1, "CLIENT", "UNPAUSE");
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
+
+        Assert.Equal(VerdictKind.Unknown, paused.Kind);
+        var facts = await nodes.RunAsync(1, "INFO", "everything");
+        Assert.Contains("rdb_changes_since_last_save:0", facts, StringComparison.Ordinal);
+        Assert.DoesNotMatch("errorstat_|cmdstat_exec|cmdstat_evalsha", facts);
+    }
+
+    [Theory]
+    [InlineData("multi")]
+    [InlineData("evalsha")]
+    public async Task A_pause_that_may_not_be_tested_is_named_as_not_checked_and_is_tried_once(string command)
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        await nodes.RunAsync(0, "ACL", "SETUSER", "watcher", "on", ">secret", "+@all", $"-{command}", "-info");
+        var query = Query(new RedisAccess("watcher", "secret"));
+
+        var answers = new List<PollAnswer>();
+        while (answers.Count < 4)
+        {
+            answers.Add(await query.AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken));
+        }
+
+        Assert.All(answers, answer => Assert.EndsWith("+multi and +evalsha.", answer.Unchecked[^1]));
+        Assert.Matches($"cmdstat_{command}:.*rejected_calls=1,", await nodes.RunAsync(0, "INFO", "commandstats"));
+    }
+
+    [Fact]
     public async Task A_cluster_that_tells_its_timeout_can_be_simulated()
     {
         using var nodes = await RedisNodes.StartAsync(3);
