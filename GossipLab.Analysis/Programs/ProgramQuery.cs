@@ -31,4 +31,8 @@ public sealed record ProgramQuery(int DefaultPort)
 /// <summary>The RPC interface of servers that elect a leader with Raft.</summary>
 /// <param name="PortTag">The tag in which a server announces the port.</param>
 /// <param name="FirstByte">The byte that selects plain RPC on a new connection. Raft shares the port.</param>
-public sealed record ServerRpc(string PortTag, byte FirstByte);
+public sealed record ServerRpc(string PortTag, byte FirstByte)
+{
+    /// <summary>Whether a server tells the last index of its Raft log without a token. Default false.</summary>
+    public bool TellsLastIndex { get; init; }
+}

@@ -10,7 +10,8 @@ internal static class ConsulProgram
     {
         Query = MemberlistProgram.Query with
         {
-            DefaultPort = 8301, ServerGroupTag = "dc", ClientTag = "vsn_max", Rpc = new ServerRpc("port", FirstByte: 0),
+            DefaultPort = 8301, ServerGroupTag = "dc", ClientTag = "vsn_max",
+            Rpc = new ServerRpc("port", FirstByte: 0) { TellsLastIndex = true },
         },
         Log = ConsulLog.Format,
         Settings = ConsulFormat.Instance,

@@ -5,9 +5,13 @@ namespace GossipLab.Operations.RealClusters.Polling;
 /// <summary>Compares the leaders that the servers of one datacenter or region name.</summary>
 internal sealed class LeaderAssessor
 {
+    // One election is normal. A server that has restarted has no losses, so a rolling restart does not count.
+    private const int MaxLosses = 1;
+
     private readonly List<ServerReading> _servers;
     private readonly List<ServerReading> _running;
     private readonly List<ServerReading> _answering;
+    private readonly List<ServerReading> _stalled;
     private readonly List<string> _leaders;
     private readonly HashSet<string> _peers;
     private readonly string _place;
@@ -20,6 +24,7 @@ internal sealed class LeaderAssessor
         _servers = servers;
         _running = servers.FindAll(server => server.Member.Answers);
         _answering = _running.FindAll(server => server.Answer is { Problem: null });
+        _stalled = _answering.FindAll(server => server.Log == LogProgress.Stalled);
         _leaders = [.. _answering.Select(server => server.Leader).OfType<string>().Distinct()];
         _peers = [.. _answering.Where(server => server.Leader is not null).SelectMany(server => server.Peers)];
         _place = group is null ? "" : $" in {group}";
@@ -28,15 +33,24 @@ internal sealed class LeaderAssessor
     /// <summary>Whether servers answer, and do not all follow one leader that runs.</summary>
     public bool HasProblem => FindProblem() is not null;
 
+    private int Losses => _answering.Sum(server => server.LostLeaderships);
+
     /// <summary>Draws the conclusion.</summary>
     /// <param name="isLasting">Whether a problem has lasted longer than a quick election.</param>
     public LeaderFinding Read(bool isLasting)
     {
         var isAwaited = _running.Exists(server => server.Answer is null);
+        var isComparing = _answering.Exists(server => server.Log == LogProgress.Pending);
         var finding = FindProblem() switch
         {
             { } problem when isLasting => problem,
             not null => new(VerdictKind.Unknown, $"The servers{_place} may be electing a leader."),
+            _ when IsMajorityStalled() =>
+                new(VerdictKind.Down, $"Too few servers{_place} store new Raft entries. Writes fail."),
+            _ when _stalled.Count > 0 => new(VerdictKind.Unknown, $"Not all servers{_place} store new Raft entries."),
+            _ when Losses > MaxLosses =>
+                new(VerdictKind.Unknown, $"The servers{_place} keep losing their leader. Writes may fail."),
+            _ when isComparing => new(VerdictKind.Unknown, $"The Raft logs{_place} are being compared."),
             _ when isAwaited => new(VerdictKind.Unknown, $"Not all servers{_place} have named their leader yet."),
 
             // Agents and servers need that port too.
@@ -53,13 +67,13 @@ internal sealed class LeaderAssessor
         string?[] notes =
         [
             .. _answering.GroupBy(server => server.Leader).Take(ClusterVerdict.MaxNames).Select(AnswerNote),
-            PeersNote(), UncheckedNote(),
+            PeersNote(), StalledNote(), LossesNote(), UncheckedNote(),
         ];
         return finding with
         {
             Note = string.Join(' ', notes.OfType<string>()),
             IsChecked = _answering.Count > 0,
-            IsPending = isAwaited || (HasProblem && !isLasting),
+            IsPending = isAwaited || isComparing || (HasProblem && !isLasting),
             Roles = [.. _servers.Select(server => (server.Member.Name, RoleOf(server)))],
         };
     }
@@ -85,6 +99,11 @@ internal sealed class LeaderAssessor
     private bool CanOthersElect() => 2 * _answering.Count < Math.Max(
         _servers.Count(server => server.Member.Condition != MemberCondition.Gone),
         _answering.Max(server => server.Peers.Count));
+
+    // A new server has no vote while it loads its first snapshot, and its log is empty until then.
+    private bool IsMajorityStalled() =>
+        _stalled.Count(server => server.Answer?.LastIndex > 0) is > 0 and var stalled && _peers.Count > 0
+        && 2 * stalled >= _peers.Count;
 
     // A new server can have the address of one that is gone.
     private ServerReading? Find(string address) =>
@@ -120,6 +139,15 @@ internal sealed class LeaderAssessor
     private string? PeersNote() =>
         FindNonPeers() is [_, ..] servers ? $"Not among the Raft peers: {NamesOf(servers)}." : null;
 
+    private string? StalledNote() => _stalled.Count == 0 ? null
+        : $"The Raft log of {NamesOf(_stalled)} stays behind that of the leader, and does not grow. Check the free "
+            + "disk space there.";
+
+    private string? LossesNote() => Losses <= MaxLosses ? null
+        : $"A leader{_place} that kept running has lost the leadership {Losses:N0} times in the last "
+            + $"{RaftHistory.LossLifetime.TotalMinutes:N0} minutes. Check the free disk space, the load and the "
+            + $"network of {NamesOf(_answering.Where(server => server.LostLeaderships > 0))}.";
+
     private string? UncheckedNote()
     {
         if (_running.Count == 0)
@@ -144,6 +172,12 @@ internal sealed class LeaderAssessor
 /// <param name="Answer">Its fresh answer, or why it cannot be asked; null while an answer is awaited.</param>
 internal sealed record ServerReading(MemberReading Member, string Address, LeaderAnswer? Answer)
 {
+    /// <summary>Its Raft log, compared with that of its leader.</summary>
+    public LogProgress Log { get; init; }
+
+    /// <summary>Number of times that it has lost the leadership lately, without a restart.</summary>
+    public int LostLeaderships { get; init; }
+
     /// <summary>The address of its leader; null if it names none.</summary>
     public string? Leader => Answer?.Leader;
 

@@ -74,9 +74,8 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
         var problemsSince = new Dictionary<string, Instant>();
         foreach (var group in groups)
         {
-            var servers = group.Select(number => new ServerReading(
-                members[number], $"{cluster.Member(number).Rpc?.Address}", FreshAnswerOf(number, now)));
-            var assessor = new LeaderAssessor([.. servers], groups.Count > 1 ? PollText.Clean(group.Key) : null);
+            var servers = ReadServers([.. group], members, now);
+            var assessor = new LeaderAssessor(servers, groups.Count > 1 ? PollText.Clean(group.Key) : null);
             var since = _problemsSince.GetValueOrDefault(group.Key, now);
             findings.Add(assessor.Read(isLasting: now - since >= IntervalsToConfirm * Interval));
             if (assessor.HasProblem)
@@ -87,6 +86,25 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
 
         _problemsSince = problemsSince;
         return findings;
+    }
+
+    private List<ServerReading> ReadServers(List<int> numbers, IReadOnlyList<MemberReading> members, Instant now)
+    {
+        var servers = numbers.ConvertAll(number => new ServerReading(
+            members[number], $"{cluster.Member(number).Rpc?.Address}", FreshAnswerOf(number, now)));
+        var leaders = servers.FindAll(server => server.Leader == server.Address);
+        foreach (var (place, number) in numbers.Index())
+        {
+            if (Find(number) is { History: var history })
+            {
+                var server = servers[place];
+                var leaderIndex = leaders.Find(leader => leader.Address == server.Leader)?.Answer?.LastIndex;
+                var log = history.Compare(leaderIndex, now, IntervalsToConfirm * Interval);
+                servers[place] = server with { Log = log, LostLeaderships = history.Losses };
+            }
+        }
+
+        return servers;
     }
 
     // A new member can have taken the number, and a server can have moved.
@@ -110,6 +128,7 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
         if (answer.Problem is null)
         {
             server.Answer = answer;
+            server.History.Record(answer.Leader == $"{server.Rpc.Address}", answer.LastIndex, server.AskedAt);
             server.DueAt = server.AskedAt + Interval;
             server.FreshUntil = server.DueAt + LeaderQuery.Timeout;
         }
@@ -129,6 +148,8 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
 
     private sealed record Server(string Name, RpcPort Rpc)
     {
+        public RaftHistory History { get; } = new();
+
         public Instant DueAt { get; set; }
 
         public Instant AskedAt { get; set; }

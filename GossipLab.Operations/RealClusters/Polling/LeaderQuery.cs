@@ -5,12 +5,12 @@ using GossipLab.Operations.RealClusters.Nodes;
 namespace GossipLab.Operations.RealClusters.Polling;
 
 /// <summary>
-/// Asks a server at its RPC port for its leader and its Raft peers. Both calls only read, and need no token. Each
-/// request and each response is a header and a body in msgpack.
+/// Asks a server at its RPC port for its leader, its Raft peers and the last index of its log. The calls only read, and
+/// need no token. Each request and each response is a header and a body in msgpack.
 /// </summary>
 internal static class LeaderQuery
 {
-    /// <summary>Maximum size of an answer, in bytes. That of three servers has about 150.</summary>
+    /// <summary>Maximum size of an answer, in bytes. That of three servers has about 250.</summary>
     public const int MaxBytes = 16_384;
 
     /// <summary>Time for an answer. A single check waits this long for a port that a firewall blocks.</summary>
@@ -18,6 +18,7 @@ internal static class LeaderQuery
 
     private const string LeaderMethod = "Status.Leader";
     private const string PeersMethod = "Status.Peers";
+    private const string StatsMethod = "Status.RaftStats";
 
     /// <summary>Asks a server. A failure is an answer with a problem.</summary>
     /// <param name="connections">Opens the connection.</param>
@@ -30,7 +31,8 @@ internal static class LeaderQuery
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         late.CancelAfter(Timeout);
         var target = FormattableString.Invariant($"{address[..address.LastIndexOf(':')]}:{rpc.Address.Port}");
-        byte[] bytes = [rpc.FirstByte, .. RequestOf(LeaderMethod, 1), .. RequestOf(PeersMethod, 2)];
+        var stats = rpc.TellsLastIndex ? RequestOf(StatsMethod, 3) : [];
+        byte[] bytes = [rpc.FirstByte, .. RequestOf(LeaderMethod, 1), .. RequestOf(PeersMethod, 2), .. stats];
         var question = new PollQuestion(bytes, MaxBytes) { EndsSending = true };
         var reply = await PollConnection.AskAsync(connections, target, question, late.Token);
         if (reply.Problem is { } problem)
@@ -41,7 +43,7 @@ internal static class LeaderQuery
         return reply.Length > MaxBytes ? Rejected("the answer is too large") : Read(reply.Bytes);
     }
 
-    /// <summary>Reads the responses to both calls.</summary>
+    /// <summary>Reads the responses to the calls.</summary>
     internal static LeaderAnswer Read(ReadOnlyMemory<byte> bytes)
     {
         if (bytes.IsEmpty)
@@ -53,6 +55,8 @@ internal static class LeaderQuery
         var leader = Take(ref bytes);
         Take(ref bytes); // The second header. After an error, its body has no peers.
         var peers = Take(ref bytes);
+        Take(ref bytes); // The third header, if that call was made.
+        var lastIndex = Take(ref bytes).Field("LastIndex");
         if (header.Field("Error").Text is { Length: > 0 } error)
         {
             return Rejected($"the server refused the question: {PollText.Clean(error)}");
@@ -67,6 +71,7 @@ internal static class LeaderQuery
         {
             Leader = leader.Bytes.IsEmpty ? null : PollText.Clean(leader.Text),
             Peers = [.. peers.Items.ToArray().Select(peer => PollText.Clean(peer.Text))],
+            LastIndex = lastIndex.Kind == MsgpackKind.Number ? lastIndex.Number : null,
         };
     }
 
@@ -95,7 +100,11 @@ internal static class LeaderQuery
 /// <summary>The RPC port of a server.</summary>
 /// <param name="Address">The announced host with this port. Raft usually knows the server by this address.</param>
 /// <param name="FirstByte">The byte that selects plain RPC on a new connection.</param>
-internal sealed record RpcPort(IPEndPoint Address, byte FirstByte);
+internal sealed record RpcPort(IPEndPoint Address, byte FirstByte)
+{
+    /// <summary>Whether the server is also asked for the last index of its Raft log.</summary>
+    public bool TellsLastIndex { get; init; }
+}
 
 /// <summary>What a server says about Raft.</summary>
 internal sealed record LeaderAnswer
@@ -105,6 +114,9 @@ internal sealed record LeaderAnswer
 
     /// <summary>The addresses of the servers in its Raft configuration, with or without a vote.</summary>
     public IReadOnlyList<string> Peers { get; init; } = [];
+
+    /// <summary>The index of the last entry that it has stored in its Raft log; null if it does not tell.</summary>
+    public long? LastIndex { get; init; }
 
     /// <summary>The reason why there is no answer; null after an answer.</summary>
     public string? Problem { get; init; }

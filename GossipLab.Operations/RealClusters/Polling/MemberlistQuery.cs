@@ -236,7 +236,8 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
             byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0);
         if (program.Query.Rpc is { } rpc && ushort.TryParse(tags.GetValueOrDefault(rpc.PortTag), out var port))
         {
-            return (servers, new RpcPort(new IPEndPoint(host, port), rpc.FirstByte));
+            var address = new IPEndPoint(host, port);
+            return (servers, new RpcPort(address, rpc.FirstByte) { TellsLastIndex = rpc.TellsLastIndex });
         }
 
         return (servers, null);

@@ -189,7 +189,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return facts switch
         {
             { IsGossipOnly: true } => $"{agreement} Only membership was checked.",
-            { Unchecked: [_, ..] } => $"{agreement} Writes were not checked.",
+            { HasServers: true } or { Unchecked: [_, ..] } => $"{agreement} Writes were not checked.",
             _ => agreement,
         };
     }

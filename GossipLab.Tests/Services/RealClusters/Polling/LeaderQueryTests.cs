@@ -16,6 +16,10 @@ public sealed class LeaderQueryTests
     private const string Consul = First + "af31302e36312e302e31313a38333030" + Second
         + "93af31302e36312e302e31313a38333030af31302e36312e302e31323a38333030af31302e36312e302e31333a38333030";
 
+    private const string Stats =
+        "83a54572726f72a0a353657103ad536572766963654d6574686f64b05374617475732e526166745374617473"
+        + "83ab4c617374436f6e74616374a130a94c617374496e6465780ba84c6173745465726d02";
+
     private const string Nomad = First + "af31302e36312e302e31333a34363437" + Second
         + "93af31302e36312e302e31333a34363437af31302e36312e302e31323a34363437af31302e36312e302e31313a34363437";
 
@@ -30,6 +34,12 @@ public sealed class LeaderQueryTests
         Assert.Null(answer.Problem);
         Assert.Equal((leader, peers), (answer.Leader, answer.Peers.Count));
     }
+
+    [Theory]
+    [InlineData(Consul + Stats, 11L)]
+    [InlineData(Nomad, null)]
+    public void An_answer_of_Consul_has_the_last_index_of_the_log(string hex, long? index) =>
+        Assert.Equal(index, LeaderQuery.Read(Convert.FromHexString(hex)).LastIndex);
 
     [Theory]
     [InlineData(First)]

@@ -34,9 +34,9 @@ public sealed class LeaderVerdictTests
 
     [Fact]
     public void Healthy_names_the_leader() => Assert.Equal(
-        "Healthy: All 3 members answer and agree. The leader is n1 according to n0, n1, n2. Blocked UDP shows only in "
-        + "the logs, since members then probe over TCP. No write is tried, so a full disk or a firewall between "
-        + "members can go unnoticed.", Lasting(Names(1), Names(1), Names(1)));
+        "Healthy: All 3 members answer and agree. Writes were not checked. The leader is n1 according to n0, n1, n2. "
+        + "Blocked UDP shows only in the logs, since members then probe over TCP. No write is tried, so a full disk or "
+        + "a firewall between members can go unnoticed.", Lasting(Names(1), Names(1), Names(1)));
 
     [Fact]
     public void Servers_without_a_leader_are_down_although_gossip_is_healthy() => Assert.Equal(
@@ -78,6 +78,67 @@ public sealed class LeaderVerdictTests
         }
     }
 
+    // Consul 1.7.3 with full disks at both followers: the leader stays, and each write times out.
+    [Fact]
+    public void A_majority_whose_logs_stand_still_is_down_and_a_single_check_waits_for_that()
+    {
+        var first = After(1, Stored(13), Stored(11), Stored(11));
+
+        Assert.Equal((VerdictKind.Unknown, true), (first.Kind, first.IsLeaderPending));
+        Assert.Equal("Down: Too few servers store new Raft entries. Writes fail. The leader is n0 according to n0, n1, "
+            + "n2. The Raft log of n1, n2 stays behind that of the leader, and does not grow. Check the free disk "
+            + "space there.", Lasting(Stored(13), Stored(11), Stored(11)));
+        Assert.Equal(VerdictKind.Healthy, After(1, Stored(14), Stored(14), Stored(14)).Kind);
+    }
+
+    [Theory]
+    [InlineData(13, 11)]
+    [InlineData(0, 0)]
+    public void One_stalled_log_or_those_of_new_servers_prove_no_outage(long second, long third) => Assert.StartsWith(
+        "Unknown: Not all servers store new Raft entries.", Lasting(Stored(13), Stored(second), Stored(third)));
+
+    [Fact]
+    public void Followers_that_are_always_behind_a_busy_leader_are_healthy()
+    {
+        After(1, Stored(15), Stored(10), Stored(10));
+
+        for (var index = 20; index < 200; index += 10)
+        {
+            var verdict = After(2, Stored(index + 5), Stored(index), Stored(index));
+
+            Assert.Equal((VerdictKind.Healthy, false), (verdict.Kind, verdict.IsLeaderPending));
+        }
+    }
+
+    // Consul 1.7.3 with full disks at all servers: each leader steps down at its first failed write.
+    [Fact]
+    public void Leaders_that_keep_stepping_down_rule_out_health_for_two_minutes()
+    {
+        Lasting(Names(0), Names(0), Names(0));
+        Assert.StartsWith("Healthy", Lasting(Names(1), Names(1), Names(1)));
+
+        Assert.Equal("Unknown: The servers keep losing their leader. Writes may fail. The leader is n2 according to "
+            + "n0, n1, n2. A leader that kept running has lost the leadership 2 times in the last 2 minutes. Check the "
+            + "free disk space, the load and the network of n0, n1.", Lasting(Names(2), Names(2), Names(2)));
+        Assert.Equal(VerdictKind.Healthy, After(120, Names(2), Names(2), Names(2)).Kind);
+    }
+
+    [Fact]
+    public void Leaders_that_step_down_in_a_rolling_restart_stay_healthy()
+    {
+        Lasting(Names(0), Names(0), Names(0));
+        for (var old = 0; old < 2; old++)
+        {
+            var next = Names(old + 1);
+            Lasting(next, next, next);
+            _members[old] = _members[old] with { State = MemberState.Left };
+            Lasting(next, next, next);
+            _members[old] = Server(old);
+
+            Assert.StartsWith("Healthy", Lasting(next, next, next));
+        }
+    }
+
     [Fact]
     public void An_old_answer_proves_nothing()
     {
@@ -116,7 +177,8 @@ public sealed class LeaderVerdictTests
         var answer = Names(7) with { Peers = [RpcOf(7), RpcOf(8), RpcOf(9)] };
 
         Assert.StartsWith(
-            "Healthy: All 3 members answer and agree. The leader is 10.0.0.7:8300 ", Lasting(answer, answer, answer));
+            "Healthy: All 3 members answer and agree. Writes were not checked. The leader is 10.0.0.7:8300 ",
+            Lasting(answer, answer, answer));
     }
 
     [Fact]
@@ -222,6 +284,7 @@ public sealed class LeaderVerdictTests
         var answer = MemberlistQuery.Read(new PushPullMessage(IsJoin: false, [member], state), null);
 
         Assert.Equal(firstByte, answer.Members[0].Rpc?.FirstByte);
+        Assert.Equal(role == "consul", answer.Members[0].Rpc is { TellsLastIndex: true });
         Assert.Equal(needsServers, answer.NeedsServers);
     }
 
@@ -229,6 +292,8 @@ public sealed class LeaderVerdictTests
 
     private static LeaderAnswer Names(int leader) =>
         new() { Leader = RpcOf(leader), Peers = [RpcOf(0), RpcOf(1), RpcOf(2)] };
+
+    private static LeaderAnswer Stored(long index) => Names(0) with { LastIndex = index };
 
     private static PolledMember Server(int number) => new($"n{number}", $"10.0.0.{number}:8301", MemberState.Alive, 1)
     {
