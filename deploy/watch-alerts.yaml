@@ -6,7 +6,7 @@ groups:
         expr: gossiplab_watch_verdict{verdict="down"} == 1
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: The cluster has failed members or no leader. }
+        annotations: { summary: "The cluster has failed members, has no leader, or refuses writes." }
       - alert: GossipMembersDisagree
         expr: gossiplab_watch_verdict{verdict="disagree"} == 1
         for: 2m

@@ -25,7 +25,7 @@ public sealed partial class WatchAlertTests
                 alertname: GossipMembersDown
                 exp_alerts:
                   - exp_labels: { severity: critical, verdict: down }
-                    exp_annotations: { summary: The cluster has failed members or no leader. }
+                    exp_annotations: { summary: "The cluster has failed members, has no leader, or refuses writes." }
         """;
 
     [Fact]

@@ -92,8 +92,11 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>The name of the other member that the doubt is about; null if it is about this one.</summary>
     public string? DoubtedMember { get; init; }
 
-    /// <summary>Whether the doubt is that this member, a primary, refuses writes.</summary>
+    /// <summary>Whether the doubt is that this member, a primary, refuses writes or may do so.</summary>
     public bool MayRefuseWrites { get; init; }
+
+    /// <summary>Whether the doubt is proof that this member, a primary, refuses writes or holds them back.</summary>
+    public bool RefusesWrites { get; init; }
 
     /// <summary>Whether it is a primary without a working replica, in a cluster that has replicas.</summary>
     public bool LacksReplica { get; init; }

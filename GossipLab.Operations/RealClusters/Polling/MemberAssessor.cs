@@ -83,6 +83,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
             Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
+            RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
             AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
                 && answers.Sum(answer => answer.OwnShare) is 1,
             Outsider = IsContactForgotten(observers) ? Contact : null,
@@ -367,7 +368,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         // That a member is silent or flagged says more than a ping to it that waits.
         var telling = answers.Where(answer => answer.Doubt is not null && (cluster.Find(answer.DoubtedMember)
             is not { } other || tallies[other] is { Answers: true, Suspect: <= 1, Dead: 0 }));
-        if (telling.MaxBy(answer => answer.MayRefuseWrites) is { } doubtful)
+        if (telling.MaxBy(answer => (answer.RefusesWrites, answer.MayRefuseWrites)) is { } doubtful)
         {
             return doubtful.Doubt;
         }

@@ -128,7 +128,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts is { Outage: not null, IsOutageUnanimous: false } && members.Count(one => one.Answers) > 1 =>
                 (VerdictKind.Down, "Some members cannot serve all requests."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
-            _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary seems to refuse writes."),
+            _ when facts.RefusesWrites => (VerdictKind.Down, "A primary refuses writes or holds them back."),
+            _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary may refuse writes."),
             _ when leader is { Kind: VerdictKind.Disagree } => (leader.Kind, leader.Headline),
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),

@@ -126,6 +126,9 @@ public sealed record ClusterFacts
     /// <summary>Whether a primary reports a state in which it refuses writes with the default settings.</summary>
     public bool MayRefuseWrites { get; init; }
 
+    /// <summary>Whether a primary is known to refuse writes or to hold them back.</summary>
+    public bool RefusesWrites { get; init; }
+
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 

@@ -48,6 +48,9 @@ internal sealed class RedisNodeList(string address)
     /// <summary>Whether the node has postponed a command that may write; null if that was not tested.</summary>
     public bool? IsPaused { get; init; }
 
+    /// <summary>Whether the node has answered PING with MISCONF, as it does writes; null if that is unknown.</summary>
+    public bool? IsMisconfigured { get; init; }
+
     /// <summary>Returns the milliseconds since 1970 from the reply to TIME: seconds and microseconds.</summary>
     public static long? TimeOf(string reply) => reply.Split('\n') is [var seconds, var micros]
         && long.TryParse(seconds, CultureInfo.InvariantCulture, out var whole)
@@ -70,7 +73,8 @@ internal sealed class RedisNodeList(string address)
             MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null, IsNamedById = true });
         var isAlone = nodes is [{ Slots: 0 }];
         var refusal = DescribeRefusedWrites(self);
-        var unanswered = refusal is null ? FindUnanswered(nodes) : null;
+        var failedSave = DescribeFailedSave(self);
+        var unanswered = (refusal ?? failedSave) is null ? FindUnanswered(nodes) : null;
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
         {
             Program = $"{program} Cluster",
@@ -82,11 +86,13 @@ internal sealed class RedisNodeList(string address)
             IsIdle = !isAlone && self is { IsPrimary: true, Slots: 0 },
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = refusal ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
+            Doubt = refusal ?? failedSave ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
                 ?? DescribeLostReplica(nodes, self) ?? DescribeLag(self),
             Unchecked = self.Slots > 0 && !isGarnet ? DescribeUnchecked() : [],
             DoubtedMember = unanswered?.Id[..NameLetters],
-            MayRefuseWrites = refusal is not null && self.Slots > 0,
+            RefusesWrites = refusal is not null,
+            MayRefuseWrites = refusal is not null
+                || (failedSave is not null && self.Slots > 0 && IsMisconfigured is null),
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
             OwnShare = (double)self.Slots / Slots,
             OwnSlots = BitsOf(self.Ranges),
@@ -151,18 +157,34 @@ internal sealed class RedisNodeList(string address)
     private bool IsLinkDown(NodeLine node) =>
         node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
 
+    // Whether it then refuses writes depends on its settings.
+    private string? DescribeFailedSave(NodeLine self)
+    {
+        if (Fact("rdb_last_bgsave_status") != "err" && Fact("aof_last_write_status") != "err")
+        {
+            return null;
+        }
+
+        var name = self.Id[..NameLetters];
+        return self.Slots switch
+        {
+            0 when !self.IsPrimary => $"The replica {name} could not save its data. With the default settings, it "
+                + "would refuse all writes after a failover (MISCONF).",
+            0 => null,
+            _ when IsMisconfigured is false => $"{name} could not save its data, so a restart would lose writes.",
+            _ => $"{name} could not save its data. With the default settings, it then refuses all writes (MISCONF). "
+                + "The permission +ping would tell.",
+        };
+    }
+
     // The other nodes do not notice it, and the state of the cluster stays "ok".
     private string? DescribeRefusedWrites(NodeLine self)
     {
         var name = self.Id[..NameLetters];
-        var cannotSave = Fact("rdb_last_bgsave_status") == "err" || Fact("aof_last_write_status") == "err";
         return self.Slots switch
         {
-            0 when cannotSave && !self.IsPrimary => $"The replica {name} could not save its data. With the default "
-                + "settings, it would refuse all writes after a failover (MISCONF).",
             0 => null,
-            _ when cannotSave =>
-                $"{name} could not save its data. With the default settings, it then refuses all writes (MISCONF).",
+            _ when IsMisconfigured is true => $"{name} could not save its data, so it refuses all writes (MISCONF).",
             _ when Fact("min_slaves_good_slaves") == "0" =>
                 $"{name} has no replica that counts for min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
             _ when Fact("min_slaves_good_slaves") is not null && Number("min_slaves_good_slaves") < MinReplicas =>

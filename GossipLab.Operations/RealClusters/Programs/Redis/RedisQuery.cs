@@ -16,7 +16,8 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
 /// +cluster|info the state of the cluster, and with +info the program, its version and the link of a replica.
 /// The first question asks for the node timeout, which needs +config|get. If a node tells it, later questions ask for
-/// the number of replicas that a write needs. With +multi and +evalsha they notice a pause of writes.
+/// the number of replicas that a write needs. With +multi and +evalsha they notice a pause of writes, and with +ping
+/// whether a node that cannot save its data refuses writes.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -29,6 +30,9 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
     private const string MinReplicasCommand = "CONFIG GET min-replicas-to-write";
+
+    // A node that refuses writes because it cannot save its data also refuses this command.
+    private const string SaveCommand = "PING";
 
     // During CLIENT PAUSE WRITE, a node postpones a command that may write before it queues it. Nothing runs: EXEC is
     // never sent, and QUIT drops the transaction. If MULTI is refused, no script can have this name.
@@ -163,6 +167,12 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Facts = string.Join('\n', FactCommands.Select(results.GetValueOrDefault)),
             MinReplicas = NumberOf(results.GetValueOrDefault(MinReplicasCommand, "")),
             IsPaused = isPaused || results.ContainsKey(PauseCommand) ? isPaused : null,
+            IsMisconfigured = extras.Zip(rest.Skip(1)).FirstOrDefault(pair => pair.First == SaveCommand).Second switch
+            {
+                { Text: "PONG" } => false,
+                { IsError: true } error when error.Text.StartsWith("MISCONF", StringComparison.Ordinal) => true,
+                _ => null,
+            },
         };
         return list.Read(nodes.Text);
     }
@@ -209,9 +219,21 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     };
 
     // They come last, so that a pause holds back no other reply.
-    private string[] WriteTests() =>
-        _testsWrites && !_skipped.ContainsKey(BeginCommand) && !_skipped.ContainsKey(PauseCommand)
-            ? [BeginCommand, PauseCommand] : [];
+    private List<string> WriteTests()
+    {
+        var tests = new List<string>();
+        if (_testsWrites && !_skipped.ContainsKey(SaveCommand))
+        {
+            tests.Add(SaveCommand);
+        }
+
+        if (_testsWrites && !_skipped.ContainsKey(BeginCommand) && !_skipped.ContainsKey(PauseCommand))
+        {
+            tests.AddRange([BeginCommand, PauseCommand]);
+        }
+
+        return tests;
+    }
 
     // Redis closes the connection after QUIT, which ends the answer.
     private string CommandsFor(string[] extras)

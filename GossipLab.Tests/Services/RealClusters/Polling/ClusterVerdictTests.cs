@@ -423,9 +423,9 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void Refused_writes_are_in_the_headline()
     {
-        _answer = _answer with { Doubt = "n0 has reached maxmemory.", MayRefuseWrites = true };
+        _answer = _answer with { Doubt = "n0 could not save its data.", MayRefuseWrites = true };
 
-        Assert.Equal("A primary seems to refuse writes.", Round([]).Verdict.Headline);
+        Assert.Equal("A primary may refuse writes.", Round([]).Verdict.Headline);
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public sealed class RedisNodeTests
         await nodes.RunAsync(1, "CLIENT", "UNPAUSE");
         await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
 
-        Assert.Equal(VerdictKind.Unknown, paused.Kind);
+        Assert.Equal(VerdictKind.Down, paused.Kind);
         var facts = await nodes.RunAsync(1, "INFO", "everything");
         Assert.Contains("rdb_changes_since_last_save:0", facts, StringComparison.Ordinal);
         Assert.DoesNotMatch("errorstat_|cmdstat_exec|cmdstat_evalsha", facts);

@@ -8,6 +8,9 @@ namespace GossipLab.Tests.Services.RealClusters.Polling;
 /// <summary>What the verdict on a single primary of Redis says about writes.</summary>
 public sealed class WriteVerdictTests
 {
+    private static readonly string Nodes =
+        $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383";
+
     [Theory]
     [InlineData("maxmemory:0", false, "Healthy: The only member answers.")]
     [InlineData("maxmemory:0 paused_reason:none", null, "Healthy: The only member answers.")]
@@ -22,11 +25,37 @@ public sealed class WriteVerdictTests
         Assert.Equal(text, $"{verdict.Kind}: {verdict.Text}");
     }
 
+    [Theory]
+    [InlineData("min_slaves_good_slaves:0")]
+    [InlineData("paused_reason:client_pause")]
+    [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:noeviction")]
+    [InlineData("rdb_last_bgsave_status:err min_slaves_good_slaves:0")]
+    public void A_primary_that_is_known_to_refuse_writes_is_down(string facts)
+    {
+        var verdict = VerdictOf(new RedisNodeList("10.0.0.1:6379") { Facts = LinesOf(facts) });
+
+        Assert.Equal("Down: A primary refuses writes or holds them back.", $"{verdict.Kind}: {verdict.Headline}");
+    }
+
+    [Theory]
+    [InlineData("-MISCONF Redis is configured to save", "Down: A primary refuses writes or holds them back.")]
+    [InlineData("-NOPERM no permissions", "Unknown: A primary may refuse writes.")]
+    [InlineData("+PONG", "Unknown: The state of the cluster is unknown.")]
+    public void A_ping_tells_whether_a_primary_that_could_not_save_refuses_writes(string pong, string text)
+    {
+        var replies = RedisReply.ReadAll($"+{Nodes}\r\n+rdb_last_bgsave_status:err\r\n{pong}\r\n");
+
+        var verdict = VerdictOf(RedisQuery.Read(replies, "10.0.0.1:6379", ["INFO persistence", "PING"], new()));
+
+        Assert.Equal(text, $"{verdict.Kind}: {verdict.Headline}");
+    }
+
     private static string LinesOf(string facts) => facts.Replace(' ', '\n');
 
-    private static ClusterVerdict VerdictOf(RedisNodeList list)
+    private static ClusterVerdict VerdictOf(RedisNodeList list) => VerdictOf(list.Read(Nodes));
+
+    private static ClusterVerdict VerdictOf(PollAnswer answer)
     {
-        var answer = list.Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
         var cluster = new PolledCluster();
         cluster.Add(answer.Members);
         cluster.OnAnswered(0, answer, Instant.Zero);
