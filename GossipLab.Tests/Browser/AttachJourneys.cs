@@ -150,6 +150,21 @@ public sealed class AttachJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_title_and_the_list_of_running_clusters_count_a_member_that_joins_later()
+    {
+        using var agents = await SerfAgents.StartAsync(2, "-profile=local");
+        await using var visit = await WatchAsync("attach-memberlist", agents.AddressOf(0), members: 2);
+
+        await agents.AddAsync("-profile=local");
+
+        await Expect(visit.Find("real-title")).ToContainTextAsync("3 nodes");
+        var link = $"a[href$='{new Uri(visit.Page.Url).Query}']";
+        await visit.GoAsync("/real");
+        await Expect(visit.Find("real-running").Locator(link)).ToContainTextAsync("3 nodes");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_page_joins_a_Serf_cluster_after_a_warning_and_leaves_it()
     {
         using var agents = await SerfAgents.StartAsync(2);

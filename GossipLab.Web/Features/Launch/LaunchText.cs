@@ -103,6 +103,7 @@ internal static class AttachText
 internal static class LaunchTestIds
 {
     public const string RealStart = "real-start";
+    public const string RealTitle = "real-title";
     public const string RealNodes = "real-nodes";
     public const string RealInterval = "real-interval";
     public const string RealFanOut = "real-fan-out";

@@ -82,7 +82,7 @@ public sealed partial class RealPage(
     private static string AddressOf(RealCluster cluster) => PageRoutes.RealOf(cluster.Id);
 
     private static string Describe(RealCluster cluster) =>
-        LaunchText.Title(cluster.Options.Nodes, LaunchText.KindOf(cluster.Options.Kind));
+        LaunchText.Title(cluster.View.Nodes, LaunchText.KindOf(cluster.Options.Kind));
 
     private async Task AttachAsync(WatchRequest request)
     {

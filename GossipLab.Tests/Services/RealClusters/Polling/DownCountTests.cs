@@ -19,6 +19,17 @@ public sealed class DownCountTests
     }
 
     [Fact]
+    public void Clients_without_a_server_that_answers_are_told_that_writes_fail()
+    {
+        MemberReading[] members = [new("n0", MemberCondition.Healthy), new("n1", MemberCondition.Down)];
+        var facts = new ClusterFacts { Failed = ["n2"], Shortage = new ServerShortage(0, 2) };
+
+        var verdict = ClusterVerdict.Of(members, facts);
+
+        Assert.Equal("Servers that answer: 0 of 2. Without a server, writes fail.", Assert.Single(verdict.Notes));
+    }
+
+    [Fact]
     public void A_member_that_all_doubt_is_told_from_those_that_only_it_doubts()
     {
         MemberReading[] members =

@@ -71,6 +71,30 @@ public sealed class MemberlistQueryTests : IDisposable
     }
 
     [Fact]
+    public async Task A_member_that_closes_the_connection_after_an_earlier_answer_may_be_leaving()
+    {
+        ListedMember[] members = [new("n0", new byte[] { 127, 0, 0, 1 }, 7946, 1, MemberState.Alive)];
+        var list = MemberlistCodec.WriteStream(
+            new PushPullMessage(false, members, default), new(), new(), isAnswer: true);
+        var query = PollRig.Memberlist();
+
+        Assert.Null(await AskAsync(list));
+        Assert.EndsWith("it may be leaving, or have another label than the others", await AskAsync([]));
+
+        async Task<string?> AskAsync(byte[] answer)
+        {
+            var asking = query.AskAsync($"{_listener.LocalEndpoint}", Cancel);
+            using (var client = await _listener.AcceptTcpClientAsync(Cancel))
+            {
+                await client.GetStream().ReadExactlyAsync(new byte[29], Cancel);
+                await client.GetStream().WriteAsync(answer, Cancel);
+            }
+
+            return (await asking).Problem?.Text;
+        }
+    }
+
+    [Fact]
     public async Task A_member_that_wants_TLS_is_not_said_to_need_a_label()
     {
         using var key = ECDsa.Create();
