@@ -92,8 +92,10 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
         var report = watched.Report;
         var problems = _problems.Update(cluster, report);
         cluster.SetProblems(problems);
-        return (problems, report
-            ?? _recorder.Record(ProblemTracker.ReadingsOf(cluster, problems), new ClusterFacts(), time.GetLocalNow()));
+        report ??= _recorder.Record(
+            ProblemTracker.ReadingsOf(cluster, problems), new ClusterFacts(), time.GetLocalNow());
+        cluster.SetReadings(report.Members);
+        return (problems, report);
     }
 
     private static ClusterNode RowOf(ObservedCluster cluster, ClusterNode node)

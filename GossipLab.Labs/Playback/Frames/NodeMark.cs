@@ -14,6 +14,7 @@ public readonly record struct NodeMark(
     uint Incarnation)
 {
     internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32, NoValue = 64, ShutDown = 128;
+    internal const byte Answers = 128; // Only for a node that runs, so it shares the bit of ShutDown.
     internal const byte Alive = 1, Suspect = 2, Dead = 3, Left = 4, Unknown = 6;
     internal const byte Down = 1, Paused = 2, Slow = 4, Observer = 8, Lossy = 16, HasLeft = 32, Cue = 64;
     internal const byte NotStarted = 128;

@@ -311,6 +311,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Doubters = tally.Others - tally.Alive,
             IsSuspected = tally.Suspect > 0,
             HasFailed = fate == Fate.Failed,
+            HasLeft = fate == Fate.Left,
             Incarnation = cluster.BeliefOf(member, member).Incarnation,
             Role = cluster.AnsweredAt(member) is null ? null : listed.Role,
         };

@@ -45,6 +45,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Whether others have declared it dead, and it has not returned for all of them.</summary>
     public bool HasFailed { get; init; }
 
+    /// <summary>Whether it was seen to leave on purpose, and has not returned.</summary>
+    public bool HasLeft { get; init; }
+
     /// <summary>Its own incarnation; 0 if it is unknown, or if the program has none.</summary>
     public uint Incarnation { get; init; }
 

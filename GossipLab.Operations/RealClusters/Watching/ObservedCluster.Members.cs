@@ -1,6 +1,7 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Operations.RealClusters.Watching;
@@ -10,6 +11,7 @@ public sealed partial class ObservedCluster
 {
     private MemberNames? _names;
     private HashSet<NodeId> _doubted = [];
+    private IReadOnlyList<MemberReading> _readings = [];
 
     /// <summary>The names that the cluster gives its members.</summary>
     public MemberNames Names => _names ??= new MemberNames(
@@ -27,6 +29,13 @@ public sealed partial class ObservedCluster
     /// <summary>Records the present problems of a watched cluster, which decide whose removals count.</summary>
     public void SetProblems(IEnumerable<MemberProblem> problems) =>
         _doubted = [.. problems.Where(problem => problem.CountsRemovals).Select(problem => problem.Member)];
+
+    /// <summary>Records what the verdict knows of the members of a watched cluster, in the order of the ids.</summary>
+    public void SetReadings(IReadOnlyList<MemberReading> readings) => _readings = readings;
+
+    /// <summary>Returns what the verdict knows of a member; null if it has no reading of this one.</summary>
+    public MemberReading? FindReading(NodeId id) =>
+        _readings.ElementAtOrDefault(id.Index) is { } reading && reading.Name == Names.FullOf(id) ? reading : null;
 
     /// <summary>
     /// Returns the number of others that list a member as left or not at all; 0 if it joins, or has left on purpose.

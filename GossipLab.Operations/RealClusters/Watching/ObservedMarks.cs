@@ -19,9 +19,16 @@ public static class ObservedMarks
             { } observer when observer == id => ((byte)0, (byte)0),
             { } observer => (NodeMark.RingOf(cluster.Beliefs.Of(observer, id)), (byte)0),
         };
+        var fill = FillOf(cluster, node);
+        if (fill == NodeMark.NoValue && ring is NodeMark.Suspect or NodeMark.Dead or NodeMark.Left
+            && cluster.FindReading(id) is { Answers: true })
+        {
+            fill |= NodeMark.Answers;
+        }
+
         var value = node.Value ?? default;
         return new NodeMark(
-            FillOf(cluster, node), ring, BadgesOf(cluster, node), aux, value.Value,
+            fill, ring, BadgesOf(cluster, node), aux, value.Value,
             (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue), node.Incarnation ?? 0)
             .WithSubject(id, cluster.Narration.Narrator, cluster.Narration, cluster.Lens);
     }
@@ -55,7 +62,7 @@ public static class ObservedMarks
             badges |= NodeMark.NotStarted;
         }
 
-        if (node.Process == ProcessState.Left)
+        if (HasLeft(cluster, node))
         {
             badges |= NodeMark.HasLeft;
         }
@@ -86,13 +93,16 @@ public static class ObservedMarks
             return doubted;
         }
 
-        if (IsUnknown(node))
+        if (HasLeft(cluster, node))
         {
-            return (NodeMark.Unknown, 0);
+            return (NodeMark.Left, 0);
         }
 
-        return (node.Process == ProcessState.Left ? NodeMark.Left : (byte)0, 0);
+        return (IsUnknown(node) ? NodeMark.Unknown : (byte)0, 0);
     }
+
+    private static bool HasLeft(ObservedCluster cluster, ClusterNode node) =>
+        node.Process == ProcessState.Left || cluster.FindReading(node.Id) is { HasLeft: true };
 
     private static bool IsUnknown(ClusterNode node) => node.Process == ProcessState.Unknown
         || (node is { IsUp: true, IsObserved: false, Value: null } && node.Process != ProcessState.Paused);

@@ -80,6 +80,7 @@ internal sealed class ProblemTracker
                 Doubters = doubters,
                 IsSuspected = others.Suspect > 0,
                 HasFailed = hasFailed,
+                HasLeft = condition == MemberCondition.Gone && others.Left > 0,
                 Incarnation = node.Incarnation ?? 0,
             };
         })];

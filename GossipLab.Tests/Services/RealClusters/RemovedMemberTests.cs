@@ -81,6 +81,31 @@ public sealed class RemovedMemberTests : IDisposable
         Assert.Equal("4", ClusterSummary.Of(view).Figure);
     }
 
+    [Theory]
+    [InlineData(MemberCondition.Disputed, NodeMark.NoValue | NodeMark.Answers)]
+    [InlineData(MemberCondition.Down, NodeMark.NoValue)]
+    public void The_disc_of_a_doubted_member_tells_whether_it_answers(MemberCondition condition, int fill)
+    {
+        _reader.First = new("n0", condition);
+
+        Show(1, "aaaaa daaaa daaaa daaaa daaaa");
+
+        Assert.Equal(fill, _cluster.MarkOf(new(0)).Fill);
+    }
+
+    [Theory]
+    [InlineData(true, NodeMark.Left, NodeMark.HasLeft)]
+    [InlineData(false, NodeMark.Unknown, 0)]
+    public void A_member_that_is_gone_is_drawn_as_left_only_after_a_leave(bool hasLeft, int ring, int badges)
+    {
+        _reader.First = new("n0", MemberCondition.Gone) { HasLeft = hasLeft };
+        Show(1, "laaaa laaaa laaaa -aaaa -aaaa");
+
+        _cluster.SetProcessState(new(0), ProcessState.Unknown);
+
+        Assert.Equal((ring, badges), (Ring.Kind, (int)_cluster.MarkOf(new(0)).Badges));
+    }
+
     private static MemberState StateOf(char letter) =>
         letter switch { 'a' => MemberState.Alive, 'd' => MemberState.Dead, _ => MemberState.Left };
 

@@ -249,8 +249,8 @@ function drawTexts(ctx, palette, disc) {
   else ctx.fillStyle = palette.css(slot === Fill.Stale ? 'text' : 'text2');
   const wordStyle = { x, y, size: Math.max(9, r * 0.55), weight: 600 };
   if (disc.fill & FillBit.NoValue) {
-    // The node has not reported a value. That it answers is known unless its ring says otherwise.
-    const isUp = disc.ring === Ring.None || disc.ring === Ring.Alive;
+    // The node has not reported a value. Within a ring of doubt, only the fill tells that it answers.
+    const isUp = disc.ring === Ring.None || disc.ring === Ring.Alive || (disc.fill & FillBit.Answers) !== 0;
     write(ctx, palette, isUp ? 'up' : '?', wordStyle);
   } else if (disc.holdsNothing && disc.gauge && hasRoomForGaugeText(r)) {
     drawGaugeText(ctx, palette, disc, disc.gauge);

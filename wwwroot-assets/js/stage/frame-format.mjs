@@ -25,8 +25,8 @@ export const Limits = Object.freeze({ nodes: 200_000, labels: 4_096, arcs: 1_024
 export const Fill = Object.freeze({ None: 0, A: 1, B: 2, C: 3, Stale: 4, TooLow: 5, TooHigh: 6, Close: 7 });
 export const FillMask = 7;
 
-/** High bits of a node's fill byte. */
-export const FillBit = Object.freeze({ Hot: 8, Quiet: 16, Tie: 32, NoValue: 64, ShutDown: 128 });
+/** High bits of a node's fill byte. ShutDown is for a node that is down, and Answers for one that runs. */
+export const FillBit = Object.freeze({ Hot: 8, Quiet: 16, Tie: 32, NoValue: 64, ShutDown: 128, Answers: 128 });
 
 /** The low half of a node's ring byte is its ring, and the high half its belief about the subject. */
 export const Ring = Object.freeze({ None: 0, Alive: 1, Suspect: 2, Dead: 3, Left: 4, Joining: 5, Unknown: 6 });

@@ -65,6 +65,7 @@ public sealed class ClusterVerdictTests
         Round([Third], answering: Third);
 
         Assert.Equal("Healthy: All 2 members answer and agree.", TextOf(Round([Left])));
+        Assert.Equal([false, false, true], Round([]).Members.Select(member => member.HasLeft));
         _assessor = new MemberAssessor(_cluster) { Expected = 3 };
         Assert.Equal(
             "Down: 1 of 3 members is down or cut off. The cluster lists 1 member fewer than expected.",
