@@ -86,11 +86,17 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>A sentence that says why this member may not work; null if nothing suggests that.</summary>
     public string? Doubt { get; init; }
 
+    /// <summary>Sentences that say what could not be checked at this member.</summary>
+    public IReadOnlyList<string> Unchecked { get; init; } = [];
+
     /// <summary>The name of the other member that the doubt is about; null if it is about this one.</summary>
     public string? DoubtedMember { get; init; }
 
-    /// <summary>Whether the doubt is that this member, a primary, refuses writes.</summary>
+    /// <summary>Whether the doubt is that this member, a primary, refuses writes or may do so.</summary>
     public bool MayRefuseWrites { get; init; }
+
+    /// <summary>Whether the doubt is proof that this member, a primary, refuses writes or holds them back.</summary>
+    public bool RefusesWrites { get; init; }
 
     /// <summary>Whether it is a primary without a working replica, in a cluster that has replicas.</summary>
     public bool LacksReplica { get; init; }

@@ -45,6 +45,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Whether others have declared it dead, and it has not returned for all of them.</summary>
     public bool HasFailed { get; init; }
 
+    /// <summary>Whether it was seen to leave on purpose, and has not returned.</summary>
+    public bool HasLeft { get; init; }
+
     /// <summary>Its own incarnation; 0 if it is unknown, or if the program has none.</summary>
     public uint Incarnation { get; init; }
 
@@ -80,6 +83,9 @@ public sealed record ClusterFacts
 
     /// <summary>Whether the program needs servers, and none of the expected members is one.</summary>
     public bool HasOnlyClients { get; init; }
+
+    /// <summary>Whether the operator asked only for the gossip, so that no server is asked for its leader.</summary>
+    public bool IsGossipOnly { get; init; }
 
     /// <summary>What the servers of each datacenter or region say about their leader.</summary>
     public IReadOnlyList<LeaderFinding> Leaders { get; init; } = [];
@@ -123,6 +129,9 @@ public sealed record ClusterFacts
     /// <summary>Whether a primary reports a state in which it refuses writes with the default settings.</summary>
     public bool MayRefuseWrites { get; init; }
 
+    /// <summary>Whether a primary is known to refuse writes or to hold them back.</summary>
+    public bool RefusesWrites { get; init; }
+
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 
@@ -134,6 +143,9 @@ public sealed record ClusterFacts
 
     /// <summary>Whether all answers come from nodes that are in no cluster, so that they tell nothing.</summary>
     public bool IsOutOfSight { get; init; }
+
+    /// <summary>Sentences that say what could not be checked, for lack of a permission.</summary>
+    public IReadOnlyList<string> Unchecked { get; init; } = [];
 
     /// <summary>A sentence that says why the evidence is incomplete; null if it is complete.</summary>
     public string? Doubt { get; init; }

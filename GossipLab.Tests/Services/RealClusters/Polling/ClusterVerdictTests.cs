@@ -20,6 +20,7 @@ public sealed class ClusterVerdictTests
     private MemberAssessor _assessor;
     private PollAnswer _answer = new(null, []);
     private Instant _now;
+    private bool _isGossipOnly;
 
     public ClusterVerdictTests() => _assessor = new MemberAssessor(_cluster);
 
@@ -64,6 +65,7 @@ public sealed class ClusterVerdictTests
         Round([Third], answering: Third);
 
         Assert.Equal("Healthy: All 2 members answer and agree.", TextOf(Round([Left])));
+        Assert.Equal([false, false, true], Round([]).Members.Select(member => member.HasLeft));
         _assessor = new MemberAssessor(_cluster) { Expected = 3 };
         Assert.Equal(
             "Down: 1 of 3 members is down or cut off. The cluster lists 1 member fewer than expected.",
@@ -134,6 +136,7 @@ public sealed class ClusterVerdictTests
     public void Healthy_says_that_the_leader_of_the_servers_is_not_checked()
     {
         var server = Third with { Servers = new ServerGroup("dc1", 1) };
+        _isGossipOnly = true;
 
         Assert.EndsWith(
             "not whether the servers have a leader and can write (Raft).", TextOf(Round([server], answering: server)));
@@ -340,9 +343,13 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void Healthy_names_the_members_that_have_left_and_says_that_UDP_is_not_checked() => Assert.Contains(
-        "left or were replaced: n2. Blocked UDP shows only in the logs",
-        TextOf(Round([Left with { Servers = new ServerGroup("dc1", 0) }])));
+    public void Healthy_names_the_members_that_have_left_and_says_that_UDP_is_not_checked()
+    {
+        _isGossipOnly = true;
+
+        Assert.Contains("left or were replaced: n2. Blocked UDP shows only in the logs",
+            TextOf(Round([Left with { Servers = new ServerGroup("dc1", 0) }])));
+    }
 
     [Fact]
     public void An_agent_that_has_left_and_returns_with_another_key_rules_out_health()
@@ -417,9 +424,9 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void Refused_writes_are_in_the_headline()
     {
-        _answer = _answer with { Doubt = "n0 has reached maxmemory.", MayRefuseWrites = true };
+        _answer = _answer with { Doubt = "n0 could not save its data.", MayRefuseWrites = true };
 
-        Assert.Equal("A primary seems to refuse writes.", Round([]).Verdict.Headline);
+        Assert.Equal("A primary may refuse writes.", Round([]).Verdict.Headline);
     }
 
     [Fact]
@@ -480,6 +487,7 @@ public sealed class ClusterVerdictTests
     private WatchReport Read()
     {
         var (members, facts) = _assessor.Read(_now);
+        facts = facts with { IsGossipOnly = _isGossipOnly };
         return _recorder.Record(members, facts, DateTimeOffset.UnixEpoch.AddSeconds(_now.Seconds));
     }
 }

@@ -11,6 +11,9 @@ namespace GossipLab.Tests.Services.RealClusters.Polling;
 /// <summary>The verdict on the servers n0 to n2, which believe each other alive.</summary>
 public sealed class LeaderVerdictTests
 {
+    private const string Hint = "To check only the membership, use --gossip-only. In the dashboard, choose \"Check "
+        + "only the gossip\" below \"Agent logs and settings\" when you start watching.";
+
     private static readonly LeaderAnswer None = new();
     private static readonly LeaderAnswer Blocked = new() { Problem = "blocked" };
     private static readonly LeaderAnswer Rejected = new() { Problem = "TLS", IsRejected = true };
@@ -31,9 +34,9 @@ public sealed class LeaderVerdictTests
 
     [Fact]
     public void Healthy_names_the_leader() => Assert.Equal(
-        "Healthy: All 3 members answer and agree. The leader is n1 according to n0, n1, n2. Blocked UDP shows only in "
-        + "the logs, since members then probe over TCP. No write is tried, so a full disk or a firewall between "
-        + "members can go unnoticed.", Lasting(Names(1), Names(1), Names(1)));
+        "Healthy: All 3 members answer and agree. Writes were not checked. The leader is n1 according to n0, n1, n2. "
+        + "Blocked UDP shows only in the logs, since members then probe over TCP. No write is tried, so a full disk or "
+        + "a firewall between members can go unnoticed.", Lasting(Names(1), Names(1), Names(1)));
 
     [Fact]
     public void Servers_without_a_leader_are_down_although_gossip_is_healthy() => Assert.Equal(
@@ -75,6 +78,67 @@ public sealed class LeaderVerdictTests
         }
     }
 
+    // Consul 1.7.3 with full disks at both followers: the leader stays, and each write times out.
+    [Fact]
+    public void A_majority_whose_logs_stand_still_is_down_and_a_single_check_waits_for_that()
+    {
+        var first = After(1, Stored(13), Stored(11), Stored(11));
+
+        Assert.Equal((VerdictKind.Unknown, true), (first.Kind, first.IsLeaderPending));
+        Assert.Equal("Down: Too few servers store new Raft entries. Writes fail. The leader is n0 according to n0, n1, "
+            + "n2. The Raft log of n1, n2 stays behind that of the leader, and does not grow. Check the free disk "
+            + "space there.", Lasting(Stored(13), Stored(11), Stored(11)));
+        Assert.Equal(VerdictKind.Healthy, After(1, Stored(14), Stored(14), Stored(14)).Kind);
+    }
+
+    [Theory]
+    [InlineData(13, 11)]
+    [InlineData(0, 0)]
+    public void One_stalled_log_or_those_of_new_servers_prove_no_outage(long second, long third) => Assert.StartsWith(
+        "Unknown: Not all servers store new Raft entries.", Lasting(Stored(13), Stored(second), Stored(third)));
+
+    [Fact]
+    public void Followers_that_are_always_behind_a_busy_leader_are_healthy()
+    {
+        After(1, Stored(15), Stored(10), Stored(10));
+
+        for (var index = 20; index < 200; index += 10)
+        {
+            var verdict = After(2, Stored(index + 5), Stored(index), Stored(index));
+
+            Assert.Equal((VerdictKind.Healthy, false), (verdict.Kind, verdict.IsLeaderPending));
+        }
+    }
+
+    // Consul 1.7.3 with full disks at all servers: each leader steps down at its first failed write.
+    [Fact]
+    public void Leaders_that_keep_stepping_down_rule_out_health_for_two_minutes()
+    {
+        Lasting(Names(0), Names(0), Names(0));
+        Assert.StartsWith("Healthy", Lasting(Names(1), Names(1), Names(1)));
+
+        Assert.Equal("Unknown: The servers keep losing their leader. Writes may fail. The leader is n2 according to "
+            + "n0, n1, n2. A leader that kept running has lost the leadership 2 times in the last 2 minutes. Check the "
+            + "free disk space, the load and the network of n0, n1.", Lasting(Names(2), Names(2), Names(2)));
+        Assert.Equal(VerdictKind.Healthy, After(120, Names(2), Names(2), Names(2)).Kind);
+    }
+
+    [Fact]
+    public void Leaders_that_step_down_in_a_rolling_restart_stay_healthy()
+    {
+        Lasting(Names(0), Names(0), Names(0));
+        for (var old = 0; old < 2; old++)
+        {
+            var next = Names(old + 1);
+            Lasting(next, next, next);
+            _members[old] = _members[old] with { State = MemberState.Left };
+            Lasting(next, next, next);
+            _members[old] = Server(old);
+
+            Assert.StartsWith("Healthy", Lasting(next, next, next));
+        }
+    }
+
     [Fact]
     public void An_old_answer_proves_nothing()
     {
@@ -113,7 +177,8 @@ public sealed class LeaderVerdictTests
         var answer = Names(7) with { Peers = [RpcOf(7), RpcOf(8), RpcOf(9)] };
 
         Assert.StartsWith(
-            "Healthy: All 3 members answer and agree. The leader is 10.0.0.7:8300 ", Lasting(answer, answer, answer));
+            "Healthy: All 3 members answer and agree. Writes were not checked. The leader is 10.0.0.7:8300 ",
+            Lasting(answer, answer, answer));
     }
 
     [Fact]
@@ -146,15 +211,31 @@ public sealed class LeaderVerdictTests
     public void A_blocked_port_is_not_healthy_and_is_tried_again()
     {
         Assert.Equal("Unknown: GossipLab does not reach the RPC port of every server. If the members do not either, "
-            + "writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked.",
+            + $"writes fail. The leader was not checked. RPC to 10.0.0.0:8300 failed: blocked. {Hint}",
             Lasting(Blocked, Blocked, Blocked));
         Assert.Equal(VerdictKind.Unknown, After(10, Names(0), Names(0), Blocked).Kind);
         Assert.Equal(VerdictKind.Down, After(10, None, None, None).Kind);
     }
 
     [Fact]
-    public void Servers_that_require_TLS_keep_the_verdict_of_gossip() => Assert.StartsWith(
-        "Healthy: All 3 members answer and agree. The leader was not checked.", Lasting(Rejected, Rejected, Rejected));
+    public void Servers_that_require_TLS_are_unknown_and_the_text_names_the_option() => Assert.Equal(
+        "Unknown: GossipLab cannot ask every server for its leader. The leader was not checked. RPC to 10.0.0.0:8300 "
+        + $"failed: TLS. {Hint}", Lasting(Rejected, Rejected, Rejected));
+
+    [Fact]
+    public void One_server_that_requires_TLS_rules_out_health() =>
+        Assert.Equal(VerdictKind.Unknown, After(5, Names(0), Names(0), Rejected).Kind);
+
+    [Fact]
+    public void Servers_that_announce_no_RPC_port_are_unknown()
+    {
+        for (var number = 0; number < _members.Length; number++)
+        {
+            _members[number] = _members[number] with { Rpc = null };
+        }
+
+        Assert.Equal($"Unknown: No server tells where to ask for the leader. {Hint}", Lasting());
+    }
 
     [Fact]
     public void One_failed_question_does_not_turn_down_into_healthy()
@@ -203,6 +284,7 @@ public sealed class LeaderVerdictTests
         var answer = MemberlistQuery.Read(new PushPullMessage(IsJoin: false, [member], state), null);
 
         Assert.Equal(firstByte, answer.Members[0].Rpc?.FirstByte);
+        Assert.Equal(role == "consul", answer.Members[0].Rpc is { TellsLastIndex: true });
         Assert.Equal(needsServers, answer.NeedsServers);
     }
 
@@ -210,6 +292,8 @@ public sealed class LeaderVerdictTests
 
     private static LeaderAnswer Names(int leader) =>
         new() { Leader = RpcOf(leader), Peers = [RpcOf(0), RpcOf(1), RpcOf(2)] };
+
+    private static LeaderAnswer Stored(long index) => Names(0) with { LastIndex = index };
 
     private static PolledMember Server(int number) => new($"n{number}", $"10.0.0.{number}:8301", MemberState.Alive, 1)
     {
