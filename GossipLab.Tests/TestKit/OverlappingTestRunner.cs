@@ -40,8 +40,11 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
             var classes = TestCases.Select(test => test.TestCollection).DistinctBy(one => one.UniqueID).ToList();
             foreach (var one in new WaitingTestsFirst().OrderTestCollections(classes))
             {
-                _turns[one.UniqueID] = PlacesOf(one).WaitAsync(CancellationTokenSource.Token);
+                var places = Enumerable.Repeat(PlacesOf(one), CountPlaces(one));
+                _turns[one.UniqueID] = Task.WhenAll(places.Select(WaitAsync));
             }
+
+            Task WaitAsync(SemaphoreSlim places) => places.WaitAsync(CancellationTokenSource.Token);
         }
 
         public override async ValueTask<RunSummary> RunTestCollection(
@@ -54,7 +57,7 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
             }
             finally
             {
-                PlacesOf(testCollection).Release();
+                PlacesOf(testCollection).Release(CountPlaces(testCollection));
             }
         }
 
@@ -66,6 +69,9 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
         }
 
         protected override ExecutionScheduler CreateScheduler() => ExecutionScheduler.CreateUnlimited();
+
+        private int CountPlaces(ITestCollection collection) =>
+            WaitingTestsFirst.NeedsIdleProcessors(collection) ? MaxParallelThreads : 1;
 
         private SemaphoreSlim PlacesOf(ITestCollection collection) =>
             WaitingTestsFirst.Waits(collection) ? _waiting : Busy;

@@ -1,3 +1,4 @@
+using GossipLab.Tests.Browser;
 using GossipLab.Tests.TestKit;
 using Xunit.Sdk;
 using Xunit.v3;
@@ -29,6 +30,13 @@ public sealed class WaitingTestsFirst : ITestCollectionOrderer
 
     /// <summary>Returns whether the tests of a class wait for other processes most of the time.</summary>
     internal static bool Waits(ITestCollection collection) => PlaceOf(collection) < Waiting.Length;
+
+    /// <summary>
+    /// Returns whether a class must not run beside others that use the processors. Scripts run at a low priority, so
+    /// they then get a few percent of a processor, and a check of two seconds takes more than a minute.
+    /// </summary>
+    internal static bool NeedsIdleProcessors(ITestCollection collection) =>
+        collection.TestCollectionDisplayName.Contains(Browser + nameof(BuildJourneys), StringComparison.Ordinal);
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
         IReadOnlyCollection<TTestCollection> testCollections)
