@@ -144,7 +144,8 @@ internal static partial class UnreadSettings
     private static ConfigurationNote Warn(int line, string key, string text) =>
         new(line, 1, ConfigurationNoteKind.Warning, key, text);
 
-    [GeneratedRegex(@"\w[\w.-]*", RegexOptions.NonBacktracking)]
+    // The letter of an escaped line break is no part of the next word.
+    [GeneratedRegex(@"\\[nrt]|\w[\w.-]*", RegexOptions.NonBacktracking)]
     private static partial Regex Word();
 
     // The name of a flag, a list of flags, or a whole line.

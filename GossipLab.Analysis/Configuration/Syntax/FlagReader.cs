@@ -30,10 +30,12 @@ internal static partial class FlagReader
         return root;
     }
 
-    // The value must not begin with a dash, or "-dev -node=a" would have the value "-node=a".
+    // The value must not begin with a dash, or "-dev -node=a" would have the value "-node=a". In a quoted string, an
+    // escaped line break separates words too.
     [GeneratedRegex("""
-        (?:^|[^\w./=-])(?<dashes>--?)(?<key>[a-zA-Z][\w.-]*)
-        (?:(?:=["']?|["']?[ \t]*,?[ \t]*["']?)(?<value>[^\s"',;)\]\\-][^\s"',;)\]\\]*))?
+        (?:^|[^\w./=-]|\\[nt])(?<dashes>--?)(?<key>[a-zA-Z][\w.-]*)
+        (?:(?:=|["']?[ \t]*,?[ \t]*|["']?\s*(?:,|\n[ ]*-[ ])\s*|[ ]+\\\r?\n\s*|(?:[ ]*\\[nt])+[ ]*)["']?
+            (?<value>[^\s"',;)\]\\-][^\s"',;)\]\\]*))?
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.NonBacktracking)]
     private static partial Regex Flag();
 }
