@@ -48,7 +48,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
             terminal.Notes.WriteLine(Write(searches));
         }
 
-        var isUnknown = (IsCheck || Writes) && !searches[0].Configuration.IsComplete;
+        var isUnknown = (IsCheck && !Configuration.CanBeChecked) || (Writes && !searches[0].Configuration.IsComplete);
         return isUnknown ? ExitCode.InvalidInput : code;
     }
 

@@ -123,7 +123,8 @@ internal static class TuneCommand
         }
 
         var file = ConfigurationFile.Check(path, read, terminal);
-        if (read.Unread is [var unread, ..] && (given.GetValue(Check) || given.GetValue(Write)))
+        var refusesDoubt = given.GetValue(Write) || (given.GetValue(Check) && !read.CanBeChecked);
+        if (read.Unread is [var unread, ..] && refusesDoubt)
         {
             throw new FormatException($"{path}:{unread.Line}: members may run with other settings than were read, so "
                 + "nothing was checked or written. Without --check and --write, you get advice for those that were");

@@ -19,7 +19,7 @@ internal static class ConfigurationWriter
     {
         // A service that does not inherit the settings shows only once its own differ from them.
         var written = WriteEach(members, options);
-        if (written is null || UnreadSettings.FindOverride(MembersIn(written, members[0])).Any())
+        if (written is null || UnreadSettings.FindOverride(MembersIn(written, members[0])) is not null)
         {
             return null;
         }
@@ -117,7 +117,7 @@ internal static class ConfigurationWriter
     {
         var all = ConfigurationFinder.Find(text, before.Found.Choice, out _);
         var isSame = all is [var first, ..] && first.Format == before.Found.Format;
-        return isSame ? MemberSelection.Read(all, before.Pool, out _) : [];
+        return isSame ? MemberSelection.Read(all, before.Pool, out _, out _) : [];
     }
 
     private static bool Has(SettingReading reading, MembershipOptions options) =>

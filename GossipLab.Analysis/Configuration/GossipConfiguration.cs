@@ -87,6 +87,12 @@ public sealed class GossipConfiguration
     /// </summary>
     public IReadOnlyList<ConfigurationNote> Unread { get; private init; } = [];
 
+    /// <summary>
+    /// Whether a check can judge the settings: members are not seen to run with others. If it is not established that
+    /// they read them, <see cref="Unread"/> or the detector says so, and the verdict is at best "undecided".
+    /// </summary>
+    public bool CanBeChecked { get; private init; } = true;
+
     /// <summary>What an answer takes for granted about the text around the settings; null if there is none.</summary>
     public string? Assumption => _reading?.Found.Assumption;
 
@@ -105,6 +111,9 @@ public sealed class GossipConfiguration
     /// if the settings can be chosen freely.
     /// </summary>
     public IReadOnlyList<MembershipOptions> Profiles => _reading?.Rules.ProfilesOf(Options) ?? [];
+
+    /// <summary>Why a container may not read the file with the settings; null if nothing suggests that.</summary>
+    internal Doubt? FileDoubt { get; private init; }
 
     private static string Unrecognized => "this is not a configuration that GossipLab knows. It reads those of "
         + $"{string.Join("; ", ProgramCatalog.Configurable.Select(program => program.Title))}; also within Helm "
@@ -211,21 +220,32 @@ public sealed class GossipConfiguration
             Chosen = ProgramCatalog.Of(members[0].Choice.Format),
             Detector = detector,
             Lines = detector.Lines,
+            CanBeChecked = detector.CanBeChecked,
+            FileDoubt = detector.FileDoubt,
         });
 
     private static List<GossipConfiguration> ReadGossip(IReadOnlyList<FoundConfiguration> all, GossipPool pool)
     {
         var text = all[0].Text.Whole;
-        var members = MemberSelection.Read(all, pool, out var others);
+        var members = MemberSelection.Read(all, pool, out var others, out var use);
         var groups = members.GroupBy(member => member.Options).ToList();
         DeploymentRisk[] risks = [.. DeploymentRisk.Find(text, members[0].Rules.SendsOverTcp)];
-        var unread = UnreadSettings.Find(members, others);
+        var difference = UnreadSettings.FindOverride(members);
+        var unread = UnreadSettings.Find(members, others, use, difference);
         unread.AddRange(UnreadSettings.FindOtherPrograms(all));
+        var canBeChecked = unread.Count == 0;
+        if (canBeChecked && (use.Doubt ?? difference) is { } doubt)
+        {
+            unread.Add(UnreadSettings.Warn(doubt));
+        }
+
         List<ConfigurationNote> notes =
         [
             .. members.SelectMany(member => member.Notes), .. risks.Select(risk => risk.Note), .. unread,
             .. others.Select(other => Warning($"the configuration at line {other.Found.Line} has no gossip settings "
                 + "and stays unchanged. If it is for other members, change it in the same way")),
+            .. use.Unused.Select(unused => Warning($"no member reads the file at line {unused.Line}, so it is "
+                + "neither judged nor changed")),
         ];
         if (groups.Count > 1)
         {
@@ -241,6 +261,8 @@ public sealed class GossipConfiguration
             Lines = [.. group.Select(member => member.Found.Line)],
             Risks = risks,
             Unread = unread,
+            CanBeChecked = canBeChecked,
+            FileDoubt = use.Doubt,
         });
 
         static ConfigurationNote Warning(string why) => new(0, 0, ConfigurationNoteKind.Warning, "", why);

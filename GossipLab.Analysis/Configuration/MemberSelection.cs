@@ -27,13 +27,19 @@ internal static class MemberSelection
     /// <param name="all">All configurations in the order of preference; at least one.</param>
     /// <param name="pool">The gossip pool, if the program has two.</param>
     /// <param name="others">Files without gossip settings beside files that have them. An agent reads several.</param>
+    /// <param name="use">What the containers of the text do with the files. Those that none reads are left out.</param>
     public static List<SettingReading> Read(
-        IReadOnlyList<FoundConfiguration> all, GossipPool pool, out List<SettingReading> others)
+        IReadOnlyList<FoundConfiguration> all, GossipPool pool, out List<SettingReading> others, out FileUse use)
     {
         var readings = Of(all).ConvertAll(found => ProgramReader.Read(found, pool));
         var hasSettings = readings.Exists(HasSettings);
         others = readings.FindAll(reading => hasSettings && !HasSettings(reading) && !reading.Found.IsMember);
-        return [.. readings.Except(others)];
+        List<SettingReading> members = [.. readings.Except(others)];
+
+        // Not all agents are in the WAN pool, so one may read a file without its settings.
+        use = pool == GossipPool.Lan ? ProgramFiles.Of(members.ConvertAll(one => one.Found))
+            : ProgramFiles.Of(readings.ConvertAll(one => one.Found)) with { Unused = [] };
+        return [.. members.ExceptBy(use.Unused, one => one.Found)];
     }
 
     private static bool HasSettings(SettingReading reading) => (reading.Section ?? reading.Profile) is not null;

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
 using GossipLab.Analysis.Programs;
@@ -16,7 +17,10 @@ internal static partial class UnreadSettings
     /// <summary>Returns a warning for each sign that members run with other settings than were read.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
     /// <param name="others">The further files of the text.</param>
-    public static List<ConfigurationNote> Find(List<SettingReading> members, List<SettingReading> others)
+    /// <param name="use">What the containers of the text do with its files.</param>
+    /// <param name="difference">The result of <see cref="FindOverride"/>.</param>
+    public static List<ConfigurationNote> Find(
+        List<SettingReading> members, List<SettingReading> others, FileUse use, Doubt? difference)
     {
         if (members[0].Found is { IsAssumed: true, Choice.IsOwnFile: false })
         {
@@ -26,7 +30,8 @@ internal static partial class UnreadSettings
         var rules = members[0].Rules;
         var plain = CommentMask.Apply(members[0].Found.Text.Whole);
         var lines = plain.Split('\n');
-        var read = members.Concat(others).SelectMany(reading => reading.ReadLines).ToHashSet();
+        var unused = use.Unused.Select(found => ProgramReader.Read(found, members[0].Pool));
+        var read = members.Concat(others).Concat(unused).SelectMany(reading => reading.ReadLines).ToHashSet();
         var keys = Enum.GetValues<ConfigurationSyntax>()
             .SelectMany(names => rules.SettingsOf(names, members[0].Pool).Keys).Select(key => key.Name).ToHashSet();
         var settings =
@@ -35,11 +40,13 @@ internal static partial class UnreadSettings
             select Warn(word.Line, word.Text, "is not read, but can override or add to the settings that are. Keep all "
                 + "gossip settings in one place");
         var hasFile = members.Concat(others).Any(reading => !rules.IsOnCommandLine(reading.Found));
-        string[] marks = hasFile ? [] : [.. rules.FileMarks.Append(FindFlagVariable(plain)).OfType<string>()];
+        var isReadAgain = ComposeAliases.AreResolved(plain) && difference is not { IsCertain: true };
+        string[] marks = hasFile || isReadAgain ? []
+            : [.. rules.FileMarks.Append(FindFlagVariable(plain)).OfType<string>()];
         var files =
             from line in lines.Index()
             from mark in marks
-            where line.Item.Contains(mark, StringComparison.Ordinal)
+            where line.Item.Contains(mark, StringComparison.Ordinal) && !use.ShownLines.Contains(line.Index + 1)
             select Warn(line.Index + 1, mark, "names further configuration, which is not read. Give that instead, "
                 + "or add it");
         var services =
@@ -51,21 +58,19 @@ internal static partial class UnreadSettings
                 members.ConvertAll(one => one.Found), others.ConvertAll(one => one.Found))
             where members[0].Pool == GossipPool.Lan
             select Warn(line, "", "this workload does not get the settings that were read. Give all members the same");
-        if (Manifests.FindUnused(members.ConvertAll(one => one.Found)) is { } unused)
+        if (Manifests.FindUnused(members.ConvertAll(one => one.Found)) is { } unnamed)
         {
-            workloads = workloads.Append(Warn(unused, "", Manifests.UnusedWarning));
+            workloads = workloads.Append(Warn(unnamed, "", Manifests.UnusedWarning));
         }
 
-        if (ComposeConfigs.FindOtherFile(members.ConvertAll(one => one.Found)) is { } mounting)
+        if (ComposeConfigs.FindUnused(members.ConvertAll(one => one.Found)) is { } mounting)
         {
             services = services.Append(Warn(mounting, "", ComposeConfigs.Warning));
         }
 
-        // Not all agents are in the WAN pool, so one may read a file without its settings.
-        var readable = members[0].Pool == GossipPool.Lan ? members : members.Concat(others);
-        if (ProgramFiles.FindUnread([.. readable.Select(one => one.Found)]) is { } container)
+        if (use.Doubt is { IsCertain: true } container)
         {
-            services = services.Append(Warn(container.Line, "", container.Warning));
+            services = services.Append(Warn(container));
         }
 
         if (MemberParts.FindExtending([.. members.Concat(others).Select(one => one.Found)]) is { } extending)
@@ -85,7 +90,8 @@ internal static partial class UnreadSettings
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
-            .. workloads.Take(1), .. rules.FindUnconfigured(members), .. FindOverride(members),
+            .. workloads.Take(1), .. rules.FindUnconfigured(members),
+            .. difference is { IsCertain: true } ? [Warn(difference)] : Array.Empty<ConfigurationNote>(),
         ];
     }
 
@@ -100,18 +106,20 @@ internal static partial class UnreadSettings
         .Select(found => found.Groups["name"].Value)
         .FirstOrDefault(name => !plain.Contains($"{name}=", StringComparison.Ordinal));
 
-    /// <summary>Returns a warning if a service of a compose file does not get the settings that were read.</summary>
+    /// <summary>Returns a doubt if a service of a compose file may not get the settings that were read.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
-    public static IEnumerable<ConfigurationNote> FindOverride(List<SettingReading> members)
+    public static Doubt? FindOverride(List<SettingReading> members)
     {
         var first = members[0].Found;
-        return ComposeAliases.FindDifference(first, IsSame) is { } difference
-            ? [Warn(difference.Line, "", difference.Warning)] : [];
+        return ComposeAliases.FindDifference(
+            first, resolved => GossipConfiguration.Read(resolved, members[0].Pool, first.Choice), IsSame);
 
-        bool IsSame(string resolved) =>
-            GossipConfiguration.Read(resolved, members[0].Pool, first.Choice) is { IsValid: true, Unread: [] } other
+        bool IsSame(GossipConfiguration other) => other is { IsValid: true, CanBeChecked: true }
             && other.Groups.Select(one => one.Options).ToHashSet().SetEquals(members.Select(one => one.Options));
     }
+
+    /// <summary>Returns the warning for a doubt.</summary>
+    public static ConfigurationNote Warn(Doubt doubt) => Warn(doubt.Line, "", doubt.Warning);
 
     // The text that the program gets can differ from the one that is read.
     private static IEnumerable<ConfigurationNote> FindUnrendered(

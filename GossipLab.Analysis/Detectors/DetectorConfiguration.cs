@@ -21,14 +21,16 @@ public sealed partial class DetectorConfiguration
     private readonly List<Member> _own;
     private readonly int? _unreadLine;
     private readonly string? _doubt;
+    private readonly FileUse _use;
 
-    private DetectorConfiguration(List<Member> all, List<Member> own, int? unreadLine, string? doubt)
+    private DetectorConfiguration(List<Member> all, List<Member> own, int? unreadLine, string? doubt, FileUse use)
     {
         _format = (TimeoutFormat)own[0].Found.Format;
         _all = all;
         _own = own;
         _unreadLine = unreadLine;
         _doubt = doubt;
+        _use = use;
         Error = _format.FindUnsimulated(own[0].Found)
             ?? all.Select(member => member.Error).FirstOrDefault(error => error is not null);
         if (unreadLine is { } line && all.TrueForAll(member => member.Timeout is null))
@@ -58,7 +60,7 @@ public sealed partial class DetectorConfiguration
     public IReadOnlyList<string> Notes => field ??= [.. FindNotes()];
 
     /// <summary>Whether all that can set the timeout was read. Otherwise another value can be in effect.</summary>
-    public bool IsComplete => _unreadLine is null && !_all.Exists(HasLaterInclude) && _doubt is null;
+    public bool IsComplete => CanBeChecked && _use.Doubt is null;
 
     /// <summary>Whether the timeout that was read is only the default of a variable of the environment.</summary>
     public bool IsVariable => VariablesOf(_own).Any();
@@ -82,9 +84,9 @@ public sealed partial class DetectorConfiguration
                     + $"set {Key} after the last include.";
             }
 
-            if (_doubt is not null)
+            if ((_doubt ?? Describe(_use.Doubt)) is { } doubt)
             {
-                yield return _doubt;
+                yield return doubt;
             }
 
             foreach (var name in IsComplete ? VariablesOf(_own) : [])
@@ -120,6 +122,12 @@ public sealed partial class DetectorConfiguration
 
     /// <summary>What an answer takes for granted about the text around the settings; null if there is none.</summary>
     public string? Assumption => _own[0].Found.Assumption;
+
+    /// <summary>Whether it <see cref="IsComplete"/>, or only lacks the proof that the members read the file.</summary>
+    internal bool CanBeChecked => _unreadLine is null && !_all.Exists(HasLaterInclude) && _doubt is null;
+
+    /// <summary>Why a container may not read the file with the timeout; null if nothing suggests that.</summary>
+    internal Doubt? FileDoubt => _use.Doubt;
 
     /// <summary>The line of each member with these settings.</summary>
     internal IReadOnlyList<int> Lines => _own.ConvertAll(member => member.Timeout is { } entry
@@ -180,7 +188,8 @@ public sealed partial class DetectorConfiguration
 
         var text = EmbeddedText.Of(Text).With(edits.OfType<TextEdit>());
         var found = ConfigurationFinder.Find(text, _own[0].Found.Choice with { Format = _format }, out _);
-        var again = MemberSelection.Of(found).ConvertAll(Read);
+        var members = MemberSelection.Of(found);
+        var again = members.Except(ProgramFiles.Of(members).Unused).Select(Read).ToList();
         var isRight = again.TrueForAll(member => member.Error is null)
             && again.Select(member => member.Node).SequenceEqual(wanted) && FindOverride(again) is null
             && FindDetachedFlags(again[0].Found) is null;
@@ -196,22 +205,31 @@ public sealed partial class DetectorConfiguration
     internal string? FindWriteObstacle(int replicas) => _format.FindWriteObstacle(CommentMask.Apply(Text), replicas);
 
     /// <summary>Returns the members with equal settings together, those with the shortest timeout first.</summary>
-    /// <param name="members">The configurations of one program in one text; at least one.</param>
-    internal static List<DetectorConfiguration> GroupsOf(List<FoundConfiguration> members)
+    /// <param name="found">The configurations of one program in one text; at least one.</param>
+    internal static List<DetectorConfiguration> GroupsOf(List<FoundConfiguration> found)
     {
+        var use = ProgramFiles.Of(found);
+        List<FoundConfiguration> members = [.. found.Except(use.Unused)];
         var all = members.ConvertAll(Read);
-        var unread = FindUnreadLine(members);
+        var unread = FindUnreadLine(found);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
             : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all)
-                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members) ?? FindReplacement(all)
-                ?? FindOverride(all);
+                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members, use) ?? FindReplacement(all);
+        if (doubt is null && FindOverride(all) is { } difference)
+        {
+            doubt = difference.IsCertain ? Describe(difference) : null;
+            use = use with { Doubt = difference };
+        }
+
         return
         [
             .. all.GroupBy(member => member.Node)
-                .Select(group => new DetectorConfiguration(all, [.. group], unread, doubt))
+                .Select(group => new DetectorConfiguration(all, [.. group], unread, doubt, use))
                 .OrderBy(group => group.NumberOf(group.Node)),
         ];
     }
+
+    private static string? Describe(Doubt? doubt) => doubt is null ? null : $"Line {doubt.Line}: {doubt.Warning}.";
 
     private static IEnumerable<string> VariablesOf(List<Member> members) => members
         .Select(member => member.Found.Root.Named(((TimeoutFormat)member.Found.Format).Key).LastOrDefault())
@@ -249,7 +267,7 @@ public sealed partial class DetectorConfiguration
         return Conditions.Find(plain, lines) is { } skipped ? $"Line {skipped}: {Conditions.Warning}." : null;
     }
 
-    private static string? FindUnusedFile(List<FoundConfiguration> members)
+    private static string? FindUnusedFile(List<FoundConfiguration> members, FileUse use)
     {
         if (Manifests.FindUnused(members) is { } line)
         {
@@ -266,12 +284,12 @@ public sealed partial class DetectorConfiguration
             return $"Line {extending}: {MemberParts.ExtendsWarning}.";
         }
 
-        if (ProgramFiles.FindUnread(members) is { } container)
+        if (use.Doubt is { IsCertain: true })
         {
-            return $"Line {container.Line}: {container.Warning}.";
+            return Describe(use.Doubt);
         }
 
-        return ComposeConfigs.FindOtherFile(members) is { } service
+        return ComposeConfigs.FindUnused(members) is { } service
             ? $"Line {service}: {ComposeConfigs.Warning}." : null;
     }
 
@@ -289,15 +307,14 @@ public sealed partial class DetectorConfiguration
         && ProgramArguments.FindLost(found.Text.Whole, found.Format) is { } lost
             ? $"Line {lost.Line}: {lost.Warning}." : null;
 
-    private static string? FindOverride(List<Member> members)
+    private static Doubt? FindOverride(List<Member> members)
     {
         var first = members[0].Found;
-        return ComposeAliases.FindDifference(first, IsSame) is { } difference
-            ? $"Line {difference.Line}: {difference.Warning}." : null;
+        var choice = first.Choice with { Format = first.Format };
+        return ComposeAliases.FindDifference(
+            first, resolved => GossipConfiguration.Read(resolved, GossipPool.Lan, choice), IsSame);
 
-        bool IsSame(string resolved) =>
-            GossipConfiguration.Read(resolved, GossipPool.Lan, first.Choice with { Format = first.Format })
-                is { Detector: { IsComplete: true, Error: null } other }
+        bool IsSame(GossipConfiguration read) => read is { Detector: { CanBeChecked: true, Error: null } other }
             && other._all.Select(one => one.Node).ToHashSet().SetEquals(members.Select(one => one.Node));
     }
 
@@ -320,6 +337,11 @@ public sealed partial class DetectorConfiguration
         if (_unreadLine is { } line && Error is null)
         {
             yield return $"Line {line} names {Key} too, but is not read. So the text is not changed.";
+        }
+
+        foreach (var unused in _use.Unused)
+        {
+            yield return $"No node of the cluster reads the file at line {unused.Line}: it is not judged or changed.";
         }
 
         if (Include().IsMatch(Text))

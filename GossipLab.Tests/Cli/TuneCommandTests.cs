@@ -365,6 +365,21 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal(ExitCode.Done, code);
     }
 
+    [Theory]
+    [InlineData("cluster-node-timeout 5000", "/other", "--pause", "1")]
+    [InlineData("memberlist: {gossip_nodes: 4}", "-config.file=/other", "--loss", "0")]
+    public async Task A_file_that_is_not_shown_to_be_read_is_undecided_and_not_written(
+        string settings, string command, string option, string value)
+    {
+        var text = $"services:\n  a:\n    image: own\n    command: {command}.conf\n    configs: [conf]\n"
+            + $"configs:\n  conf:\n    content: |\n      {settings}\n";
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.Undecided, await RunAsync("--nodes", "3", option, value, "--check"));
+        Assert.Matches("(?s)is not established.*check it\\s+alone", $"{_out}");
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "3", option, value, "--write"));
+    }
+
     // Eight times the effort counts 1 to 1.7 false deaths a day. The lower bound of the formula is 4.9.
     [Fact]
     public async Task A_formula_that_the_count_shows_too_high_breaks_no_limit()

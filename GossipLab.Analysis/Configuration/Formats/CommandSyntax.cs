@@ -14,9 +14,6 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
     /// <summary>Parts of the names of images whose entrypoint is the program itself.</summary>
     public string[] Images { get; init; } = [];
 
-    /// <summary>How the program finds its files; null (default) if that is not known.</summary>
-    public FileRules? Files { get; init; }
-
     /// <summary>What a flag begins with.</summary>
     public string Dashes { get; init; } = "-";
 
@@ -97,7 +94,8 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
                 values.AddRange(parts[1..]);
             }
 
-            open = parts is [var name] && MaxValues(name) > 0 ? name : null;
+            var isFlag = word.StartsWith('-');
+            open = isFlag && parts is [var name] && MaxValues(name) > 0 ? name : null;
         }
 
         return values;

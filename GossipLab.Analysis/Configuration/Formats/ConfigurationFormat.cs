@@ -12,6 +12,9 @@ internal abstract class ConfigurationFormat
     /// <summary>How the program reads its arguments; null if it has no flags for gossip.</summary>
     public virtual CommandSyntax? CommandLine => null;
 
+    /// <summary>How the program finds its files in a container.</summary>
+    public virtual FileRules Files => new NamedFiles();
+
     /// <summary>Returns how many top-level keys of a text in JSON or HCL the program knows.</summary>
     public virtual int CountKeys(ConfigurationEntry root) => 0;
 

@@ -9,24 +9,47 @@ internal abstract class FileRules
     /// <summary>Says how to make the program read a file.</summary>
     public abstract string Advice { get; }
 
+    /// <summary>Whether <see cref="PathsOf"/> knows the flags of the program. Default true.</summary>
+    public virtual bool KnowsArguments => true;
+
     /// <summary>The folder at which relative paths begin.</summary>
     public virtual string WorkingFolder => "/";
 
     /// <summary>The file in which the entrypoint saves settings from a variable; null (default) for none.</summary>
     public virtual string? VariableFile => null;
 
-    /// <summary>The word with which a file names a further one; null (default) for none.</summary>
-    public virtual string? Include => null;
+    /// <summary>Whether a file can name further ones, whose lines override the earlier ones.</summary>
+    public virtual bool CanInclude => false;
 
-    /// <summary>Flags and variables that change these rules. A text with one of them is not checked.</summary>
+    /// <summary>Variables that change the paths of the images. In a text with one of them, no image is known.</summary>
     public virtual IReadOnlyList<string> Overrides => [];
+
+    /// <summary>The other programs of these images, which are no members.</summary>
+    public virtual IReadOnlyList<string> Tools => [];
 
     /// <summary>Returns the arguments of an entrypoint with those that its image adds.</summary>
     public abstract List<string> Complete(string image, List<string> words);
 
-    /// <summary>Returns the files and folders that the program reads; null if unknown, or if it is no member.</summary>
+    /// <summary>Returns the files and folders that the program reads; null if they are not known.</summary>
+    /// <param name="image">One of <see cref="Images"/>, or empty for another.</param>
+    /// <param name="arguments">The arguments of the program.</param>
     public abstract List<string>? PathsOf(string image, List<string> arguments);
 
     /// <summary>Returns each path that makes the program read a file.</summary>
-    public virtual IEnumerable<string> PathsTo(string file) => [file];
+    public virtual IEnumerable<string> PathsTo(string file, List<string> arguments) => [file];
+
+    /// <summary>Returns the paths that an image reads by itself. It has no gossip settings there.</summary>
+    public virtual List<string> DefaultsOf(string image) => [];
+
+    /// <summary>Returns the paths of the files that a file includes.</summary>
+    public virtual IEnumerable<string> IncludesOf(string text) => [];
+
+    /// <summary>Returns whether a process is known not to join a cluster.</summary>
+    /// <param name="image">One of <see cref="Images"/>, or empty for another.</param>
+    /// <param name="arguments">The arguments of the program.</param>
+    /// <param name="texts">All its files and variables; null if some are not known.</param>
+    public virtual bool IsOutside(string image, List<string> arguments, List<string>? texts) => false;
+
+    /// <summary>Returns the folder of a file with a normalized path.</summary>
+    protected static string FolderOf(string file) => file[..Math.Max(0, file.LastIndexOf('/'))];
 }

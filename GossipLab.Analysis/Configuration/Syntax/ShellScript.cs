@@ -15,7 +15,9 @@ internal sealed partial class ShellScript
 
     private readonly string _text;
     private readonly Dictionary<string, List<string>> _variables = [];
-    private readonly List<List<string>> _commands = [];
+    private readonly List<ShellCommand> _commands = [];
+    private ShellCommand _command = new();
+    private ShellCommand? _documentReader;
     private List<string> _words = [];
     private StringBuilder? _word;
     private string? _array; // The assignment before an open parenthesis.
@@ -38,10 +40,10 @@ internal sealed partial class ShellScript
         }
     }
 
-    /// <summary>Returns the words of each command; empty if variables make the script too long.</summary>
+    /// <summary>Returns the commands; empty if variables make the script too long.</summary>
     /// <param name="script">The script.</param>
     /// <param name="parameters">The words after it, from <c>$0</c>.</param>
-    public static List<List<string>> CommandsOf(string script, List<string> parameters)
+    public static List<ShellCommand> CommandsOf(string script, List<string> parameters)
     {
         var shell = new ShellScript(script, parameters);
         while (shell._at < shell._text.Length && shell._budget >= 0)
@@ -89,6 +91,9 @@ internal sealed partial class ShellScript
             case '\n' when _array is not null:
                 EndWord();
                 break;
+            case '2' when _word is null && _text[_at] == '>':
+                _redirection = letter + TakeWhile(next => next is '>' or '&');
+                break;
             case >= '0' and <= '9' when _word is null && _text[_at] is '<' or '>':
                 break;
             case '<' or '>':
@@ -103,7 +108,8 @@ internal sealed partial class ShellScript
             case '\n' or ';' or '&' or '|' or '(' or ')':
                 _hasBranches |= letter is not ('\n' or ';');
                 EndCommand();
-                SkipHereDocument(letter);
+                _command.IsPiped = letter == '|' && _text.AsSpan(0, _at) is not [.., '|', '|'];
+                ReadHereDocument(letter);
                 break;
             default:
                 _isAssignment |= letter == '=' && _array is null && _words is [] or ["declare", ..];
@@ -166,6 +172,16 @@ internal sealed partial class ShellScript
         if (_redirection == "<<")
         {
             _endMarker = word.TrimStart('-');
+            _documentReader = _command;
+        }
+        else if (_redirection == "<")
+        {
+            _command.Input = word;
+        }
+        else if (_redirection is ">" or ">>")
+        {
+            _command.Output = word;
+            _command.Appends = _redirection == ">>";
         }
         else if (_words is [] && word is "if" or "then" or "elif" or "else" or "while" or "until" or "do" or "{")
         {
@@ -203,7 +219,9 @@ internal sealed partial class ShellScript
         }
         else
         {
-            _commands.Add(command);
+            _command.Words = command;
+            _command.FollowsBranch = _hasBranches;
+            _commands.Add(_command);
         }
 
         if (!_hasBranches && command is ["exit", ..] or ["exec", _, ..])
@@ -213,6 +231,7 @@ internal sealed partial class ShellScript
 
         _array = null;
         _words = [];
+        _command = new ShellCommand();
     }
 
     private void Assign(string name, List<string> values, string suffix = "")
@@ -227,15 +246,21 @@ internal sealed partial class ShellScript
         _variables[key] = values;
     }
 
-    private void SkipHereDocument(char separator)
+    private void ReadHereDocument(char separator)
     {
-        while (separator == '\n' && _endMarker is not null && _at < _text.Length)
+        if (separator != '\n' || _endMarker is null)
         {
-            if (TakeUntil('\n').TrimStart('\t') == _endMarker)
-            {
-                _endMarker = null;
-            }
+            return;
         }
+
+        var document = new StringBuilder();
+        while (_at < _text.Length && TakeUntil('\n').TrimStart('\t') is var line && line != _endMarker)
+        {
+            document.Append(line).Append('\n');
+        }
+
+        _documentReader?.Document = document.ToString();
+        _endMarker = null;
     }
 
     private string TakeNested(char opening, char closing)
@@ -269,4 +294,29 @@ internal sealed partial class ShellScript
 
     [GeneratedRegex(@"^\w+\+?=", RegexOptions.NonBacktracking)]
     private static partial Regex Assignment();
+}
+
+/// <summary>A simple command of a script, with its redirections.</summary>
+internal sealed record ShellCommand
+{
+    /// <summary>The name of the command and its arguments.</summary>
+    public List<string> Words { get; set; } = [];
+
+    /// <summary>Whether a branch or a loop of the script begins before its end.</summary>
+    public bool FollowsBranch { get; set; }
+
+    /// <summary>The file that is its standard input; null for none.</summary>
+    public string? Input { get; set; }
+
+    /// <summary>The here-document that is its standard input; null for none.</summary>
+    public string? Document { get; set; }
+
+    /// <summary>Whether its standard input is the output of the command before it.</summary>
+    public bool IsPiped { get; set; }
+
+    /// <summary>The file that gets its standard output; null for none.</summary>
+    public string? Output { get; set; }
+
+    /// <summary>Whether the output is added to the end of that file.</summary>
+    public bool Appends { get; set; }
 }

@@ -30,11 +30,13 @@ internal sealed partial class ComposeAliases
 
     private bool IsTooLarge => _read > MaxRead || _resolved.Length > GossipConfiguration.MaxLength;
 
-    /// <summary>Returns a line and a warning if a text reads differently without its aliases.</summary>
+    /// <summary>Returns a doubt if a text reads differently without its aliases, or has a doubt then.</summary>
     /// <param name="first">A configuration in any text.</param>
-    /// <param name="isSame">Says whether a text without aliases has the settings that were read, and no doubt.</param>
+    /// <param name="read">Reads a text without aliases.</param>
+    /// <param name="isSame">Says whether that has the settings that were read, and can be checked.</param>
     /// <returns>Null if it reads the same, or is no compose file with aliases.</returns>
-    public static (int Line, string Warning)? FindDifference(FoundConfiguration first, Func<string, bool> isSame)
+    public static Doubt? FindDifference(
+        FoundConfiguration first, Func<string, GossipConfiguration> read, Func<GossipConfiguration, bool> isSame)
     {
         var whole = first.Text.Whole;
         var plain = CommentMask.Apply(whole);
@@ -46,15 +48,28 @@ internal sealed partial class ComposeAliases
         var text = PlainMerge().Replace(whole, ": *${name}");
         var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(text));
         var resolved = root is null ? null : new ComposeAliases(text).Resolve(root);
-        if (resolved is not null && isSame(resolved))
+        var difference = new Doubt(EmbeddedText.Of(whole).PlaceOf(at).Line, Warning);
+        if (resolved is null)
         {
-            return null;
+            return difference;
         }
 
+        var other = read(resolved);
+        if (isSame(other))
+        {
+            return InServices(other.FileDoubt);
+        }
+
+        var cause = ProgramArguments.FindLost(resolved, first.Format) is { } lost
+            ? new Doubt(lost.Line, lost.Warning) : other.FileDoubt;
+        return cause is { IsCertain: true } ? InServices(cause) : difference;
+
         // The resolved text has other line numbers.
-        return resolved is not null && FindCause(resolved, first) is { } cause
-            ? (EmbeddedText.Of(whole).PlaceOf(Services().Match(plain).Index).Line, $"in one of these services, {cause}")
-            : (EmbeddedText.Of(whole).PlaceOf(at).Line, Warning);
+        Doubt? InServices(Doubt? doubt) => doubt is null ? null : doubt with
+        {
+            Line = EmbeddedText.Of(whole).PlaceOf(Services().Match(plain).Index).Line,
+            Warning = $"in one of these services, {doubt.Warning}",
+        };
     }
 
     /// <summary>Returns whether a text without comments has an alias of YAML.</summary>
@@ -63,14 +78,6 @@ internal sealed partial class ComposeAliases
     /// <summary>Returns whether a text has aliases, and <see cref="FindDifference"/> reads it without them.</summary>
     public static bool AreResolved(string whole) =>
         CommentMask.Apply(whole) is var plain && Services().IsMatch(plain) && AreIn(plain);
-
-    private static string? FindCause(string resolved, FoundConfiguration first)
-    {
-        var all = ConfigurationFinder.Find(resolved, first.Choice with { Format = first.Format }, out _);
-        var unread = all.Count is 0 or > MemberSelection.MaxMembers ? null
-            : ProgramFiles.FindUnread(MemberSelection.Of(all));
-        return (ProgramArguments.FindLost(resolved, first.Format) ?? unread)?.Warning;
-    }
 
     // Settings can also stand in an extension that no service uses.
     private static int? FindFirst(string plain) =>

@@ -1,17 +1,16 @@
-using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Syntax;
 
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
 /// <summary>The files that a compose file holds under "configs". A service gets each at a path of its own.</summary>
-internal static partial class ComposeConfigs
+internal static class ComposeConfigs
 {
-    /// <summary>What to say about the line that <see cref="FindOtherFile"/> returns.</summary>
+    /// <summary>What to say about the line that <see cref="FindUnused"/> returns.</summary>
     public const string Warning = "this service does not start with the file that was read. Give the one that it reads";
 
-    /// <summary>Returns the line of a service that runs a member with a file outside of the text; or null.</summary>
+    /// <summary>Returns the line of the first service if none gets a config with the settings; or null.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
-    public static int? FindOtherFile(IReadOnlyList<FoundConfiguration> members)
+    public static int? FindUnused(IReadOnlyList<FoundConfiguration> members)
     {
         var whole = EmbeddedText.Of(members[0].Text.Whole);
         var plain = CommentMask.Apply(whole.Text);
@@ -24,34 +23,49 @@ internal static partial class ComposeConfigs
         }
 
         var read = NamesOf(members, root);
-        var services = root.Named("services").SelectMany(block => block.Entries).ToList();
-        var users = services.FindAll(service => TargetsOf(service, read).Any());
-        var images = users.Select(ImageOf).ToHashSet();
-        var other = users.Count == 0 ? services.FirstOrDefault()
-            : services.Find(service => images.Contains(ImageOf(service)) && ReadsOtherFile(service, read));
-        return read.Count == 0 || other is null ? null : whole.PlaceOf(other.KeyAt).Line;
+        var services = root.ItemsOf("services").ToList();
+        return read.Count == 0 || services is [] || services.Exists(service => Gets(service, read))
+            ? null : whole.PlaceOf(services[0].KeyAt).Line;
     }
 
-    /// <summary>Returns the mounts of each service; empty for a template and for a text with aliases.</summary>
-    /// <param name="members">The configurations that are judged; at least one.</param>
-    public static IEnumerable<ContainerMounts> MountsOf(IReadOnlyList<FoundConfiguration> members)
+    /// <summary>Returns the services that can be members; empty for a template.</summary>
+    /// <param name="files">The configurations that are files; at least one.</param>
+    /// <param name="members">All configurations that are judged.</param>
+    public static IEnumerable<Pod> ServicesOf(List<FoundConfiguration> files, IReadOnlyList<FoundConfiguration> members)
     {
-        var whole = members[0].Text.Whole;
-        if (ComposeAliases.AreResolved(whole) || TemplateMask.HasDirectives(whole)
+        var whole = files[0].Text.Whole;
+        if (TemplateMask.HasDirectives(whole)
             || ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is not { } root)
         {
             return [];
         }
 
-        var read = NamesOf(members, root);
+        var configs = (
+            from config in root.ItemsOf("configs")
+            from content in config.Named("content")
+            let file = TextFile.Of(content, 0, files)
+            select (Path: $"/{config.Key}",
+                File: file with { Text = file.Text.Replace("$$", "$", StringComparison.Ordinal) })).ToList();
+        var shown = configs.Select(config => config.Path).ToHashSet();
+        var read = NamesOf(files, root);
+        var images = root.ItemsOf("services").Where(IsUser).Select(ImageOf).ToHashSet();
+
+        // A service with the image of a member needs the settings too, unless it has its own. One without an image is
+        // only a part of a service.
         return
             from service in root.ItemsOf("services")
-            let volumes = service.ItemsOf("volumes").Select(item =>
-                new Mount(item.ValueOf("target") ?? item.Value.Split(':').Take(2).Last(), []))
-            select new ContainerMounts(service, 0, [.. ConfigsOf(service, read), .. volumes])
+            let container = new ContainerMounts(service, 0, [.. MountsOf(service, shown)])
+            let isAlike = images.Contains(ImageOf(service)) && !members.Any(container.Holds)
+            let isWhole = service.Entries.Any(key => key.Key is "image" or "build" or "extends")
+            where IsUser(service) || isAlike || (isWhole && files.Exists(container.Holds))
+            select new Pod(service.KeyAt)
             {
-                ExpectsFile = TargetsOf(service, read).Any(),
+                Containers = [container],
+                Files = configs,
+                IsOptional = isAlike && !IsUser(service),
             };
+
+        bool IsUser(ConfigurationEntry service) => Gets(service, read);
     }
 
     private static HashSet<string> NamesOf(IReadOnlyList<FoundConfiguration> members, ConfigurationEntry root) =>
@@ -63,29 +77,20 @@ internal static partial class ComposeConfigs
     private static string ImageOf(ConfigurationEntry service) =>
         service.Named("image").LastOrDefault()?.Value.Split(':')[0] ?? "";
 
-    // A command that names no file can be that of a tool, or use the default path of its image.
-    private static bool ReadsOtherFile(ConfigurationEntry service, HashSet<string> read)
-    {
-        var words = service.Named("entrypoint").Concat(service.Named("command")).SelectMany(WordsOf).ToList();
-        var files = words.SelectMany(word => File().Matches(word)).Select(found => found.Value)
-            .Where(file => !file.EndsWith("nodes.conf", StringComparison.Ordinal)).ToList();
-        var isSentinel = words.Exists(word => word.Contains("sentinel", StringComparison.Ordinal));
-        return files.Count > 0 && !isSentinel && !TargetsOf(service, read).Intersect(files).Any();
-    }
-
-    private static IEnumerable<string> WordsOf(ConfigurationEntry entry) =>
-        entry.Entries.SelectMany(WordsOf).Prepend(entry.Value);
-
-    private static IEnumerable<string> TargetsOf(ConfigurationEntry service, HashSet<string> read) =>
-        ConfigsOf(service, read).SelectMany(mount => mount.Files);
+    private static bool Gets(ConfigurationEntry service, HashSet<string> read) =>
+        ConfigsOf(service).Any(config => read.Contains(config.Name));
 
     // Without a target, the file has the name of the config, in the root folder.
-    private static IEnumerable<Mount> ConfigsOf(ConfigurationEntry service, HashSet<string> read) =>
+    private static IEnumerable<(string Name, string Target)> ConfigsOf(ConfigurationEntry service) =>
         from item in service.ItemsOf("configs")
         let name = item.ValueOf("source") ?? item.Value
-        let target = item.ValueOf("target") ?? $"/{name}"
-        select new Mount(target, read.Contains(name) ? [target] : []);
+        select (name, item.ValueOf("target") ?? $"/{name}");
 
-    [GeneratedRegex(@"/[\w./-]+\.(?:conf|ya?ml|hcl|json)\b", RegexOptions.NonBacktracking)]
-    private static partial Regex File();
+    // No config can have the name that stands for the volumes.
+    private static IEnumerable<Mount> MountsOf(ConfigurationEntry service, HashSet<string> shown) =>
+    [
+        .. ConfigsOf(service).Select(one => new Mount(one.Target, one.Name, shown.Contains($"/{one.Name}"))),
+        .. service.ItemsOf("volumes").Select(item =>
+            new Mount(item.ValueOf("target") ?? item.Value.Split(':').Take(2).Last(), "a volume", IsShown: false)),
+    ];
 }

@@ -135,7 +135,7 @@ internal sealed partial class Container(bool isCompose, bool isManifest)
     [GeneratedRegex("[{,] *" + Keys + $" *(?<value>{YamlValue.FlowValue})", RegexOptions.NonBacktracking)]
     private static partial Regex KeyInBraces();
 
-    [GeneratedRegex(@"^(?:docker\.io/)?(?:library/)?|[:@][^/]*$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^(?:(?:registry-1\.)?docker\.io/)?(?:library/)?|[:@][^/]*$", RegexOptions.NonBacktracking)]
     private static partial Regex ImageAffix();
 
     // No value, a mapping, or a task of a playbook that starts a container.

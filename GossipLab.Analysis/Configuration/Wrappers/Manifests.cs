@@ -49,26 +49,37 @@ internal static partial class Manifests
             && !workloads.Exists(workload => workload.Uses(file)))?.Line;
     }
 
-    /// <summary>Returns the mounts of the containers in all objects that are written out.</summary>
+    /// <summary>Returns the pods. One that is not written out has no containers, if it can have the settings.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
-    public static IEnumerable<ContainerMounts> MountsOf(IReadOnlyList<FoundConfiguration> members)
+    public static IEnumerable<Pod> PodsOf(List<FoundConfiguration> members)
     {
         var whole = members[0].Text.Whole;
-        var objects = (
-            from part in ObjectsOf(whole)
-            where Store().IsMatch(part.Text) || !Indirection().IsMatch(part.Text)
-            let root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Substring(part.Start, part.Text.Length)))
+        var objects = ObjectsOf(whole);
+        var configured = objects.FindAll(part => members.Exists(one => !one.Text.IsJsonOnly && part.Contains(one)));
+        var stored = (
+            from part in objects
+            where Store().IsMatch(part.Text)
+            let root = Read(part)
             where root is not null
-            select (Part: part, Root: root)).ToList();
-        var keys = (
-            from store in objects
-            from member in members.Where(store.Part.Contains)
-            let path = store.Root.PathTo(member.Place - store.Part.Start)
-            where path is ["data" or "stringData", _] && !member.Text.IsJsonOnly
-            let name = store.Root.Named("metadata").LastOrDefault()?.ValueOf("name") ?? ""
-            select (Name: name, Key: path[1])).ToLookup(file => file.Name, file => file.Key);
-        return objects.SelectMany(one => one.Root.FindParent("containers") is { } pod
-            ? ContainerMounts.OfPod(pod, one.Part.Start, keys) : []);
+            let name = root.Named("metadata").LastOrDefault()?.ValueOf("name") ?? ""
+            from key in root.ItemsOf("data").Concat(root.ItemsOf("stringData"))
+            select (Name: name, key.Key, File: TextFile.Of(key, part.Start, members)))
+            .ToLookup(file => file.Name, file => (file.Key, file.File));
+        foreach (var part in objects.Where(part => Containers().IsMatch(part.Text) && !Store().IsMatch(part.Text)))
+        {
+            var isWrittenOut = !Indirection().IsMatch(part.Text) && !TemplateMask.HasDirectives(part.Text);
+            if (isWrittenOut && Read(part)?.FindParent("containers") is { } pod)
+            {
+                yield return Pod.Of(pod, part.Start, stored);
+            }
+            else if (!Job().IsMatch(part.Text) && configured.Exists(part.Uses))
+            {
+                yield return new Pod(part.Start + Containers().Match(part.Text).Index);
+            }
+        }
+
+        ConfigurationEntry? Read(Part part) =>
+            ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Substring(part.Start, part.Text.Length)));
     }
 
     private static List<Part> ObjectsOf(string whole)
@@ -82,8 +93,14 @@ internal static partial class Manifests
     [GeneratedRegex(@"^kind: +(?:ConfigMap|Secret)\b", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Store();
 
-    // A template, an anchor, a value that is a variable, or an item whose dash has a line of its own.
-    [GeneratedRegex(@"\{[{%]|[:-] +&\w|(?:[nN]ame|[pP]ath|key):.*\$\{|^ *-\r?$",
+    [GeneratedRegex(@"\bcontainers:", RegexOptions.NonBacktracking)]
+    private static partial Regex Containers();
+
+    [GeneratedRegex(@"^kind: +(?:Cron)?Job\b", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Job();
+
+    // An anchor, a name or a line that a template computes, or an item whose dash has a line of its own.
+    [GeneratedRegex(@"[:-] +&\w|(?:[nN]ame|[pP]ath|key):.*[${]\{|^ *\{\{|^ *-\r?$",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Indirection();
 

@@ -8,9 +8,12 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 /// Computes the arguments that the program of each container gets. A gossip flag in the text counts only if the program
 /// takes it from these.
 /// </summary>
-internal sealed partial class ProgramArguments(CommandSyntax syntax)
+/// <param name="syntax">How the program reads its arguments.</param>
+/// <param name="run">The container whose files and scripts are followed; null (default) for none.</param>
+internal sealed partial class ProgramArguments(CommandSyntax syntax, ContainerRun? run = null)
 {
     private const int MaxShells = 2;
+    private const int MaxScripts = 8;
 
     // Programs that run the rest of their arguments.
     private static readonly string[] Launchers =
@@ -19,7 +22,7 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         "nice", "ionice", "nohup", "setsid", "stdbuf", "taskset", "numactl", "timeout", "command", "busybox",
     ];
 
-    private bool _runsMore;
+    private int _scripts;
 
     /// <summary>Returns the first line with a flag that the program may not get; null for none.</summary>
     /// <returns>The number of the line, and what to say about it after that.</returns>
@@ -48,17 +51,14 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
     }
 
     /// <summary>Returns the arguments of each start of the program in a container.</summary>
-    /// <param name="container">The container.</param>
-    /// <param name="words">Its words, with those that its image adds.</param>
+    /// <param name="run">The container. Its commands are run as far as the result is enumerated.</param>
     /// <param name="syntax">How the program reads its arguments.</param>
-    /// <param name="runsMore">Whether a shell runs more than one command.</param>
-    public static List<List<string>> StartsOf(
-        Container container, List<string> words, CommandSyntax syntax, out bool runsMore)
+    public static IEnumerable<List<string>> StartsOf(ContainerRun run, CommandSyntax syntax)
     {
-        var arguments = new ProgramArguments(syntax);
-        var starts = arguments.StartsOf(arguments.VectorOf(container, words));
-        runsMore = arguments._runsMore;
-        return starts;
+        var arguments = new ProgramArguments(syntax, run);
+        var words = run.Container.HasEntrypoint ? run.Container.Words : run.Enter(run.Container.Words);
+        var command = new ShellCommand { Words = arguments.VectorOf(run.Container, words) };
+        return command.Words is [] ? [] : arguments.StartsOf([command], shells: 0).Where(IsMember);
     }
 
     // Scripts, units and Dockerfiles also call "sh -c". Their variables are not known, so only later flags are checked.
@@ -67,7 +67,7 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         foreach (Match call in ShellCall().Matches(plain))
         {
             var words = call.Value[0] == '[' ? YamlValue.Read(call.Value).Items
-                : ShellScript.CommandsOf(call.Value, []).FirstOrDefault([]);
+                : ShellScript.CommandsOf(call.Value, []).FirstOrDefault()?.Words;
             if (words is [_, _, _, _, ..] && Check(call.Value, words) is { } lost)
             {
                 return (EmbeddedText.Of(plain).PlaceOf(call.Index + lost.At).Line, lost.Warning);
@@ -126,12 +126,30 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         && (first is ['-', ..] or [ConfigurationScanner.Unknown] || first == syntax.Subcommand
             || first.EndsWith(".conf", StringComparison.Ordinal)) ? [syntax.Names[0], .. words] : words;
 
-    private List<List<string>> StartsOf(List<string> vector) =>
-        [.. StartsOf(vector, shells: 0).Where(start => start is not ["--version" or "-version"])];
+    private List<List<string>> StartsOf(List<string> vector) => [.. StartsOf(vector, shells: 0).Where(IsMember)];
+
+    private IEnumerable<List<string>> StartsOf(List<ShellCommand> commands, int shells)
+    {
+        foreach (var command in commands)
+        {
+            run?.Files.Run(command);
+            foreach (var start in StartsOf(command.Words, shells))
+            {
+                yield return start;
+            }
+        }
+    }
 
     // Returns the arguments of each start of the program.
     private IEnumerable<List<string>> StartsOf(List<string> command, int shells)
     {
+        if (run is not null && FindScript(command, run.Files) is { } call)
+        {
+            _scripts++;
+            return _scripts <= MaxScripts && run.Files.Read(call[0]) is [var mounted]
+                ? StartsOf(ShellScript.CommandsOf(mounted.Text, call), shells) : [];
+        }
+
         var words = command is ["eval", .. var parts] ? ["sh", "-c", string.Join(' ', parts)] : SkipLaunchers(command);
         if (words is [var program, .. var arguments] && IsProgram(program))
         {
@@ -154,12 +172,19 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         var hasScript = options.Exists(option => option is ['-', not '-', ..] && option.Contains('c'));
         if (hasScript && rest is [var script, .. var parameters])
         {
-            var commands = ShellScript.CommandsOf(script, parameters);
-            _runsMore |= commands.Count > 1;
-            return commands.SelectMany(inner => StartsOf(inner, shells + 1));
+            return StartsOf(ShellScript.CommandsOf(script, parameters), shells + 1);
         }
 
         return rest is [var file, ..] && IsScript(file) ? StartsOf(rest, shells + 1) : [];
+    }
+
+    // Returns the path and the arguments of a script of the text that a command runs; null if it runs none.
+    private List<string>? FindScript(List<string> command, ContainerFiles files)
+    {
+        var isRunner = command is [var first, ..] && (IsShell(first) || Launchers.Contains(NameOf(first)));
+        var at = isRunner ? command.FindIndex(word => files.Has(word) || IsProgram(word) || IsScript(word)
+            || word.Contains(' ', StringComparison.Ordinal)) : 0;
+        return at >= 0 && at < command.Count && files.Has(command[at]) ? command[at..] : null;
     }
 
     // A script that is given the name of the program is taken to run it. The user of gosu can have that name too.
@@ -171,7 +196,8 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
         }
 
         var script = words.FindLastIndex(word => ImageScript().IsMatch(word));
-        var rest = script < 0 ? words : AfterEntrypoint(words[(script + 1)..]);
+        var arguments = words[(script + 1)..];
+        var rest = script < 0 ? words : AfterEntrypoint(run?.Enter(arguments) ?? arguments);
         return [.. rest.SkipWhile((word, index) => !(IsProgram(word) || IsShell(word)) || IsUser(index))];
 
         bool IsUser(int index) => index > 0 && NameOf(rest[index - 1]) is "gosu" or "su-exec" or "-u" or "--reuid";
@@ -179,6 +205,8 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax)
 
     private bool IsProgram(string word) => !word.AsSpan().ContainsAny(" \n=") && !NameOf(word).Contains('.')
         && syntax.Names.Any(name => NameOf(word).Contains(name, StringComparison.Ordinal));
+
+    private static bool IsMember(List<string> arguments) => arguments is not ["--version" or "-version"];
 
     private static bool IsShell(string word) => NameOf(word) is "sh" or "bash" or "ash" or "dash";
 

@@ -5,102 +5,266 @@ using GossipLab.Analysis.Configuration.Syntax;
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
 /// <summary>
-/// Compares the paths that the program of each container reads with those at which it gets the settings. What the text
-/// does not show, such as the work of a script or of an unknown image, is trusted.
+/// Computes which files the program of each container reads. In a text with containers, a file with settings counts
+/// only if that is established.
 /// </summary>
-/// <param name="syntax">How the program reads its arguments.</param>
-/// <param name="rules">How it finds its files.</param>
-/// <param name="hasInclude">Whether a file in the text names a further one.</param>
-internal sealed partial class ProgramFiles(CommandSyntax syntax, FileRules rules, bool hasInclude)
+internal sealed partial class ProgramFiles
 {
-    // Each path is compared with each mount. A container with more of either is not checked.
-    private const int MaxPaths = 100;
+    private const int MaxContainers = 100;
 
-    /// <summary>Returns the first container whose program reads no file with the settings; null for none.</summary>
-    /// <param name="members">The configurations that are judged; at least one.</param>
-    /// <returns>The number of its line, and what to say about it after that.</returns>
-    public static (int Line, string Warning)? FindUnread(IReadOnlyList<FoundConfiguration> members)
+    private const string Hidden = "a template, an anchor, braces or the size of the text hide its containers, or none "
+        + "mounts them";
+
+    private readonly List<FoundConfiguration> _members;
+    private readonly CommandSyntax _syntax;
+    private readonly FileRules _rules;
+    private readonly EmbeddedText _whole;
+    private readonly string _plain;
+    private readonly ILookup<int, Container> _byLine;
+    private readonly Dictionary<string, TextFile> _recognized = [];
+    private readonly Dictionary<FoundConfiguration, HashSet<string>> _words = [];
+    private readonly bool _keepsDefaults;
+    private readonly bool _hasInclude;
+    private bool _hasChoice;
+
+    private ProgramFiles(List<FoundConfiguration> members)
     {
-        var whole = EmbeddedText.Of(members[0].Text.Whole);
-        var plain = CommentMask.Apply(whole.Text);
-        List<FoundConfiguration> files =
-            [.. members.Where(member => !member.Text.IsWhole && member.Syntax != ConfigurationSyntax.Flags)];
-        if (files is [] || files[0].Format.CommandLine is not { Files: { } rules } syntax || rules.Overrides.Any(Has))
-        {
-            return null;
-        }
-
-        var check = new ProgramFiles(syntax, rules, rules.Include is { } include && Has(include));
-        var byLine = Container.FindAll(whole.Text.Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n'))
+        _members = members;
+        _syntax = members[0].Format.CommandLine ?? new CommandSyntax(["unknown program"], _ => false);
+        _rules = members[0].Format.Files;
+        _whole = EmbeddedText.Of(members[0].Text.Whole);
+        _plain = CommentMask.Apply(_whole.Text);
+        _keepsDefaults = !_rules.Overrides.Any(word => _plain.Contains(word, StringComparison.Ordinal));
+        _hasInclude = _rules.IncludesOf(_plain).Any();
+        _byLine = Container.FindAll(_whole.Text.Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n'))
             .SelectMany(container => container.Lines.Select(line => (Number: line.Index + 1, Container: container)))
             .ToLookup(line => line.Number, line => line.Container);
-        foreach (var found in ComposeConfigs.MountsOf(files).Concat(Manifests.MountsOf(files)).Where(IsShown))
-        {
-            var image = whole.PlaceOf(found.Offset + found.Entry.Named("image").Last().KeyAt).Line;
-            var mounts = check.WithVariable(found, files);
-            if (mounts.ExpectsFile && byLine[image].Any(container => check.Misses(container, mounts)))
-            {
-                return (whole.PlaceOf(found.Offset + found.Entry.KeyAt).Line,
-                    $"the program of the container does not read the settings. {rules.Advice}");
-            }
-        }
-
-        return null;
-
-        bool Has(string word) => plain.Contains(word, StringComparison.Ordinal);
     }
 
-    // Only an entry in braces has a length. Its keys can share their lines with those of other containers.
-    private static bool IsShown(ContainerMounts found) => found.Entry.Length == 0 && found.Entry.Named("image").Any()
-        && !found.Entry.Entries.Any(entry => entry.Key is "build" or "extends" or "volumes_from")
-        && found.Mounts.Count <= MaxPaths && !found.Mounts.Exists(mount => mount.Files.Exists(IsUnknown));
-
-    private static bool IsUnknown(string path) => path.Contains(ConfigurationScanner.Unknown);
-
-    private static int EndOf(ConfigurationEntry entry) => entry.Entries is [.., var last] ? EndOf(last) : entry.End;
-
-    private ContainerMounts WithVariable(ContainerMounts found, List<FoundConfiguration> files)
+    /// <summary>Returns what the containers of a text do with the files that have its settings.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static FileUse Of(IReadOnlyList<FoundConfiguration> members)
     {
-        var places = files.Where(file => file.Text.IsJsonOnly).Select(file => file.Place - found.Offset);
-        return rules.VariableFile is { } path && places.Any(at => at > found.Entry.KeyAt && at < EndOf(found.Entry))
-            ? found with { ExpectsFile = true, Mounts = [.. found.Mounts, new(path, [path])] } : found;
+        // A compose file with aliases is checked once they are resolved.
+        List<FoundConfiguration> files = [.. members.Where(IsFile)];
+        return files is [] || ComposeAliases.AreResolved(files[0].Text.Whole)
+            ? new FileUse() : new ProgramFiles(files).Compute(members);
     }
 
-    private bool Misses(Container container, ContainerMounts found)
+    private static bool IsFile(FoundConfiguration found) => found.Text.IsJsonOnly
+        || (found is { Text.IsWhole: false, Syntax: not (ConfigurationSyntax.Flags or ConfigurationSyntax.Code) }
+            && !(found.Format is GossipFormat format && format.IsOnCommandLine(found)));
+
+    private static HashSet<string> WordsOf(string text) => [.. Word().Matches(text).Select(word => word.Value)];
+
+    private static bool Reads(ContainerRun run) => run.Starts.Exists(start => start.HasSettings);
+
+    private FileUse Compute(IReadOnlyList<FoundConfiguration> all)
     {
-        var image = container.ImageName;
-        if (!rules.Images.Contains(image) || container.Words.Exists(Script().IsMatch))
+        var pods = ComposeConfigs.ServicesOf(_members, all).Concat(Manifests.PodsOf(_members)).Where(Expects)
+            .Take(MaxContainers + 1).ToList();
+        if (pods.Sum(pod => Math.Max(1, pod.InitContainers.Count + pod.Containers.Count)) > MaxContainers)
         {
-            return false;
+            return new FileUse { Doubt = Unproven(pods[0].Place, Hidden) };
         }
 
-        var words = container.HasEntrypoint ? container.Words : rules.Complete(image, container.Words);
-        var starts = ProgramArguments.StartsOf(container, words, syntax, out var runsMore)
-            .Select(arguments => rules.PathsOf(image, arguments)).OfType<List<string>>().ToList();
+        var runs = pods.ConvertAll(Run);
+        var starts = runs.SelectMany(pod => pod).SelectMany(run => run.Starts).ToList();
+
+        // Without a node that is seen to join, the cluster is turned on elsewhere, and every server counts.
+        var hasCluster = starts.Exists(start => start is { HasSettings: true, IsOutside: false });
+        var doubts = pods.Zip(runs).SelectMany(pod => FindDoubts(pod.First, pod.Second, Counts)).ToList();
+        var read = starts.Where(Counts).SelectMany(start => start.Read).SelectMany(part => part.Members).ToHashSet();
+        if (doubts is [] && read.Count == 0 && IsDeployment())
+        {
+            doubts.Add(Unproven(_members[0].Place, Hidden));
+        }
+
+        if (doubts.Count > 0 || read.Count == 0)
+        {
+            return new FileUse { Doubt = doubts.Find(doubt => doubt.IsCertain) ?? doubts.FirstOrDefault() };
+        }
+
+        var shown = runs.SelectMany(pod => pod).Where(run => run.Image.Length > 0 && Reads(run)
+            && !run.Starts.Exists(start => start.Read.Contains(TextFile.Unseen)));
+
+        // If members can get further files, only those of the servers outside of the cluster are left out.
+        var hasChoice = _hasChoice || !_rules.KnowsArguments
+            || starts.Exists(start => Counts(start) && start.Read.Contains(TextFile.Unseen));
+        var others = hasChoice ? starts.SelectMany(start => start.Read)
+            : pods.SelectMany(pod => pod.Files).Select(file => file.File);
+        var unread = others.SelectMany(file => file.Members).Except(read).ToHashSet();
+        return new FileUse
+        {
+            IsProven = true,
+            Unused = _members.FindAll(unread.Contains),
+            ShownLines = shown.SelectMany(run => run.Container.Lines).Select(line => line.Index + 1).ToHashSet(),
+        };
+
+        bool Counts(ProgramStart start) => !start.IsOutside || (!hasCluster && start.Paths is not null);
+    }
+
+    private bool IsDeployment() => _members.Exists(member => !member.Text.IsJsonOnly)
+        && ((Kind().IsMatch(_plain) && Containers().IsMatch(_plain)) || Services().IsMatch(_plain));
+
+    private bool Expects(Pod pod) => pod.Containers is [] || pod.Files.Count > ContainerFiles.MaxFiles
+        || pod.Files.Exists(file => file.File.Members.Count > 0)
+        || pod.InitContainers.Concat(pod.Containers).Any(container => _members.Exists(container.Holds));
+
+    private List<ContainerRun> Run(Pod pod)
+    {
+        // Objects in two namespaces can have the same name. Either can be meant.
+        var volumes = pod.Files.GroupBy(file => file.Path, (path, same) =>
+            (Path: path, Parts: same.Select(file => file.File).ToList())).ToList();
+        foreach (var container in pod.InitContainers)
+        {
+            volumes.AddRange([.. Run(container, volumes).Files.OnVolumes.Except(volumes)]);
+        }
+
+        return pod.Containers.ConvertAll(container => Run(container, volumes));
+    }
+
+    private ContainerRun Run(ContainerMounts mounts, List<(string Path, List<TextFile> Parts)> volumes)
+    {
+        // Only an entry in braces has a length. Its keys can share their lines with those of other containers.
+        var entry = mounts.Entry;
+        var container = entry.Entries.Where(key => entry.Length == 0 && key.Key is "image" or "command" or "entrypoint")
+            .SelectMany(key => _byLine[_whole.PlaceOf(mounts.Offset + key.KeyAt).Line])
+            .FirstOrDefault(new Container(isCompose: false, isManifest: false));
+        var isKnown = _keepsDefaults && _rules.Images.Contains(container.ImageName)
+            && !entry.Entries.Any(key => key.Key is "build" or "extends" or "volumes_from");
+        var folder = entry.ValueOf("workingDir") ?? entry.ValueOf("working_dir");
+        var files = new ContainerFiles(
+            mounts.Mounts, volumes, folder ?? (isKnown ? _rules.WorkingFolder : "/folder of the image"), Recognize);
+        var variables = _members.FindAll(member => member.Text.IsJsonOnly && mounts.Holds(member));
+        var run = new ContainerRun(container, mounts, files, _rules)
+        {
+            Image = isKnown ? container.ImageName : "",
+            Variable = variables is [] ? null : new TextFile("", variables),
+        };
+        run.Run(_syntax);
+        _hasChoice |= files.HasChoice;
+        return run;
+    }
+
+    // A shell changes a text that it prints, so only the words are compared.
+    private TextFile Recognize(string text)
+    {
+        if (!_recognized.TryGetValue(text, out var file))
+        {
+            var words = WordsOf(text);
+            file = new TextFile(text, _members.FindAll(member => Has(member, words)));
+            _recognized[text] = file;
+        }
+
+        return file;
+    }
+
+    private bool Has(FoundConfiguration member, HashSet<string> words)
+    {
+        if (!_words.TryGetValue(member, out var own))
+        {
+            own = WordsOf(member.Text.Text);
+            _words[member] = own;
+        }
+
+        return member.Root.Entries.Count > 0 && words.IsSubsetOf(own) && member.Root.Entries.All(entry =>
+            words.IsSupersetOf(WordsOf($"{entry.Key} {entry.Value}")));
+    }
+
+    private IEnumerable<Doubt> FindDoubts(Pod pod, List<ContainerRun> runs, Func<ProgramStart, bool> counts)
+    {
+        if (runs is [] || runs.Exists(run => run.Files.IsTooLarge))
+        {
+            return [Unproven(pod.Place, Hidden)];
+        }
+
+        // Beside a container that runs the program, one with another image or a plain command is a sidecar.
+        var servers = runs.FindAll(run => Reads(run) || run.Starts.Exists(start => start.IsOutside) || IsTool(run));
+        var isShared = pod.InitContainers.Count > 0 || runs.Count(run => run.Files.HasSettings) > 1;
+        return
+            from run in runs
+            where !(servers.Count > 0 || pod.IsOptional) || servers.Contains(run) || !IsSidecar(run)
+            from doubt in run.Starts is [] && !IsTool(run)
+                ? [Unproven(run.Place, "its image or its script does not show which file the program reads")]
+                : run.Starts.Where(counts).Select(start => FindDoubt(run, start, isShared)).OfType<Doubt>()
+            select doubt;
+
+        bool IsSidecar(ContainerRun run)
+        {
+            var isSame = servers.Exists(server => server.Container.ImageName == run.Container.ImageName);
+            return run.Starts is [] ? !(isSame && run.HasScript)
+                : run is { Image: "", Container.HasEntrypoint: false } && !isSame && servers.Count > 0;
+        }
+    }
+
+    private bool IsTool(ContainerRun run) => run is { Starts: [], HasScript: false }
+        && run.Container.Words.Exists(word => _rules.Tools.Any(tool => word.Contains(tool, StringComparison.Ordinal)));
+
+    private Doubt? FindDoubt(ContainerRun run, ProgramStart start, bool isShared)
+    {
+        if (start.HasSettings)
+        {
+            var later = start.Read.Skip(start.Read.FindLastIndex(part => part.Members.Count > 0));
+            return _rules.CanInclude && later.Contains(TextFile.Unseen)
+                ? Unproven(run.Place, "after them, the program reads lines that the text does not have") : null;
+        }
+
+        if (start.Paths is null || (start.Paths is [] && run.Image.Length == 0))
+        {
+            return Unproven(run.Place, "its image or a variable decides which file the program reads");
+        }
 
         // A further command can copy the file, but that is of no use to a program that reads none.
-        return runsMore ? starts.Count > 0 && starts.TrueForAll(paths => paths is [])
-            : starts.Exists(paths => !MayRead(paths, found));
+        var mayGetThem = run.Files.Commands.Count > 2 || _hasInclude
+            || (start.IsOnOtherVolume && (isShared || _rules.CanInclude));
+        return run.Image.Length == 0 || run.HasScript || (mayGetThem && start.Paths.Count > 0)
+            ? Unproven(run.Place, "the program is told to read another path, and no command here puts them there")
+            : new Doubt(_whole.PlaceOf(run.Place).Line,
+                $"the program of the container does not read the settings. {_rules.Advice}");
     }
 
-    private bool MayRead(List<string> named, ContainerMounts found)
+    private Doubt Unproven(int place, string reason) => new(_whole.PlaceOf(place).Line, "it is not established that "
+        + $"the members read the settings: {reason}. Find the file that they read, and check it alone")
     {
-        var folder = found.Entry.ValueOf("workingDir") ?? found.Entry.ValueOf("working_dir") ?? rules.WorkingFolder;
-        var paths = named.Take(MaxPaths).Select(path => path is ['/', ..] ? path : $"{folder}/{path}")
-            .Select(Mount.Normalize).ToHashSet();
-        var files = found.Mounts.SelectMany(mount => mount.Files).Select(Mount.Normalize);
-        if (named.Count > MaxPaths || paths.Any(IsUnknown) || paths.Overlaps(files.SelectMany(rules.PathsTo)))
-        {
-            return true;
-        }
+        IsCertain = false,
+    };
 
-        // Another volume can have a copy of the file, or a file that includes it.
-        var others = found.Mounts.Where(mount => mount.Files is []).Select(mount => Mount.Normalize(mount.Path));
-        var readsOther = others.Any(other =>
-            paths.Any(path => IsUnknown(other) || Mount.IsWithin(path, other) || Mount.IsWithin(other, path)));
-        return (hasInclude && paths.Count > 0) || (readsOther && (found.SharesFile || rules.Include is not null));
-    }
+    [GeneratedRegex(@"\w+", RegexOptions.NonBacktracking)]
+    private static partial Regex Word();
 
-    [GeneratedRegex(@"\.sh\b", RegexOptions.NonBacktracking)]
-    private static partial Regex Script();
+    [GeneratedRegex("""\bkind"?: *"?(?:ConfigMap|Secret|Pod|Deployment|StatefulSet|DaemonSet)\b""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex Kind();
+
+    [GeneratedRegex("""\bcontainers"?:""", RegexOptions.NonBacktracking)]
+    private static partial Regex Containers();
+
+    [GeneratedRegex(@"^services:[\s\S]*\b(?:image|build):", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Services();
+}
+
+/// <summary>What the containers of a text do with the files that have its settings.</summary>
+internal sealed record FileUse
+{
+    /// <summary>Why a member may not read them; null if nothing suggests that.</summary>
+    public Doubt? Doubt { get; init; }
+
+    /// <summary>Whether the text has containers, and shows that each member reads such a file.</summary>
+    public bool IsProven { get; init; }
+
+    /// <summary>The configurations that are mounted, but that no member reads.</summary>
+    public List<FoundConfiguration> Unused { get; init; } = [];
+
+    /// <summary>The numbers of the lines with commands whose files are all in the text.</summary>
+    public HashSet<int> ShownLines { get; init; } = [];
+}
+
+/// <summary>A sign that members run with other settings than were read.</summary>
+/// <param name="Line">The number of its line.</param>
+/// <param name="Warning">What to say about the line.</param>
+internal sealed record Doubt(int Line, string Warning)
+{
+    /// <summary>Whether it rules out a check. Default true. Otherwise only the proof is missing.</summary>
+    public bool IsCertain { get; init; } = true;
 }

@@ -29,6 +29,9 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
         Images = ["prom/alertmanager", "prometheus/alertmanager"],
     };
 
+    // Only the Alertmanager within Grafana has its gossip settings in a file.
+    public override FileRules Files => new NamedFiles("grafana/grafana", "/etc/grafana/grafana.ini");
+
     // As the operator, its chart and Grafana do.
     public override bool TakesEmptyText => true;
 

@@ -14,6 +14,8 @@ internal sealed partial class CassandraFormat : TimeoutFormat
 {
     public static CassandraFormat Instance { get; } = new();
 
+    public override FileRules Files => new NamedFiles("cassandra", "/etc/cassandra/cassandra.yaml");
+
     public override GossipNodeOptions Defaults => ComparedDetector.Cassandra.Node;
 
     public override IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; } =

@@ -14,7 +14,7 @@ internal sealed class ConsulFiles : FileRules
 
     public override string VariableFile => $"{Folder}/local.json";
 
-    public override IReadOnlyList<string> Overrides => ["CONSUL_CONFIG_DIR", "-config-format"];
+    public override IReadOnlyList<string> Overrides => ["CONSUL_CONFIG_DIR"];
 
     public override List<string> Complete(string image, List<string> words) =>
         words is [] or ["agent", ..] ? ["agent", $"-config-dir={Folder}", .. words.Skip(1)] : words;
@@ -23,6 +23,10 @@ internal sealed class ConsulFiles : FileRules
         ConsulFormat.Instance.CommandLine.ValuesOf(arguments, "config-dir", "config-file");
 
     // An agent does not look into subfolders.
-    public override IEnumerable<string> PathsTo(string file) =>
-        ConsulFolder.IsRead(file) ? [file, file[..file.LastIndexOf('/')]] : [];
+    public override IEnumerable<string> PathsTo(string file, List<string> arguments) =>
+        ConsulFolder.IsRead(file) || arguments.Exists(IsFormat) ? [file, FolderOf(file)] : [];
+
+    public override List<string> DefaultsOf(string image) => [Folder];
+
+    private static bool IsFormat(string word) => word.Contains("-config-format", StringComparison.Ordinal);
 }

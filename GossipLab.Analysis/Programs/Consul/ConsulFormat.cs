@@ -50,8 +50,9 @@ internal sealed partial class ConsulFormat : GossipFormat
         Subcommand = "agent",
         MaxValues = name => name is "server" or "ui" or "dev" or "bootstrap" or "rejoin" or "syslog" ? 0 : 1,
         IsValue = IsHcl,
-        Files = new ConsulFiles(),
     };
+
+    public override FileRules Files => new ConsulFiles();
 
     public override bool HasPools => true;
 

@@ -68,8 +68,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         name => SettingsOf(ConfigurationSyntax.Flags, GossipPool.Lan).Find(name) is not null)
     {
         Images = ["grafana/loki", "grafana/mimir", "grafana/tempo"],
-        Files = new DskitFiles(),
     };
+
+    public override FileRules Files => new DskitFiles();
 
     public override bool SendsOverTcp => true;
 

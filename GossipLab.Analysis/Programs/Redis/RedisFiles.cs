@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Formats;
 
 namespace GossipLab.Analysis.Programs.Redis;
 
 /// <summary>The file that a server reads. Source: main() in server.c, and libredis.sh in Bitnami's images.</summary>
-internal sealed class RedisFiles : FileRules
+internal sealed partial class RedisFiles : FileRules
 {
     private static readonly string[] Bitnami =
     [
@@ -18,23 +19,41 @@ internal sealed class RedisFiles : FileRules
 
     public override string WorkingFolder => "/data";
 
-    public override string Include => "include ";
+    public override bool CanInclude => true;
 
-    public override IReadOnlyList<string> Overrides => ["--include", "_OVERRIDES_FILE", "_CONF_DIR", "_CONF_FILE"];
+    public override IReadOnlyList<string> Overrides => ["_OVERRIDES_FILE", "_CONF_DIR", "_CONF_FILE"];
+
+    public override IReadOnlyList<string> Tools => ["redis-sentinel", "valkey-sentinel", "redis-cli", "valkey-cli"];
 
     public override List<string> Complete(string image, List<string> words) =>
-        words is [] ? ["redis-server", .. FilesOf(image).Take(1)] : words;
+        words is [] or [['-', ..], ..] ? ["redis-server", .. DefaultsOf(image).Take(1), .. words] : words;
 
     // With "-", the server reads its standard input.
-    public override List<string>? PathsOf(string image, List<string> arguments) => arguments switch
+    public override List<string>? PathsOf(string image, List<string> arguments)
     {
-        _ when arguments.Contains("--sentinel") || arguments.Contains("-") => null,
-        [] or [['-', ..], ..] => [],
-        [var file, ..] => file == FilesOf(image).FirstOrDefault() ? FilesOf(image) : [file],
-    };
+        var included = arguments.Where(word => word.Contains("--include", StringComparison.Ordinal) || word == "-");
+        var further = IncludesOf(string.Join(' ', arguments).Replace("--", "\n", StringComparison.Ordinal)).ToList();
+        return arguments switch
+        {
+            _ when arguments.Contains("--sentinel") || included.Count() > further.Count => null,
+            [] or [['-', ..], ..] => further,
+            [var file, ..] when file == DefaultsOf(image).FirstOrDefault() => [.. DefaultsOf(image), .. further],
+            [var file, ..] => [file, .. further],
+        };
+    }
+
+    public override IEnumerable<string> IncludesOf(string text) =>
+        Include().Matches(text).Select(found => found.Groups["path"].Value);
+
+    // Cluster mode cannot be turned on after the start. A variable can stand for further flags.
+    public override bool IsOutside(string image, List<string> arguments, List<string>? texts) =>
+        arguments.Contains("--sentinel") || (texts is not null && !image.EndsWith("-cluster", StringComparison.Ordinal)
+            && RedisFormat.Instance.CommandLine.ValuesOf(arguments) is not null
+            && texts.Append(string.Join(' ', arguments)).SelectMany(text => ClusterMode().Matches(text))
+                .All(mode => mode.Groups["off"].Success));
 
     // Bitnami's scripts make the first file from the others.
-    private static List<string> FilesOf(string image)
+    public override List<string> DefaultsOf(string image)
     {
         var name = image.Split('/')[^1].Split('-')[0];
         string[] files =
@@ -43,4 +62,12 @@ internal sealed class RedisFiles : FileRules
         ];
         return Bitnami.Contains(image) ? [.. files.Select(file => $"/opt/bitnami/{name}/{file}.conf")] : [];
     }
+
+    [GeneratedRegex("""^[ \t]*include[ \t]+["']?(?<path>[^\s"']+)""",
+        RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex Include();
+
+    [GeneratedRegex("""(?:^[ \t]*|--)cluster-enabled(?<off>[ \t"']+no\b)?""",
+        RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterMode();
 }

@@ -35,11 +35,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
     {
         Dashes = "--",
         TakesLines = true,
-        Files = new RedisFiles(),
         MaxValues = name => name is "save" or "bind" or "replicaof" or "slaveof" or "loadmodule" or "user"
             or "rename-command" or "client-output-buffer-limit" or "oom-score-adj-values" or "shutdown-on-sigint"
             or "shutdown-on-sigterm" or "latency-tracking-info-percentiles" or "rdma-bind" ? int.MaxValue : 1,
     };
+
+    public override FileRules Files => new RedisFiles();
 
     public override GossipNodeOptions Defaults => ComparedDetector.Redis15.Node;
 
@@ -222,7 +223,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         }
 
         if (members.All(found => found is { Syntax: ConfigurationSyntax.Lines, Text.IsWhole: false, Section: null })
-            && StartsWithoutFile(plain))
+            && StartsWithoutFile(plain) && !ProgramFiles.Of(members).IsProven)
         {
             return "No command here names the file with these lines. A server reads it only as its first argument.";
         }

@@ -13,9 +13,9 @@ public sealed class ProgramFilesTests
     [InlineData("hashicorp/consul:1.15", "agent -server", true)]
     [InlineData("hashicorp/consul:1.15", "consul agent -server", false)]
     [InlineData("consul", "sh -c 'sleep 5; consul agent -bind $$IP'", false)]
-    [InlineData("consul", "consul agent -server $MORE", true)]
+    [InlineData("consul", "consul agent -server $MORE", false)]
     [InlineData("consul", "sh -c 'docker-entrypoint.sh agent'", true)]
-    [InlineData("own/consul", "consul agent -server", true)]
+    [InlineData("own/consul", "consul agent -server", false)]
     public void The_variable_of_Consul_counts_only_if_its_file_is_read(string image, string command, bool counts)
     {
         var read = GossipConfiguration.Read($"services:\n  a:\n    image: {image}\n    command: {command}\n"
@@ -44,8 +44,8 @@ public sealed class ProgramFilesTests
     [InlineData("redis:7", "/conf", "command: [sh, -c]\nargs: [redis-server, /conf/redis.conf]", false)]
     [InlineData("redis:7", "/conf", "command: [redis-server, --port, '1', /conf/redis.conf]", false)]
     [InlineData("redis:7", "/conf", "command: [sh, -c, 'cp /conf/* /a; redis-server /a/redis.conf']", true)]
-    [InlineData("redis:7", "/conf", "command: [/conf/start.sh, redis-server, /a/redis.conf]", true)]
-    [InlineData("own/redis", "/conf", "", true)]
+    [InlineData("redis:7", "/conf", "command: [/conf/start.sh, redis-server, /a/redis.conf]", false)]
+    [InlineData("own/redis", "/conf", "", false)]
     [InlineData("bitnami/redis-cluster", "/conf", "", false)]
     [InlineData("bitnami/redis-cluster", "/opt/bitnami/redis/mounted-etc", "", true)]
     public void A_file_of_Redis_counts_only_if_it_is_read(string image, string path, string keys, bool counts) =>
@@ -54,24 +54,27 @@ public sealed class ProgramFilesTests
     [Theory]
     [InlineData("/conf/loki.yaml", "", true)]
     [InlineData("/etc/loki/local-config.yaml", "", false)]
-    [InlineData("$(FILE)", "", true)]
+    [InlineData("$(FILE)", "", false)]
     [InlineData("/conf/a.yaml", "      items: [{key: loki.yaml, path: a.yaml}]", true)]
     [InlineData("/conf/loki.yaml", "      items: [{key: loki.yaml, path: a.yaml}]", false)]
     [InlineData("/data/loki.yaml", "", false)]
-    [InlineData("/data/loki.yaml", "  initContainers:\n  - volumeMounts: [{name: conf, mountPath: /a}]", true)]
-    public void A_file_of_Loki_counts_only_if_it_or_a_copy_can_be_read(string path, string rest, bool counts) =>
+    [InlineData("/data/loki.yaml", "  initContainers:\n  - volumeMounts: [{name: conf, mountPath: /a}]", false)]
+    public void A_file_of_Loki_counts_only_if_it_is_read(string path, string rest, bool counts) =>
         Assert.Equal(counts, Counts(Pod(Loki, "grafana/loki", "/conf", $"{Data}args: ['-config.file={path}']") + rest));
 
     [Theory]
     [InlineData(100, 100, false)]
     [InlineData(101, 1, true)]
     [InlineData(1, 101, true)]
-    public void A_container_with_more_than_100_mounts_or_paths_is_trusted(int mounts, int paths, bool counts)
+    public void A_container_with_more_than_100_mounts_or_paths_is_a_doubt(int mounts, int paths, bool canBeChecked)
     {
         var keys = string.Concat(Enumerable.Repeat(Data, mounts - 1))
             + $"args: ['-config.file={string.Join(',', Enumerable.Range(0, paths))}']";
 
-        Assert.Equal(counts, Counts(Pod(Loki, "grafana/loki", "/conf", keys)));
+        var read = GossipConfiguration.Read(Pod(Loki, "grafana/loki", "/conf", keys));
+
+        Assert.NotEmpty(read.Unread);
+        Assert.Equal(canBeChecked, read.CanBeChecked);
     }
 
     [Theory]

@@ -1,0 +1,138 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>Follows the commands of one container, and notes what the program reads at each of its starts.</summary>
+/// <param name="container">Its command line.</param>
+/// <param name="mounts">Its entry in the text.</param>
+/// <param name="files">Its files.</param>
+/// <param name="rules">How the program finds its files.</param>
+internal sealed partial class ContainerRun(
+    Container container, ContainerMounts mounts, ContainerFiles files, FileRules rules)
+{
+    /// <summary>The command line of the container.</summary>
+    public Container Container => container;
+
+    /// <summary>The files of the container.</summary>
+    public ContainerFiles Files => files;
+
+    /// <summary>Its position in the whole text.</summary>
+    public int Place => mounts.Offset + mounts.Entry.KeyAt;
+
+    /// <summary>The image if its rules are known; otherwise empty.</summary>
+    public string Image { get; init; } = "";
+
+    /// <summary>The settings in the variable that the entrypoint of the image saves; null for none.</summary>
+    public TextFile? Variable { get; init; }
+
+    /// <summary>The starts of the program.</summary>
+    public List<ProgramStart> Starts { get; } = [];
+
+    /// <summary>Whether its command line names a script.</summary>
+    public bool HasScript => container.Words.Exists(Script().IsMatch);
+
+    private IEnumerable<string> Variables =>
+        mounts.Entry.Entries.Where(entry => entry.Key is "env" or "environment").SelectMany(ValuesOf);
+
+    /// <summary>Runs the commands of the container.</summary>
+    /// <param name="syntax">How the program reads its arguments.</param>
+    public void Run(CommandSyntax syntax)
+    {
+        foreach (var arguments in ProgramArguments.StartsOf(this, syntax).TakeWhile(_ => files.TakeStep()))
+        {
+            if (rules.KnowsArguments)
+            {
+                Starts.Add(Start(arguments));
+            }
+        }
+
+        if (!rules.KnowsArguments && FindNamedStart() is { HasSettings: true } named)
+        {
+            Starts.Add(named);
+        }
+    }
+
+    /// <summary>Runs the entrypoint of the image, and returns its arguments with those that it adds.</summary>
+    public List<string> Enter(List<string> words)
+    {
+        if (Image.Length == 0)
+        {
+            return words;
+        }
+
+        if (Variable is not null && rules.VariableFile is { } path)
+        {
+            files.Write(path, [Variable]);
+        }
+
+        return rules.Complete(Image, words);
+    }
+
+    private static IEnumerable<string> ValuesOf(ConfigurationEntry entry) =>
+        entry.Entries.SelectMany(ValuesOf).Prepend(entry.Value);
+
+    // An earlier command can name the file only to copy it.
+    private ProgramStart FindNamedStart()
+    {
+        var words = files.Commands.LastOrDefault()?.Words ?? [];
+        var paths = (rules.PathsOf(Image, [.. words, .. Variables]) ?? []).Select(files.Locate).ToHashSet();
+        return new([.. paths], files.ReadAll(file => paths.Overlaps(rules.PathsTo(file, words))));
+    }
+
+    private ProgramStart Start(List<string> arguments)
+    {
+        var paths = rules.PathsOf(Image, arguments);
+        if (paths is null || paths.Exists(path => path.Contains(ConfigurationScanner.Unknown)))
+        {
+            return new(Paths: null, [TextFile.Unseen]) { IsOutside = rules.IsOutside(Image, arguments, texts: null) };
+        }
+
+        List<TextFile> read = [.. paths.TakeWhile(_ => !files.IsTooLarge).SelectMany(path => Read(path, arguments))];
+
+        // A container that names the settings is meant to read them, even if its program does not get the name.
+        var named = container.Words.SelectMany(word => word.Split(' ', '\n')).Where(files.Has).Distinct();
+        var isMeant = named.SelectMany(files.Read).Any(part => part.Members.Count > 0 && !read.Contains(part));
+        var isKnown = !isMeant && !read.Contains(TextFile.Unseen) && (Image.Length > 0 || read.Count > 0);
+        return new(paths, read)
+        {
+            IsOutside = rules.IsOutside(
+                Image, arguments, isKnown ? [.. read.Select(part => part.Text).Distinct(), .. Variables] : null),
+            IsOnOtherVolume = paths.Take(ContainerFiles.MaxPaths).Any(files.IsOnOtherVolume),
+        };
+    }
+
+    // A file comes after those that it includes. The rules of its program look for an include after its settings.
+    private IEnumerable<TextFile> Read(string path, List<string> arguments)
+    {
+        var located = files.Locate(path);
+        var parts = files.ReadAll(file => rules.PathsTo(file, arguments).Contains(located));
+        var isDefault = Image.Length > 0 && rules.DefaultsOf(Image).Contains(path.TrimEnd('/'));
+        if (!files.Has(path) && (files.IsOnOtherVolume(path) || (parts is [] && !isDefault)))
+        {
+            parts.Add(TextFile.Unseen);
+        }
+
+        return parts.SelectMany(part => rules.IncludesOf(part.Text).TakeWhile(_ => !files.IsTooLarge)
+            .SelectMany(included => Read(included, arguments)).Append(part));
+    }
+
+    [GeneratedRegex(@"\.sh\b", RegexOptions.NonBacktracking)]
+    private static partial Regex Script();
+}
+
+/// <summary>One start of the program in a container.</summary>
+/// <param name="Paths">The files and folders that it is told to read; null if they are not known.</param>
+/// <param name="Read">What it finds there, in the order of reading.</param>
+internal sealed record ProgramStart(List<string>? Paths, List<TextFile> Read)
+{
+    /// <summary>Whether it is known not to join a cluster.</summary>
+    public bool IsOutside { get; init; }
+
+    /// <summary>Whether one of its paths lies on a volume that the text does not show.</summary>
+    public bool IsOnOtherVolume { get; init; }
+
+    /// <summary>Whether it reads a file with the settings.</summary>
+    public bool HasSettings => Read.Exists(part => part.Members.Count > 0);
+}

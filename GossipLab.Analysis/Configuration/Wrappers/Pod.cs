@@ -1,0 +1,134 @@
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>Containers that share their volumes: a pod of Kubernetes, or one service of a compose file.</summary>
+/// <param name="Place">Its position in the whole text.</param>
+internal sealed record Pod(int Place)
+{
+    /// <summary>The containers that run first, one after the other.</summary>
+    public List<ContainerMounts> InitContainers { get; init; } = [];
+
+    /// <summary>The other containers; empty if a template or an anchor hides them.</summary>
+    public List<ContainerMounts> Containers { get; init; } = [];
+
+    /// <summary>The files of the text on its volumes. A path begins with the name of the volume.</summary>
+    public List<(string Path, TextFile File)> Files { get; init; } = [];
+
+    /// <summary>Whether it needs the settings only if it is seen to start the program, as a job does.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>Returns the pod of a workload.</summary>
+    /// <param name="pod">The specification of the pod.</param>
+    /// <param name="offset">Position of its object in the whole text.</param>
+    /// <param name="stored">The keys of each ConfigMap or Secret, by its name.</param>
+    public static Pod Of(ConfigurationEntry pod, int offset, ILookup<string, (string Key, TextFile File)> stored)
+    {
+        var sources = (
+            from volume in pod.ItemsOf("volumes").Take(ContainerFiles.MaxPaths)
+            from holder in volume.Named("projected").SelectMany(all => all.ItemsOf("sources")).DefaultIfEmpty(volume)
+            let source = holder.Named("configMap").Concat(holder.Named("secret")).LastOrDefault() ?? holder
+            let name = source == holder ? null : source.ValueOf("name") ?? source.ValueOf("secretName")
+            let keys = name is null ? [] : stored[name].Take(ContainerFiles.MaxFiles + 1)
+            select (Volume: volume.ValueOf("name") ?? "", Entry: source, Keys: keys)).ToList();
+        var files =
+            from source in sources
+            from key in source.Keys
+            from path in PathsOf(source.Entry, key.Key)
+            select (Mount.Normalize($"{source.Volume}/{path}"), key.File);
+        var shown = sources.GroupBy(source => source.Volume).Where(volume => volume.All(source => source.Keys.Any()))
+            .Select(volume => volume.Key).ToHashSet();
+        return new(offset + pod.KeyAt)
+        {
+            InitContainers = [.. pod.ItemsOf("initContainers").Select(ContainerOf)],
+            Containers = [.. pod.ItemsOf("containers").Select(ContainerOf)],
+            Files = [.. files.Take(ContainerFiles.MaxFiles + 1)],
+            IsOptional = pod.ValueOf("restartPolicy") is "Never" or "OnFailure",
+        };
+
+        ContainerMounts ContainerOf(ConfigurationEntry container) =>
+            new(container, offset, [.. container.ItemsOf("volumeMounts").Select(MountOf)]);
+
+        Mount MountOf(ConfigurationEntry mount)
+        {
+            var volume = mount.ValueOf("name") ?? "";
+            var part = mount.Named("subPathExpr").Any() ? $"{ConfigurationScanner.Unknown}" : mount.ValueOf("subPath");
+            return new(mount.ValueOf("mountPath") ?? "", $"{volume}/{part}", shown.Contains(volume));
+        }
+    }
+
+    // A list of items renames keys, and leaves the others out.
+    private static IEnumerable<string?> PathsOf(ConfigurationEntry source, string key) => source.ItemsOf("items").Any()
+        ? source.ItemsOf("items").Where(item => item.ValueOf("key") == key).Select(item => item.ValueOf("path"))
+        : [key];
+}
+
+/// <summary>The places at which a container gets files.</summary>
+/// <param name="Entry">The container of a pod, or the service of a compose file.</param>
+/// <param name="Offset">Position in the whole text from which the entry counts.</param>
+/// <param name="Mounts">Its mounts.</param>
+internal sealed record ContainerMounts(ConfigurationEntry Entry, int Offset, List<Mount> Mounts)
+{
+    /// <summary>Returns whether a configuration stands in the command or the variables of the container.</summary>
+    public bool Holds(FoundConfiguration found) =>
+        found.Place - Offset > Entry.KeyAt && found.Place - Offset < EndOf(Entry);
+
+    private static int EndOf(ConfigurationEntry entry) => entry.Entries is [.., var last] ? EndOf(last) : entry.End;
+}
+
+/// <summary>A file whose content stands in the text.</summary>
+/// <param name="Text">The content.</param>
+/// <param name="Members">The configurations in it.</param>
+internal sealed record TextFile(string Text, List<FoundConfiguration> Members)
+{
+    /// <summary>Stands for content that the text does not show.</summary>
+    public static TextFile Unseen { get; } = new("", []);
+
+    /// <summary>Returns the file that is the value of a key in YAML.</summary>
+    /// <param name="entry">The key.</param>
+    /// <param name="offset">Position in the whole text from which it counts.</param>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static TextFile Of(ConfigurationEntry entry, int offset, IReadOnlyList<FoundConfiguration> members)
+    {
+        var start = offset + entry.Start;
+        var value = members[0].Text.Whole.Substring(start, entry.Length).ReplaceLineEndings("\n");
+        return new(string.Concat(YamlValue.Read(value).Items),
+            [.. members.Where(member => member.Place >= start && member.Place < start + entry.Length)]);
+    }
+}
+
+/// <summary>A file or folder that a container gets from outside of its image.</summary>
+/// <param name="Path">Its path in the container.</param>
+/// <param name="Source">The name of its volume, and the path on that.</param>
+/// <param name="IsShown">Whether the text has all files of the volume.</param>
+internal sealed record Mount(string Path, string Source, bool IsShown)
+{
+    /// <summary>Its normalized path in the container.</summary>
+    public string Path { get; } = Normalize(Path);
+
+    /// <summary>The name of its volume and the path on that, normalized.</summary>
+    public string Source { get; } = Normalize(Source);
+
+    /// <summary>Returns a path with one slash before each name, and without "." and "..". The root is empty.</summary>
+    public static string Normalize(string path)
+    {
+        var names = new Stack<string>();
+        foreach (var name in path.Split('/').Where(name => name is not ("" or ".")))
+        {
+            if (name == "..")
+            {
+                names.TryPop(out _);
+            }
+            else
+            {
+                names.Push($"/{name}");
+            }
+        }
+
+        return string.Concat(names.Reverse());
+    }
+
+    /// <summary>Returns whether a normalized path is another one, or lies below it.</summary>
+    public static bool IsWithin(string path, string folder) =>
+        path.StartsWith(folder, StringComparison.Ordinal) && path.AsSpan(folder.Length) is [] or ['/', ..];
+}
