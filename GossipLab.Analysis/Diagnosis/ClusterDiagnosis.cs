@@ -287,8 +287,8 @@ public sealed record ClusterDiagnosis
 
     private static List<LikelyCause> WithAftermath(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var amended = causes.ConvertAll(cause => FailedStarts.Amend(facts, NewIdentities.Amend(facts, cause)));
-        amended = LostService.Amend(facts, amended, state).ConvertAll(one => LeaderVacancy.WithSuccessor(facts, one));
+        var amended = LostService.Amend(facts, causes.ConvertAll(cause => NewIdentities.Amend(facts, cause)), state);
+        amended = amended.ConvertAll(cause => LeaderVacancy.WithSuccessor(facts, FailedStarts.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => OwnReports.WithPanics(facts, StoppedProcesses.WithFirewall(cause)));
         return amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
     }

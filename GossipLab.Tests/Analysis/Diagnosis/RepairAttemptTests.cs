@@ -347,4 +347,10 @@ public sealed class RepairAttemptTests
     public void A_return_is_told_although_the_failure_was_before_the_rotation() => Assert.Contains(
         "had been flagged as failed earlier, and answered again at 03:03:49",
         string.Concat(Of("valkey-rotated-just-before-two-returns").Notes));
+
+    [Theory]
+    [InlineData("consul-failed-start-and-a-blocked-client", "Correct the error with which n2 fails to start")]
+    [InlineData("consul-shutdown-beside-a-missing-route", "Correct the configuration with which s4 cannot start.")]
+    public void The_advice_to_start_a_server_again_follows_the_error_of_its_last_start(string log, string step) =>
+        Assert.Contains(Of(log).Causes, cause => cause.Advice.StartsWith(step));
 }
