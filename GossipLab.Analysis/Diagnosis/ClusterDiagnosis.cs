@@ -257,6 +257,7 @@ public sealed record ClusterDiagnosis
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => ReservedNames.WithNamesake(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
+        amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));

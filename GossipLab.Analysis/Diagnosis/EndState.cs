@@ -204,6 +204,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             || facts.Log.Members[one.Member] is { IsInferred: true, HasLog: false }
             || (cause is { Kind: FaultKind.Partition, Period.Until: null } && !facts.Log.Members[one.Member].HasFile)
             || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
+            || NewAddresses.FindChangeBefore(facts, cause, one.Member) is not null
             || HeldFlags.MayBeAwake(facts, cause, one.Member) || HeldFlags.MayNotHaveNoticed(facts, cause, one.Member));
 
     private static Absence? KindOf(LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)

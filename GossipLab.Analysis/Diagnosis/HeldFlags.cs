@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class HeldFlags
 {
+    private const string FlaggedReplicaAdvice = "The flag of a replica clears as soon as the others reach it. If it "
+        + "stays, check its port of the cluster bus. Do not stop its primary until then: the replica may get no votes.";
+
     private const int MaxOutages = 20;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
@@ -130,6 +133,11 @@ internal static class HeldFlags
             && outages.Exists(outage => outage.First.Kind == LogEventKind.Unheard || MayKeepSlots(facts, outage)));
         var period = cause.Period with { Until = until, IsFlagHeld = held.Count > 0, MayEndEarlier = mayEndEarlier };
         var cleared = cause.Members.Except(held.Select(outage => outage.Member));
+        if (held.Count > 0 && cause.Advice == ReplicaCauses.ShutdownAdvice)
+        {
+            amended = amended with { Advice = FlaggedReplicaAdvice };
+        }
+
         return amended with { Period = period, Returned = held.Count > 0 ? [.. cleared] : cause.Returned };
     }
 

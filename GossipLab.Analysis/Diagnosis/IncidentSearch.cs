@@ -20,8 +20,9 @@ internal sealed class IncidentSearch(LogFacts facts)
     private static readonly Func<LogFacts, Explanation?>[] Specific =
     [
         MemberCauses.Rejected, MemberCauses.NameConflict, KeyMismatches.Find, MemberCauses.LeftInRing,
-        MemberCauses.SingleInstance, Resets.Find, MergedClusters.Find, WrongAddresses.Find, TakeoverSplits.Find,
-        MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags, SwappedAddresses.FindNeedlessFailovers,
+        MemberCauses.SingleInstance, DuplicateIds.Find, Resets.Find, MergedClusters.Find, WrongAddresses.Find,
+        TakeoverSplits.Find, MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags,
+        SwappedAddresses.FindNeedlessFailovers,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,

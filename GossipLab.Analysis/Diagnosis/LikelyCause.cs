@@ -30,7 +30,7 @@ public enum FaultKind
     /// <summary>The whole network loses packets.</summary>
     PacketLoss,
 
-    /// <summary>A member returned at a new address under its old name.</summary>
+    /// <summary>A member returned at a new address under its old name, or two have the same name or id.</summary>
     NameConflict,
 
     /// <summary>Members have different encryption keys or labels.</summary>

@@ -410,7 +410,7 @@ public enum LogEventKind
     /// <summary>The author, a server, could not write new entries of Raft to its disk.</summary>
     StoreFailed,
 
-    /// <summary>A connection for Raft or for requests between the author and the subject failed at TLS.</summary>
+    /// <summary>A connection between the author and the subject, or the primary of the author, failed at TLS.</summary>
     TlsFailed,
 
     /// <summary>The author has a connection of the cluster bus to a node, but none from it.</summary>

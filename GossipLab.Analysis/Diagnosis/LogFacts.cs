@@ -86,6 +86,9 @@ internal sealed class LogFacts
     /// <summary>The changes of address after which no line shows that the node is reached there.</summary>
     public List<LogEvent> UnconfirmedAddresses => field ??= NewAddresses.FindUnconfirmed(this);
 
+    /// <summary>The changes in which the address of an id goes back and forth.</summary>
+    public HashSet<LogEvent> AlternatingAddresses => field ??= DuplicateIds.FindChanges(Log);
+
     /// <summary>For each time in which all members were down, the first start of each after it.</summary>
     public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];
 
@@ -368,7 +371,7 @@ internal sealed class LogFacts
             or LogEventKind.ReplicationRefused => true,
         LogEventKind.SnapshotUnreadable or LogEventKind.AppendFileUnreadable => true,
         LogEventKind.Crashed or LogEventKind.WriteFailed or LogEventKind.SlowScript => true,
-        LogEventKind.AddressChanged => SwappedAddresses.IsLasting(this, found),
+        LogEventKind.AddressChanged => AlternatingAddresses.Contains(found) || SwappedAddresses.IsLasting(this, found),
         LogEventKind.Paused => !Starts.IsStarting(found),
         LogEventKind.Started => Starts.IsAfterCrash(found),
         LogEventKind.ConnectionTimeout or LogEventKind.ConnectionSilent when found.IsSync => true,

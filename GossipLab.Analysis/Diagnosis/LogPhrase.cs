@@ -34,7 +34,14 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static readonly PhraseSearch Dialing = new(["dial tcp"]);
     private static readonly PhraseSearch OtherProtocol = new(["expected pushPullMsg"]);
     private static readonly PhraseSearch TimedOut = new(["i/o timeout", "connection timed out"]);
-    private static readonly PhraseSearch OfTls = new([" tls: ", "\"tls: ", "x509: ", "Non-TLS connection"]);
+
+    // The errors of Go, then those of OpenSSL. That also reports a connection which has ended with its process.
+    private static readonly PhraseSearch OfTls = new(
+    [
+        " tls: ", "\"tls: ", "x509: ", "Non-TLS connection",
+        "certificate verify failed", "tlsv1 alert", "tlsv13 alert", "sslv3 alert", "tls alert", "wrong version number",
+    ]);
+
     private static readonly PhraseSearch Reading = new(["read tcp"]);
     private static readonly PhraseSearch Writing = new(["write tcp"]);
 

@@ -9,6 +9,9 @@ internal static class NewAddresses
     private const int MaxTold = 3;
     private static readonly TimeSpan Together = MajorityLosses.Together;
 
+    // With a timeout of up to 30 s, a node that is not reached is flagged within this time.
+    private static readonly TimeSpan MaxUntilFlag = TimeSpan.FromSeconds(45);
+
     /// <summary>Returns the last change of address of each node, unless a replication has used that address.</summary>
     public static List<LogEvent> FindUnconfirmed(LogFacts facts)
     {
@@ -33,6 +36,30 @@ internal static class NewAddresses
     /// <summary>Returns whether a node announces such an address from a start on.</summary>
     public static bool ComesWithUnconfirmed(LogFacts facts, LogEvent start) => facts.UnconfirmedAddresses
         .Exists(change => change.Subject == start.Author && (change.At - start.At).Duration() <= Together);
+
+    /// <summary>Returns the change of address just before a silent node was flagged; null if there is none.</summary>
+    /// <remarks>A new port of the cluster bus gives such a line too, with the old address.</remarks>
+    public static LogEvent? FindChangeBefore(LogFacts facts, LikelyCause cause, int member) =>
+        cause is { Kind: FaultKind.StoppedOrHung, Period.Until: null } && cause.Members.Contains(member)
+            ? facts.About(member, cause.From - MaxUntilFlag, cause.From)
+                .LastOf(found => found.Kind == LogEventKind.AddressChanged) : null;
+
+    /// <summary>Adds to the incident of such a node that it may run.</summary>
+    public static LikelyCause WithRival(LogFacts facts, LikelyCause cause)
+    {
+        if (cause.Members is not [var member] || FindChangeBefore(facts, cause, member) is not { } change)
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"{cause.Title} It may also run without being reached: it had announced a new address or port at "
+                + $"{facts.TimeOf(change.At)}.",
+            Advice = "Ask it with PING. If it answers, check its address and its port of the cluster bus in CLUSTER "
+                + $"NODES, and the firewall for them. If not: {cause.Advice}",
+        };
+    }
 
     /// <summary>Returns a warning for each such node, unless one of some incidents that lasts has it.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> told) => facts.UnconfirmedAddresses

@@ -118,17 +118,17 @@ internal static class Recoveries
         }
     }
 
-    /// <summary>Says which nodes run on with a flag that the others have long cleared.</summary>
+    /// <summary>Says which nodes run on with a flag that most others have long cleared.</summary>
     public static IEnumerable<string> DescribeHolders(LogFacts facts, List<AbsentMember> absent) =>
         from one in absent
         where one.Kind == Absence.StillFlagged
-        let clear = facts.About(one.Member, one.Since.At, facts.End)
-            .LastOf(found => found is { Kind: LogEventKind.Joined, IsInferred: false })?.At
-        let holders = facts.Authors.Where(other => facts.Log.Members[other].Last - clear > Spreading)
-            .Where(other => HoldsFlag(facts, other, one.Member)).ToList()
-        where holders.Count > 0
+        let clears = facts.About(one.Member, one.Since.At, facts.End)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsInferred: false }).ToList()
+        let holders = facts.Authors.Where(other => HoldsFlag(facts, other, one.Member)).ToList()
+        where holders.Count > 0 && clears.Select(found => found.Author).Except(holders).Count() > holders.Count
+        where holders.TrueForAll(holder => facts.Log.Members[holder].Last - clears[^1].At > Spreading)
         let name = facts.NameOf(one.Member)
-        select $"Others had cleared the flag of {name} by {facts.TimeOf(clear.GetValueOrDefault())}, but not "
+        select $"Most nodes had cleared the flag of {name} by {facts.TimeOf(clears[^1].At)}, but not "
             + $"{facts.NamesOf(holders)}: check the network from there to {name}.";
 
     /// <summary>Says which nodes replicate again without any cleared flag. That of a replica goes at once.</summary>
@@ -235,8 +235,9 @@ internal static class Recoveries
                 + "its return: check the network.";
         }
 
-        var doubt = WasForgotten(facts, absent) ? "seem to" : "may instead";
-        return $"The others {doubt} have forgotten {name}: if CLUSTER NODES lacks it there, add it with CLUSTER MEET.";
+        const string Remedy = "if CLUSTER NODES lacks it there, add it with CLUSTER MEET.";
+        return WasForgotten(facts, absent) ? $"The others seem to have forgotten {name}: {Remedy}"
+            : $"Check that the port of its cluster bus is open. The others may instead have forgotten {name}: {Remedy}";
     }
 
     // A node that is cut off misses all others, and still counts the reports from an earlier failure of one of them.

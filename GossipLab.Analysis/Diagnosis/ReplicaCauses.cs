@@ -330,7 +330,7 @@ internal static class ReplicaCauses
             var next = OwnLines.DescribeShutdowns(facts)
                 ?? "Add its log and those of the other nodes, if they are missing.";
             return $"{facts.NamesOf(replicas)} cannot replicate: the address of the primary refuses connections. The "
-                + $"primary has stopped, or a firewall rejects them. {next}";
+                + $"primary has stopped or listens elsewhere (bind, port), or a firewall rejects them. {next}";
         }
 
         var events = facts.Log.Events;

@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds connections for Raft and for requests that fail because of TLS. The gossip does not use it, so all members
-/// stay alive. Seen with Consul 1.7.3.
+/// Finds connections that fail because of TLS. In Consul 1.7.3 these are for Raft and for requests: the gossip does not
+/// use it, so all members stay alive. In Redis 8.8.0 only replicas report it, while the cluster bus fails in silence.
 /// </summary>
 internal static class TlsFailures
 {
@@ -23,25 +23,43 @@ internal static class TlsFailures
     /// <summary>Returns a sentence if such errors go on until the end of the logs; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, IEnumerable<LikelyCause> causes) => causes
         .Where(cause => cause.Kind == FaultKind.TlsMismatch && facts.End - cause.To <= MaxPause / 3)
-        .Select(cause => $"Connections to servers still failed because of TLS at {facts.TimeOf(cause.To)}.")
+        .Select(cause => $"Connections to {(IsOfReplicas(facts) ? "primaries" : "servers")} still failed because of "
+            + $"TLS at {facts.TimeOf(cause.To)}.")
         .FirstOrDefault();
+
+    /// <summary>Adds to a partition of nodes that it can be a result of such errors.</summary>
+    public static LikelyCause WithRival(LogFacts facts, LikelyCause cause) =>
+        cause.Kind == FaultKind.Partition && IsOfReplicas(facts) && AreAt(facts, cause.From)
+            ? cause with
+            {
+                Title = $"{cause.Title} The reason can be TLS, and not the network: replications failed because of it.",
+                Advice = $"Compare the certificates and their authorities first, and pause a rollout. {cause.Advice}",
+            }
+            : cause;
+
+    private static bool IsOfReplicas(LogFacts facts) => !facts.Log.Program.ReportsProbes;
 
     private static IEnumerable<List<LogEvent>> FindPeriods(LogFacts facts) =>
         LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
 
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
-        var members = RaftPort.FindEnds(errors);
+        var members = IsOfReplicas(facts)
+            ? [.. errors.Select(found => found.Author).Distinct().Order()] : RaftPort.FindEnds(errors);
+        var scanner = IsOfReplicas(facts) ? "" : " An address that is no member's can be a scanner.";
         var between = members is [_] ? $"{facts.NamesOf(members)} and other members" : facts.NamesOf(members);
 
         // A connection that succeeds leaves no line, and the errors also stop when a member ends.
         var last = errors[^1].At;
         return new LikelyCause(FaultKind.TlsMismatch, members)
         {
-            Title = $"Connections between {between} failed because of TLS. Requests and Raft need them, but the "
-                + "gossip does not.",
+            Title = IsOfReplicas(facts)
+                ? $"The replication of {facts.NamesOf(members)} failed because of TLS. The cluster bus can fail for "
+                    + "the same reason, without a line."
+                : $"Connections between {between} failed because of TLS. Requests and Raft need them, but the gossip "
+                    + "does not.",
             Advice = "The quoted lines have the reason. Compare the settings for TLS at both ends, and check the "
-                + "authority, names and dates of their certificates. An address that is no member's can be a scanner.",
+                + $"authority, names and dates of their certificates.{scanner}",
             IsStated = true,
             From = errors[0].At,
             To = last,

@@ -180,6 +180,7 @@ internal static class RedisLog
             OfAuthor("for SYNC: Connection refused", LogEventKind.PrimaryRefused),
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
             OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
+            OfAuthor("for SYNC: error:", LogEventKind.TlsFailed),
             OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with { Read = ReadReplicaLost },
             OfAuthor(" flags=S", LogEventKind.ReplicaBufferFull) with
             {
@@ -259,7 +260,8 @@ internal static class RedisLog
         new(Source, "Error condition on socket for SYNC: <reason>", ActOnIt,
             "This replica cannot connect to its primary, and tries again each second. \"Connection refused\", "
             + "\"reset by peer\" and \"Broken pipe\" mean that the process there has ended or restarts; \"No route to "
-            + "host\" and \"timed out\" point to the machine, the network or an old address."),
+            + "host\" and \"timed out\" point to the machine, the network or an old address; \"certificate\" points "
+            + "to TLS."),
         new(Source, "<primary> timeout: no data nor PING received", ActOnIt,
             "This replica has heard nothing from its primary for repl-timeout, and connects again. One of the two "
             + "stood still or was cut off."),

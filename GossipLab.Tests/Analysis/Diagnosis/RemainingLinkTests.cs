@@ -18,7 +18,7 @@ public sealed class RemainingLinkTests
 
     [Fact]
     public void A_node_that_runs_on_with_a_flag_that_the_others_have_cleared_is_named() => Assert.Contains(
-        "Others had cleared the flag of n1 by 03:37:53, but not n6: check the network from there to n1.",
+        "Most nodes had cleared the flag of n1 by 03:37:53, but not n6: check the network from there to n1.",
         Of(WithFailover).State?.Details);
 
     [Fact]

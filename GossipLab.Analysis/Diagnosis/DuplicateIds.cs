@@ -1,0 +1,53 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds two running nodes with the same id, as after a machine was cloned. The others flag neither, and change the
+/// address of that id with every ping. Seen with Redis 8.8.0.
+/// </summary>
+internal static class DuplicateIds
+{
+    // A node that moves and moves back gives two changes.
+    private const int MinChanges = 6;
+
+    // With the default timeout, each node pings every other one well within this time.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the changes of address in which an id goes back and forth between two.</summary>
+    public static HashSet<LogEvent> FindChanges(ClusterLog log) =>
+    [
+        .. log.Events.Where(found => found is { Kind: LogEventKind.AddressChanged, Address: >= 0 })
+            .GroupBy(found => (found.Author, found.Subject)).SelectMany(same => LogFacts.Split(same, MaxPause))
+            .Where(run => run.Count >= MinChanges && run.DistinctBy(found => found.Address).Count() == 2)
+            .SelectMany(run => run),
+    ];
+
+    /// <summary>Returns the first id with such changes. The start of the second node is no restart.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var all = facts.Problems.FindAll(facts.AlternatingAddresses.Contains);
+        if (all is not [{ Subject: var member } first, ..])
+        {
+            return null;
+        }
+
+        var changes = LogFacts.Split(all.Where(found => found.Subject == member), MaxPause)[0].ToHashSet();
+        var addresses = LogFacts.List([.. changes.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal)]);
+        var cause = new LikelyCause(FaultKind.NameConflict, [member])
+        {
+            Title = $"The nodes at {addresses} have the same id, that of {facts.NameOf(member)}.",
+            Advice = "Stop the one that was copied from the other, and delete its nodes.conf before you add it again. "
+                + "If both addresses lead to one process, set its cluster-announce-ip.",
+            IsStated = true,
+            For = [facts.Cite($"{LogFacts.Count(changes.Count, "line")} change its address.", changes.Contains)],
+        };
+        return new Explanation(cause, found => changes.Contains(found) || IsStartOfCopy(found))
+        {
+            Recurrence = new(Recovery.Silence,
+                $"The nodes at {addresses} had the same id, that of {facts.NameOf(member)}."),
+        };
+
+        bool IsStartOfCopy(LogEvent found) => found.Kind == LogEventKind.Started && found.Author == member
+            && (first.At - found.At).Duration() <= Starting;
+    }
+}
