@@ -98,6 +98,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Whether the doubt is proof that this member, a primary, refuses writes or holds them back.</summary>
     public bool RefusesWrites { get; init; }
 
+    /// <summary>Whether only its next answer tells if it refuses writes. A single check waits for that.</summary>
+    public bool NeedsSecondAnswer { get; init; }
+
     /// <summary>Whether it is a primary without a working replica, in a cluster that has replicas.</summary>
     public bool LacksReplica { get; init; }
 

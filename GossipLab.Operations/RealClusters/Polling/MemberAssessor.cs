@@ -307,7 +307,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
             AnswerAge = now - cluster.AnsweredAt(member),
-            IsPending = !tally.Answers && condition != MemberCondition.Gone && cluster.ProblemOf(member) is null,
+            IsPending = (!tally.Answers || cluster.AnswerOf(member) is { NeedsSecondAnswer: true })
+                && condition != MemberCondition.Gone && cluster.ProblemOf(member) is null,
             Doubters = tally.Others - tally.Alive,
             IsSuspected = tally.Suspect > 0,
             HasFailed = fate == Fate.Failed,

@@ -14,10 +14,13 @@ internal static class PollConnection
     /// <summary>Time for a question and its answer.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    private const int BufferBytes = 16_384;
+    /// <summary>
+    /// Time after which a reply counts as held back. An answer takes milliseconds, and so does the pause of a manual
+    /// failover of Redis.
+    /// </summary>
+    public static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
 
-    // An answer takes milliseconds, and so does the pause of a manual failover of Redis.
-    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
+    private const int BufferBytes = 16_384;
 
     // More is not read, even to be discarded.
     private const long MaxSkippedBytes = 64 << 20;

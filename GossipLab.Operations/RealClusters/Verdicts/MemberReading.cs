@@ -33,7 +33,7 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Time since its last answer; null if there was none.</summary>
     public TimeSpan? AnswerAge { get; init; }
 
-    /// <summary>Whether a question to it is still open, so that it may turn out to answer.</summary>
+    /// <summary>Whether a question to it is still open, so that its answer may change the verdict.</summary>
     public bool IsPending { get; init; }
 
     /// <summary>Number of members that answer and do not believe it alive.</summary>

@@ -27,8 +27,11 @@ internal sealed class RedisNodeList(string address)
     // An answer takes milliseconds.
     private const long MaxPingMs = 5_000;
 
-    // A replica confirms what it has received every second.
-    private const int MaxLagSeconds = 5;
+    // A refused request is freed, so the memory of a full node rests below its limit.
+    private const int FullPercent = 95;
+
+    // A cache evicts within milliseconds.
+    private const long MaxEvictionMs = 1_000;
 
     // Garnet's times are ticks of .NET, which are far above all times in ms since 1970.
     private const long MinTicks = 1L << 55;
@@ -44,6 +47,12 @@ internal sealed class RedisNodeList(string address)
 
     /// <summary>The setting <c>min-replicas-to-write</c> of the node that replied; null if it is unknown.</summary>
     public int? MinReplicas { get; init; }
+
+    /// <summary>The setting <c>cluster-preferred-endpoint-type</c> of that node; empty if it is unknown.</summary>
+    public string EndpointType { get; init; } = "";
+
+    /// <summary>What this answer shows together with the earlier ones.</summary>
+    public RedisTrend Trend { get; init; } = new();
 
     /// <summary>Whether the node has postponed a command that may write; null if that was not tested.</summary>
     public bool? IsPaused { get; init; }
@@ -73,8 +82,10 @@ internal sealed class RedisNodeList(string address)
             MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null, IsNamedById = true });
         var isAlone = nodes is [{ Slots: 0 }];
         var refusal = DescribeRefusedWrites(self);
+        var fullMemory = DescribeFullMemory(self);
         var failedSave = DescribeFailedSave(self);
-        var unanswered = (refusal ?? failedSave) is null ? FindUnanswered(nodes) : null;
+        var writeDoubt = refusal ?? fullMemory ?? failedSave;
+        var unanswered = writeDoubt is null ? FindUnanswered(nodes) : null;
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
         {
             Program = $"{program} Cluster",
@@ -86,12 +97,13 @@ internal sealed class RedisNodeList(string address)
             IsIdle = !isAlone && self is { IsPrimary: true, Slots: 0 },
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
-            Doubt = refusal ?? failedSave ?? DescribeUnanswered(self, unanswered) ?? DescribeMove(self)
-                ?? DescribeLostReplica(nodes, self) ?? DescribeLag(self),
+            Doubt = writeDoubt ?? DescribeUnanswered(self, unanswered) ?? DescribeRedirects(nodes, self)
+                ?? DescribeMove(self) ?? DescribeLostReplica(nodes, self) ?? DescribeLag(self),
+            NeedsSecondAnswer = self.Slots > 0 && Trend.NeedsSecondAnswer,
             Unchecked = self.Slots > 0 && !isGarnet ? DescribeUnchecked() : [],
             DoubtedMember = unanswered?.Id[..NameLetters],
             RefusesWrites = refusal is not null,
-            MayRefuseWrites = refusal is not null
+            MayRefuseWrites = (refusal ?? fullMemory) is not null
                 || (failedSave is not null && self.Slots > 0 && IsMisconfigured is null),
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
             OwnShare = (double)self.Slots / Slots,
@@ -140,18 +152,32 @@ internal sealed class RedisNodeList(string address)
                 + "lasts, and that one should be its replica, run CLUSTER REPLICATE there.";
     }
 
+    // Redirects and CLUSTER SLOTS then have "?" as the host.
+    private string? DescribeRedirects(List<NodeLine> nodes, NodeLine self) =>
+        EndpointType == "hostname" && nodes.Find(node => node is { Slots: > 0, Host: "" }) is { } nameless
+            ? $"{self.Id[..NameLetters]} sends clients to the host \"?\": its cluster-preferred-endpoint-type is "
+                + $"hostname, but {nameless.Id[..NameLetters]} has no cluster-announce-hostname."
+            : null;
+
     // The link counts as up until repl-timeout. Each replica has a line such as "slave0:ip=…,state=online,…,lag=30".
     private string? DescribeLag(NodeLine self)
     {
-        var lags = from line in Facts.Split('\n')
-                   where line.Contains(",state=online,", StringComparison.Ordinal)
-                   from field in line.Trim().Split(',')
-                   where field.StartsWith("lag=", StringComparison.Ordinal)
-                   select int.TryParse(field["lag=".Length..], CultureInfo.InvariantCulture, out var lag) ? lag : 0;
-        return lags.Any(lag => lag > MaxLagSeconds)
-            ? $"A replica of {self.Id[..NameLetters]} has confirmed nothing for more than {MaxLagSeconds} s, so a "
-                + "failover can lose writes. INFO replication there names it."
-            : null;
+        var name = self.Id[..NameLetters];
+        if (!self.IsPrimary && HoldsBackWrites())
+        {
+            return $"The replica {name} is paused and applies no writes, so a failover can fail or lose writes.";
+        }
+
+        var lags = new RedisFacts(Facts).Replicas.Select(one => RedisFacts.NumberOf(RedisFacts.FieldOf(one, "lag")));
+        if (lags.Any(lag => lag > RedisTrend.MaxLagSeconds))
+        {
+            return $"A replica of {name} has confirmed nothing for more than {RedisTrend.MaxLagSeconds} s, so a "
+                + "failover can lose writes. INFO replication there names it.";
+        }
+
+        return Trend.StalledReplica is not { } replica ? null
+            : $"The replica at {replica} is behind {name} and has applied nothing for more than "
+                + $"{RedisTrend.MaxLagSeconds} s, so a failover can fail or lose writes.";
     }
 
     private bool IsLinkDown(NodeLine node) =>
@@ -189,11 +215,31 @@ internal sealed class RedisNodeList(string address)
                 $"{name} has no replica that counts for min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
             _ when Fact("min_slaves_good_slaves") is not null && Number("min_slaves_good_slaves") < MinReplicas =>
                 $"{name} has fewer good replicas than min-replicas-to-write, so it refuses all writes (NOREPLICAS).",
-            _ when Fact("paused_reason") == "client_pause" => $"{name} holds back all writes after CLIENT PAUSE.",
-            _ when IsPaused is true =>
+            _ when HoldsBackWrites() =>
                 $"{name} holds back all writes, as after CLIENT PAUSE, or during a failover or a shutdown.",
-            _ when IsOutOfMemory() =>
+            _ when UsesMoreThan(percent: 100) && !CanEvict() =>
                 $"{name} has reached maxmemory and evicts nothing, so it refuses writes that need memory (OOM).",
+            _ when Trend.WriteError is { } error =>
+                $"{name} has just refused writes of its clients, as INFO errorstats shows ({error}).",
+            _ => null,
+        };
+    }
+
+    // A pause counts if it lasts longer than the test waits. Without the test, Valkey tells the remaining time.
+    private bool HoldsBackWrites() => IsPaused ?? (Fact("paused_reason") == "client_pause"
+        && Number("paused_timeout_milliseconds") > PollConnection.HoldTime.TotalMilliseconds);
+
+    // Redis 8.8.0 can fail to evict its last keys. It reports the same time while a long eviction accepts writes.
+    private string? DescribeFullMemory(NodeLine self)
+    {
+        var name = self.Id[..NameLetters];
+        return self.Slots switch
+        {
+            0 => null,
+            _ when UsesMoreThan(FullPercent) && !CanEvict() => $"{name} uses more than {FullPercent} % of maxmemory "
+                + "and has nothing to evict, so it can refuse large writes (OOM).",
+            _ when UsesMoreThan(percent: 100) && Number("current_eviction_exceeded_time") > MaxEvictionMs =>
+                $"{name} stays above maxmemory in spite of its eviction policy, so it can refuse writes (OOM).",
             _ => null,
         };
     }
@@ -207,7 +253,13 @@ internal sealed class RedisNodeList(string address)
                 + "needs the permission +info.");
         }
 
-        if (IsPaused is null && Fact("paused_reason") is null)
+        if (MinReplicas is null && Fact("min_slaves_good_slaves") is not null)
+        {
+            limits.Add("Not checked: whether a primary has as many replicas as its min-replicas-to-write demands. That "
+                + "needs the permission +config|get.");
+        }
+
+        if (IsPaused is null && Fact("paused_reason") != "none")
         {
             limits.Add("Not checked: whether a primary holds back writes after CLIENT PAUSE. That needs the "
                 + "permissions +multi and +evalsha.");
@@ -217,16 +269,16 @@ internal sealed class RedisNodeList(string address)
     }
 
     // The buffers of a replication do not count toward the limit.
-    private bool IsOutOfMemory() => !CanEvict() && Number("maxmemory") is > 0 and var limit
-        && Number("used_memory") - Number("mem_not_counted_for_evict") > limit;
+    private bool UsesMoreThan(int percent) => Number("maxmemory") is > 0 and var limit
+        && Number("used_memory") - Number("mem_not_counted_for_evict") > limit * (percent / 100.0);
 
-    // A volatile policy evicts only keys that expire. Each database has a line such as "db0:keys=7,expires=0".
+    // A volatile policy evicts only keys that expire. A database with keys has a line like "db0:keys=7,expires=0".
     private bool CanEvict() => Fact("maxmemory_policy") switch
     {
         "noeviction" => false,
         { } policy when policy.StartsWith("volatile", StringComparison.Ordinal) =>
             Facts.AsSpan().Count(",expires=") > Facts.AsSpan().Count(",expires=0"),
-        _ => true,
+        _ => Facts.Contains(",expires=", StringComparison.Ordinal),
     };
 
     // A node whose own pings arrive is never flagged, also if no connection to it can be made.
@@ -238,8 +290,7 @@ internal sealed class RedisNodeList(string address)
             + $"not flagged it. Check the bus port of {unanswered.Address}, and that this address is right: a failover "
             + "can need that connection.";
 
-    private long Number(string name) =>
-        long.TryParse(Fact(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private long Number(string name) => new RedisFacts(Facts).Number(name);
 
     private string RoleOf(NodeLine node)
     {
@@ -281,9 +332,7 @@ internal sealed class RedisNodeList(string address)
             };
     }
 
-    private string? Fact(string name) => Facts.Split('\n')
-        .Where(line => line.StartsWith($"{name}:", StringComparison.Ordinal))
-        .Select(line => PollText.Clean(line[(name.Length + 1)..].Trim())).FirstOrDefault();
+    private string? Fact(string name) => new RedisFacts(Facts).Find(name);
 
     private PolledMember MemberOf(NodeLine node, bool isGarnet)
     {

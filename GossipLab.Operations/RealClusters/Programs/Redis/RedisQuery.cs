@@ -16,8 +16,9 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
 /// +cluster|info the state of the cluster, and with +info the program, its version and the link of a replica.
 /// The first question asks for the node timeout, which needs +config|get. If a node tells it, later questions ask for
-/// the number of replicas that a write needs. With +multi and +evalsha they notice a pause of writes, and with +ping
-/// whether a node that cannot save its data refuses writes.
+/// the number of replicas that a write needs, and for the kind of host in redirects. With +multi and +evalsha they
+/// notice a pause of writes, with +ping whether a node that cannot save its data refuses writes, and with +info the
+/// errors that clients get.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -30,6 +31,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
     private const string MinReplicasCommand = "CONFIG GET min-replicas-to-write";
+    private const string EndpointCommand = "CONFIG GET cluster-preferred-endpoint-type";
+    private const string ErrorsCommand = "INFO errorstats";
 
     // A node that refuses writes because it cannot save its data also refuses this command.
     private const string SaveCommand = "PING";
@@ -48,10 +51,13 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private static readonly string[] FactCommands =
     [
         "CLUSTER INFO", "INFO server", "INFO replication", "INFO persistence", "INFO memory", "INFO keyspace",
-        "INFO clients",
+        "INFO clients", "INFO stats",
     ];
 
     private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
+
+    // Each address has at most one question under way.
+    private readonly ConcurrentDictionary<string, RedisTrend> _trends = new(StringComparer.Ordinal);
 
     // A refused command is an entry in the security log of the node, so it is not sent again.
     private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
@@ -67,8 +73,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
-        string[] extras = [.. votes
-            .Concat(["TIME", .. FactCommands, NodeTimeout is null ? TimeoutCommand : MinReplicasCommand])
+        string[] settings = NodeTimeout is null ? [TimeoutCommand] : [MinReplicasCommand, EndpointCommand];
+        string[] extras = [.. votes.Concat(["TIME", .. FactCommands, .. settings])
             .Where(one => !_skipped.ContainsKey(KindOf(one))), .. WriteTests()];
         var before = access.Password.Length > 0 ? 2 : 1; // AUTH and CLUSTER NODES.
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
@@ -80,19 +86,26 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         var reply = await PollConnection.AskAsync(connections, address, question, cancel);
         if (reply.Problem is not null || reply.Length > MaxBytes)
         {
+            _trends.TryRemove(address, out _); // Errors during an outage tell nothing about the time after it.
             return PollAnswer.Failed(reply.Problem ?? ReachProblem.Other("the answer is too large"));
         }
 
         var replies = RepliesOf(reply.Bytes);
-        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, reply.IsHeldBack);
+        var trend = _trends.GetOrAdd(address, _ => new RedisTrend());
+        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, trend);
         if (answer.Problem is null)
         {
             _testsWrites = answer.DetectsFailures;
+        }
+        else
+        {
+            _trends.TryRemove(address, out _);
         }
 
         if (_failing.Count >= 2 * PolledCluster.MaxMembers)
         {
             _failing.Clear(); // Nodes come and go.
+            _trends.Clear();
         }
 
         _failing[address] = [.. answer.FailingIds.Take(MaxVotes)];
@@ -132,12 +145,12 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     /// The replies to AUTH, if it was sent, CLUSTER NODES and the further commands.
     /// </param>
     /// <param name="address">The address of the node.</param>
-    /// <param name="extras">The further commands.</param>
+    /// <param name="extras">The further commands, without one that the node has postponed.</param>
     /// <param name="access">The user and the encryption.</param>
-    /// <param name="isPaused">Whether the node has postponed a further command that may write.</param>
+    /// <param name="trend">The earlier answers of the node, to which this one is added; null without any.</param>
     internal static PollAnswer Read(
         IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access,
-        bool isPaused = false)
+        RedisTrend? trend = null)
     {
         var rest = access.Password.Length > 0 && replies is [{ IsError: false }, ..]
             ? replies.Skip(1).ToArray() : replies;
@@ -159,12 +172,18 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
         var results = extras.Zip(rest.Skip(1)).Where(pair => !pair.Second.IsError).DistinctBy(pair => pair.First)
             .ToDictionary(pair => pair.First, pair => pair.Second.Text);
+        var facts = string.Join('\n', FactCommands.Append(ErrorsCommand).Select(results.GetValueOrDefault));
+        var isPaused = extras is [.., BeginCommand];
+        trend ??= new RedisTrend();
+        trend.Add(new RedisFacts(facts), rest);
         var list = new RedisNodeList(address)
         {
             Now = RedisNodeList.TimeOf(results.GetValueOrDefault("TIME", "")),
             Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
                 .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
-            Facts = string.Join('\n', FactCommands.Select(results.GetValueOrDefault)),
+            Facts = facts,
+            Trend = trend,
+            EndpointType = results.GetValueOrDefault(EndpointCommand, "").Split('\n')[^1],
             MinReplicas = NumberOf(results.GetValueOrDefault(MinReplicasCommand, "")),
             IsPaused = isPaused || results.ContainsKey(PauseCommand) ? isPaused : null,
             IsMisconfigured = extras.Zip(rest.Skip(1)).FirstOrDefault(pair => pair.First == SaveCommand).Second switch
@@ -222,6 +241,11 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private List<string> WriteTests()
     {
         var tests = new List<string>();
+        if (_testsWrites && !_skipped.ContainsKey(ErrorsCommand))
+        {
+            tests.Add(ErrorsCommand);
+        }
+
         if (_testsWrites && !_skipped.ContainsKey(SaveCommand))
         {
             tests.Add(SaveCommand);

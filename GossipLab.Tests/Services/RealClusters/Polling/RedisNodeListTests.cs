@@ -118,7 +118,8 @@ public sealed class RedisNodeListTests
     // The fields are those of Redis 8.8.0 and Valkey 9.1.0 while they answered OOM and NOREPLICAS.
     [Theory]
     [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:noeviction", "(OOM).")]
-    [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:allkeys-lru", null)]
+    [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:allkeys-lru db0:keys=7,expires=0", null)]
+    [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:allkeys-lru", "(OOM).")]
     [InlineData("used_memory:3248112 maxmemory:0 maxmemory_policy:noeviction", null)]
     [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:noeviction mem_not_counted_for_evict:20", null)]
     [InlineData("used_memory:110 maxmemory:100 maxmemory_policy:volatile-lru db0:keys=7,expires=0", "(OOM).")]
@@ -137,7 +138,8 @@ public sealed class RedisNodeListTests
     [Theory]
     [InlineData("min_slaves_good_slaves:1", true)]
     [InlineData("min_slaves_good_slaves:2", false)]
-    [InlineData("paused_reason:client_pause", true)]
+    [InlineData("paused_reason:client_pause\npaused_timeout_milliseconds:5000", true)]
+    [InlineData("paused_reason:client_pause\npaused_timeout_milliseconds:950", false)]
     [InlineData("paused_reason:none", false)]
     public void A_primary_takes_no_writes_with_one_of_two_required_replicas_or_in_a_pause(string fact, bool refuses)
     {
@@ -223,6 +225,32 @@ public sealed class RedisNodeListTests
             .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,slave {new string('2', 40)} 0 0 1 connected");
 
         Assert.EndsWith("after a failover (MISCONF).", answer.Doubt, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, "", true)]
+    [InlineData(null, "paused_reason:client_pause\npaused_timeout_milliseconds:5000", true)]
+    [InlineData(false, "", false)]
+    public void A_paused_replica_rules_out_health_and_refuses_no_writes(bool? isPaused, string facts, bool isDoubtful)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = facts, IsPaused = isPaused }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,slave {new string('2', 40)} 0 0 1 connected");
+
+        Assert.Equal((isDoubtful, false), (answer.Doubt is not null, answer.MayRefuseWrites));
+    }
+
+    [Theory]
+    [InlineData("hostname", "", true)]
+    [InlineData("hostname", ",two.example", false)]
+    [InlineData("ip", "", false)]
+    public void A_redirect_to_a_missing_host_name_rules_out_health(string type, string host, bool isDoubtful)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { EndpointType = type }.Read($"""
+            {new string('1', 40)} 10.0.0.1:6379@1,one.example myself,master - 0 0 1 connected 0-99
+            {new string('2', 40)} 10.0.0.2:6379@1{host} master - 0 0 2 connected 100-16383
+            """);
+
+        Assert.Equal(isDoubtful, answer.Doubt is not null);
     }
 
     [Fact]

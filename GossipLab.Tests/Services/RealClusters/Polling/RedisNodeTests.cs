@@ -83,6 +83,31 @@ public sealed class RedisNodeTests
     }
 
     [Fact]
+    public async Task Writes_that_were_refused_between_two_answers_are_noticed()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        var query = Query();
+        await query.AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken);
+        var before = await query.AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken);
+
+        await nodes.RunAsync(0, "EVAL", "return redis.error_reply('OOM for a test')", "0");
+        var after = await query.AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken);
+
+        Assert.Equal((false, true), (before.RefusesWrites, after.RefusesWrites));
+    }
+
+    [Fact]
+    public async Task A_node_that_redirects_clients_to_a_question_mark_is_not_healthy()
+    {
+        using var nodes = await RedisNodes.StartAsync(3, "--cluster-preferred-endpoint-type", "hostname");
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0));
+
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Unknown
+            && watch.Verdict.Text.Contains("sends clients to the host \"?\"", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_cluster_that_tells_its_timeout_can_be_simulated()
     {
         using var nodes = await RedisNodes.StartAsync(3);

@@ -1,0 +1,31 @@
+using System.Globalization;
+using GossipLab.Operations.RealClusters.Polling;
+
+namespace GossipLab.Operations.RealClusters.Programs.Redis;
+
+/// <summary>The replies to CLUSTER INFO and INFO.</summary>
+/// <param name="Lines">Lines of name:value. A value can be a list of fields, such as "keys=7,expires=0".</param>
+internal readonly record struct RedisFacts(string Lines)
+{
+    /// <summary>The values that describe the replicas of a primary, except those that await their first copy.</summary>
+    public IEnumerable<string> Replicas => Lines.Split('\n')
+        .Where(line => line.Contains(",state=online,", StringComparison.Ordinal))
+        .Select(line => line[(line.IndexOf(':') + 1)..].Trim());
+
+    /// <summary>Returns a field of a value; empty if it is missing.</summary>
+    public static string FieldOf(string? value, string name) => (value ?? "").Split(',')
+        .Where(field => field.StartsWith($"{name}=", StringComparison.Ordinal))
+        .Select(field => PollText.Clean(field[(name.Length + 1)..])).FirstOrDefault("");
+
+    /// <summary>Returns the number in a text; 0 if it has none.</summary>
+    public static long NumberOf(string? text) =>
+        long.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    /// <summary>Returns a value; null if it is missing.</summary>
+    public string? Find(string name) => Lines.Split('\n')
+        .Where(line => line.StartsWith($"{name}:", StringComparison.Ordinal))
+        .Select(line => PollText.Clean(line[(name.Length + 1)..].Trim())).FirstOrDefault();
+
+    /// <summary>Returns a value as a number; 0 if it is missing.</summary>
+    public long Number(string name) => NumberOf(Find(name));
+}

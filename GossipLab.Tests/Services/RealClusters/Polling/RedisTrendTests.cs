@@ -1,0 +1,70 @@
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Programs.Redis;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>What consecutive answers of a primary of Redis show.</summary>
+public sealed class RedisTrendTests
+{
+    private readonly RedisTrend _trend = new();
+
+    [Theory]
+    [InlineData("OOM")]
+    [InlineData("NOREPLICAS")]
+    [InlineData("MISCONF")]
+    public void A_growing_count_of_errors_proves_refused_writes_for_some_seconds(string error)
+    {
+        var first = Answer(100, $"errorstat_{error}:count=7");
+        var grown = Answer(101, $"errorstat_{error}:count=8");
+        var soon = Answer(106, $"errorstat_{error}:count=8");
+        var later = Answer(107, $"errorstat_{error}:count=8");
+
+        Assert.Equal([false, true, true, false], new[] { first, grown, soon, later }.Select(one => one.RefusesWrites));
+        Assert.Equal((true, false), (first.NeedsSecondAnswer, grown.NeedsSecondAnswer));
+        Assert.EndsWith($"({error}).", grown.Doubt, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("errorstat_OOM:count=7", "a")]
+    [InlineData("errorstat_OOM:count=7 errorstat_MOVED:count=99", "a")]
+    [InlineData("", "a")] // CONFIG RESETSTAT.
+    [InlineData("errorstat_OOM:count=9", "b")] // A restart.
+    public void Old_errors_and_other_errors_prove_nothing(string facts, string run)
+    {
+        Answer(100, "errorstat_OOM:count=7");
+
+        Assert.Null(Answer(101, facts, run).Doubt);
+    }
+
+    [Fact]
+    public void An_error_that_the_watch_has_caused_is_not_counted()
+    {
+        Answer(100, "errorstat_MISCONF:count=7", pong: "-MISCONF Redis is configured to save");
+
+        Assert.Null(Answer(101, "errorstat_MISCONF:count=8").Doubt);
+    }
+
+    [Theory]
+    [InlineData(90, 50, 106, true)]
+    [InlineData(90, 50, 105, false)]
+    [InlineData(90, 51, 106, false)] // It is behind, and advances.
+    [InlineData(50, 50, 106, false)] // It had nothing to apply until now.
+    public void A_replica_that_stays_behind_at_one_offset_rules_out_health(
+        int ownOffset, int laterOffset, int laterSeconds, bool isNamed)
+    {
+        const string Replica = "slave0:ip=10.0.0.4,port=6379,state=online,lag=0,offset=";
+        Answer(100, $"master_repl_offset:{ownOffset} {Replica}50");
+
+        var doubt = Answer(laterSeconds, $"master_repl_offset:99 {Replica}{laterOffset}").Doubt;
+
+        Assert.Equal(isNamed ? "The replica at 10.0.0.4:6379" : null, doubt?.Split(" is behind")[0]);
+    }
+
+    private PollAnswer Answer(int uptimeSeconds, string facts, string run = "a", string pong = "+PONG")
+    {
+        var nodes = $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383";
+        var lines = $"run_id:{run}\nuptime_in_seconds:{uptimeSeconds}\n# Errorstats\n{facts.Replace(' ', '\n')}";
+        var replies = RedisReply.ReadAll($"+{nodes}\r\n+{lines}\r\n{pong}\r\n");
+        return RedisQuery.Read(replies, "10.0.0.1:6379", ["INFO errorstats", "PING"], new(), _trend);
+    }
+}
