@@ -21,6 +21,12 @@ internal abstract class FileRules
     /// <summary>Whether a file can name further ones, whose lines override the earlier ones.</summary>
     public virtual bool CanInclude => false;
 
+    /// <summary>Whether the program reads all files at its paths, and a later one overrides earlier ones.</summary>
+    public virtual bool MergesFiles => false;
+
+    /// <summary>Programs that prepare files for it, and write no gossip settings.</summary>
+    public virtual IReadOnlyList<string> Preparers => [];
+
     /// <summary>Variables that change the paths of the images. In a text with one of them, no image is known.</summary>
     public virtual IReadOnlyList<string> Overrides => [];
 
@@ -34,6 +40,12 @@ internal abstract class FileRules
     /// <param name="image">One of <see cref="Images"/>, or empty for another.</param>
     /// <param name="arguments">The arguments of the program.</param>
     public abstract List<string>? PathsOf(string image, List<string> arguments);
+
+    /// <summary>Returns whether a variable can add flags, which override the files.</summary>
+    /// <param name="image">One of <see cref="Images"/>, or empty for another.</param>
+    /// <param name="arguments">The arguments of the program.</param>
+    /// <param name="hasUnseenVariables">Whether the container gets variables that the text does not have.</param>
+    public virtual bool MayGetFlags(string image, List<string> arguments, bool hasUnseenVariables) => false;
 
     /// <summary>Returns each path that makes the program read a file.</summary>
     public virtual IEnumerable<string> PathsTo(string file, List<string> arguments) => [file];

@@ -65,6 +65,10 @@ internal sealed class ContainerFiles
     public bool HasChoice => Commands.Exists(command => command.FollowsBranch
         || (command.Words[0].EndsWith(".sh", StringComparison.Ordinal) && !Has(command.Words[0])));
 
+    /// <summary>Whether a command names a script that the text does not have.</summary>
+    public bool HasUnseenScript => Commands.SelectMany(command => command.Words.Take(2))
+        .Any(word => word.EndsWith(".sh", StringComparison.Ordinal) && !Has(word));
+
     /// <summary>The files on volumes that can be written, with the paths that they have there.</summary>
     public IEnumerable<(string Path, List<TextFile> Parts)> OnVolumes =>
         from file in _files
@@ -96,6 +100,22 @@ internal sealed class ContainerFiles
     /// <summary>Returns the parts of all files whose paths meet a condition.</summary>
     public List<TextFile> ReadAll(Func<string, bool> isRead) =>
         TakeStep() ? [.. _files.Keys.Where(isRead).SelectMany(PartsOf)] : [];
+
+    /// <summary>Returns the parts of a file, or of the files in a folder by their names, with unseen ones.</summary>
+    /// <param name="path">The file or the folder.</param>
+    /// <param name="isRead">Says whether a path is that of one of these files.</param>
+    /// <param name="isImageKnown">Whether the image is known to have no file there.</param>
+    /// <param name="unseen">Further files that can exist, and whose content is not known.</param>
+    public IEnumerable<TextFile> List(string path, Func<string, bool> isRead, bool isImageKnown, string[] unseen)
+    {
+        var located = Locate(path);
+        var mounted = _mounts.Where(mount => !mount.IsShown && !mount.IsEmpty).Select(mount => mount.Path);
+        var parts = _files.Keys.Union(mounted).Union(unseen).Where(isRead).Order(StringComparer.Ordinal)
+            .SelectMany(file => _files.GetValueOrDefault(file, [TextFile.Unseen]));
+        var holder = _mounts.FindLast(mount => Mount.IsWithin(located, mount.Path));
+        var isComplete = Has(path) || (holder is null ? isImageKnown : holder.IsShown || holder.IsEmpty);
+        return isComplete ? parts : parts.Append(TextFile.Unseen);
+    }
 
     /// <summary>Creates a file, or replaces it.</summary>
     public void Write(string path, List<TextFile> parts)

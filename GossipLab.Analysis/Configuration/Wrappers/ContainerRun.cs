@@ -12,6 +12,13 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 internal sealed partial class ContainerRun(
     Container container, ContainerMounts mounts, ContainerFiles files, FileRules rules)
 {
+    // Commands whose effect on the contents of files is computed, or that have none.
+    private static readonly string[] FollowedCommands =
+    [
+        "sh", "bash", "set", "cd", "[", "test", "cp", "mv", "ln", "rm", "mkdir", "chmod", "chown", "cat", "echo",
+        "printf", "sed", "envsubst", "tee",
+    ];
+
     /// <summary>The command line of the container.</summary>
     public Container Container => container;
 
@@ -32,6 +39,13 @@ internal sealed partial class ContainerRun(
 
     /// <summary>Whether its command line names a script.</summary>
     public bool HasScript => container.Words.Exists(Script().IsMatch);
+
+    /// <summary>Whether it has run only commands that write no gossip settings other than those of the text.</summary>
+    public bool IsFollowed => files.Commands.Count > 0 && !files.HasUnseenScript && files.Commands
+        .Select(command => command.Words is ["exec", var program, ..] ? program : command.Words[0])
+        .All(program => files.Has(program) || FollowedCommands.Concat(rules.Preparers).Contains(NameOf(program)));
+
+    private bool HasUnseenVariables => mounts.Entry.Entries.Any(entry => entry.Key is "env_file" or "envFrom");
 
     private IEnumerable<string> Variables =>
         mounts.Entry.Entries.Where(entry => entry.Key is "env" or "environment").SelectMany(ValuesOf);
@@ -73,6 +87,8 @@ internal sealed partial class ContainerRun(
     private static IEnumerable<string> ValuesOf(ConfigurationEntry entry) =>
         entry.Entries.SelectMany(ValuesOf).Prepend(entry.Value);
 
+    private static string NameOf(string path) => path[(path.LastIndexOf('/') + 1)..];
+
     // An earlier command can name the file only to copy it.
     private ProgramStart FindNamedStart()
     {
@@ -100,7 +116,24 @@ internal sealed partial class ContainerRun(
             IsOutside = rules.IsOutside(
                 Image, arguments, isKnown ? [.. read.Select(part => part.Text).Distinct(), .. Variables] : null),
             IsOnOtherVolume = paths.Take(ContainerFiles.MaxPaths).Any(files.IsOnOtherVolume),
+            MayGetFlags = rules.MayGetFlags(Image, arguments, HasUnseenVariables),
+            HasLaterUnseen = rules.MergesFiles ? MergesUnseen(paths, arguments) : IncludesUnseen(read),
         };
+    }
+
+    private bool IncludesUnseen(List<TextFile> read) => rules.CanInclude
+        && read.Skip(read.FindLastIndex(part => part.Members.Count > 0)).Contains(TextFile.Unseen);
+
+    private bool MergesUnseen(List<string> paths, List<string> arguments)
+    {
+        string[] saved = HasUnseenVariables && Image.Length > 0 && rules.VariableFile is { } variable ? [variable] : [];
+        var parts =
+            from path in paths.TakeWhile(_ => !files.IsTooLarge)
+            let located = files.Locate(path)
+            from part in files.List(
+                path, file => rules.PathsTo(file, arguments).Contains(located), Image.Length > 0, saved)
+            select part;
+        return parts.SkipWhile(part => part.Members is []).Contains(TextFile.Unseen);
     }
 
     // A file comes after those that it includes. The rules of its program look for an include after its settings.
@@ -132,6 +165,12 @@ internal sealed record ProgramStart(List<string>? Paths, List<TextFile> Read)
 
     /// <summary>Whether one of its paths lies on a volume that the text does not show.</summary>
     public bool IsOnOtherVolume { get; init; }
+
+    /// <summary>Whether it reads a file that the text does not have after one with the settings.</summary>
+    public bool HasLaterUnseen { get; init; }
+
+    /// <summary>Whether a variable can add flags, which override its files.</summary>
+    public bool MayGetFlags { get; init; }
 
     /// <summary>Whether it reads a file with the settings.</summary>
     public bool HasSettings => Read.Exists(part => part.Members.Count > 0);

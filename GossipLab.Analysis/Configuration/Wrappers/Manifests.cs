@@ -63,14 +63,14 @@ internal static partial class Manifests
             where root is not null
             let name = root.Named("metadata").LastOrDefault()?.ValueOf("name") ?? ""
             from key in root.ItemsOf("data").Concat(root.ItemsOf("stringData"))
-            select (Name: name, key.Key, File: TextFile.Of(key, part.Start, members)))
-            .ToLookup(file => file.Name, file => (file.Key, file.File));
+            select new StoredFile(name, NamespaceOf(root), key.Key, TextFile.Of(key, part.Start, members)))
+            .ToLookup(file => file.Owner);
         foreach (var part in objects.Where(part => Containers().IsMatch(part.Text) && !Store().IsMatch(part.Text)))
         {
             var isWrittenOut = !Indirection().IsMatch(part.Text) && !TemplateMask.HasDirectives(part.Text);
-            if (isWrittenOut && Read(part)?.FindParent("containers") is { } pod)
+            if (isWrittenOut && Read(part) is { } root && root.FindParent("containers") is { } pod)
             {
-                yield return Pod.Of(pod, part.Start, stored);
+                yield return Pod.Of(pod, part.Start, NamespaceOf(root), stored);
             }
             else if (!Job().IsMatch(part.Text) && configured.Exists(part.Uses))
             {
@@ -81,6 +81,11 @@ internal static partial class Manifests
         ConfigurationEntry? Read(Part part) =>
             ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Substring(part.Start, part.Text.Length)));
     }
+
+    // Null if it is chosen when the object is applied, or by a template.
+    private static string? NamespaceOf(ConfigurationEntry root) =>
+        root.Named("metadata").LastOrDefault()?.ValueOf("namespace") is [_, ..] name
+        && !name.AsSpan().ContainsAny('$', ConfigurationScanner.Unknown) ? name : null;
 
     private static List<Part> ObjectsOf(string whole)
     {

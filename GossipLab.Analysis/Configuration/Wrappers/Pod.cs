@@ -18,19 +18,26 @@ internal sealed record Pod(int Place)
     /// <summary>Whether it needs the settings only if it is seen to start the program, as a job does.</summary>
     public bool IsOptional { get; init; }
 
+    /// <summary>Whether it mounts an object whose settings the text has only for another namespace.</summary>
+    public bool IsInOtherNamespace { get; init; }
+
     /// <summary>Returns the pod of a workload.</summary>
     /// <param name="pod">The specification of the pod.</param>
     /// <param name="offset">Position of its object in the whole text.</param>
+    /// <param name="space">The namespace of its object; null if the text does not name it.</param>
     /// <param name="stored">The keys of each ConfigMap or Secret, by its name.</param>
-    public static Pod Of(ConfigurationEntry pod, int offset, ILookup<string, (string Key, TextFile File)> stored)
+    public static Pod Of(ConfigurationEntry pod, int offset, string? space, ILookup<string, StoredFile> stored)
     {
         var sources = (
             from volume in pod.ItemsOf("volumes").Take(ContainerFiles.MaxPaths)
             from holder in volume.Named("projected").SelectMany(all => all.ItemsOf("sources")).DefaultIfEmpty(volume)
             let source = holder.Named("configMap").Concat(holder.Named("secret")).LastOrDefault() ?? holder
             let name = source == holder ? null : source.ValueOf("name") ?? source.ValueOf("secretName")
-            let keys = name is null ? [] : stored[name].Take(ContainerFiles.MaxFiles + 1)
-            select (Volume: volume.ValueOf("name") ?? "", Entry: source, Keys: keys)).ToList();
+            let named = name is null ? [] : stored[name]
+            let keys = named.Where(file => file.IsIn(space)).Take(ContainerFiles.MaxFiles + 1)
+            select (Volume: volume.ValueOf("name") ?? "", Entry: source, Keys: keys, Named: named)).ToList();
+        var empty = sources.Where(source => source.Entry.Named("emptyDir").Any()).Select(source => source.Volume)
+            .ToHashSet();
         var files =
             from source in sources
             from key in source.Keys
@@ -44,7 +51,11 @@ internal sealed record Pod(int Place)
             Containers = [.. pod.ItemsOf("containers").Select(ContainerOf)],
             Files = [.. files.Take(ContainerFiles.MaxFiles + 1)],
             IsOptional = pod.ValueOf("restartPolicy") is "Never" or "OnFailure",
+            IsInOtherNamespace = sources.Exists(source => !source.Keys.Any(HasSettings)
+                && source.Named.Any(file => HasSettings(file) && !file.IsIn(space))),
         };
+
+        static bool HasSettings(StoredFile stored) => stored.File.Members.Count > 0;
 
         ContainerMounts ContainerOf(ConfigurationEntry container) =>
             new(container, offset, [.. container.ItemsOf("volumeMounts").Select(MountOf)]);
@@ -53,7 +64,10 @@ internal sealed record Pod(int Place)
         {
             var volume = mount.ValueOf("name") ?? "";
             var part = mount.Named("subPathExpr").Any() ? $"{ConfigurationScanner.Unknown}" : mount.ValueOf("subPath");
-            return new(mount.ValueOf("mountPath") ?? "", $"{volume}/{part}", shown.Contains(volume));
+            return new(mount.ValueOf("mountPath") ?? "", $"{volume}/{part}", shown.Contains(volume))
+            {
+                IsEmpty = empty.Contains(volume),
+            };
         }
     }
 
@@ -61,6 +75,17 @@ internal sealed record Pod(int Place)
     private static IEnumerable<string?> PathsOf(ConfigurationEntry source, string key) => source.ItemsOf("items").Any()
         ? source.ItemsOf("items").Where(item => item.ValueOf("key") == key).Select(item => item.ValueOf("path"))
         : [key];
+}
+
+/// <summary>A key of a ConfigMap or a Secret.</summary>
+/// <param name="Owner">The name of the object.</param>
+/// <param name="Namespace">The namespace of the object; null if the text does not name it.</param>
+/// <param name="Key">The key.</param>
+/// <param name="File">Its value.</param>
+internal sealed record StoredFile(string Owner, string? Namespace, string Key, TextFile File)
+{
+    /// <summary>Returns whether it can be in a namespace. Null stands for any.</summary>
+    public bool IsIn(string? space) => space is null || Namespace is null || space == Namespace;
 }
 
 /// <summary>The places at which a container gets files.</summary>
@@ -108,6 +133,12 @@ internal sealed record Mount(string Path, string Source, bool IsShown)
 
     /// <summary>The name of its volume and the path on that, normalized.</summary>
     public string Source { get; } = Normalize(Source);
+
+    /// <summary>Whether its volume has only the files that commands of the text write. Default false.</summary>
+    public bool IsEmpty { get; init; }
+
+    /// <summary>The name of its volume.</summary>
+    public string Volume => Source.Split('/').ElementAtOrDefault(1) ?? "";
 
     /// <summary>Returns a path with one slash before each name, and without "." and "..". The root is empty.</summary>
     public static string Normalize(string path)

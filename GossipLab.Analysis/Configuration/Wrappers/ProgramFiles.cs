@@ -108,20 +108,28 @@ internal sealed partial class ProgramFiles
         && ((Kind().IsMatch(_plain) && Containers().IsMatch(_plain)) || Services().IsMatch(_plain));
 
     private bool Expects(Pod pod) => pod.Containers is [] || pod.Files.Count > ContainerFiles.MaxFiles
-        || pod.Files.Exists(file => file.File.Members.Count > 0)
+        || pod.IsInOtherNamespace || pod.Files.Exists(file => file.File.Members.Count > 0)
         || pod.InitContainers.Concat(pod.Containers).Any(container => _members.Exists(container.Holds));
 
     private List<ContainerRun> Run(Pod pod)
     {
-        // Objects in two namespaces can have the same name. Either can be meant.
+        // Objects without a namespace can have the same name. Either can be meant.
         var volumes = pod.Files.GroupBy(file => file.Path, (path, same) =>
             (Path: path, Parts: same.Select(file => file.File).ToList())).ToList();
+        var filled = new HashSet<string>(); // The volumes that can get files which the text does not have.
         foreach (var container in pod.InitContainers)
         {
-            volumes.AddRange([.. Run(container, volumes).Files.OnVolumes.Except(volumes)]);
+            var run = Run(container, volumes);
+            volumes.AddRange([.. run.Files.OnVolumes.Except(volumes)]);
+            if (!run.IsFollowed)
+            {
+                filled.UnionWith(container.Mounts.Select(mount => mount.Volume));
+            }
         }
 
-        return pod.Containers.ConvertAll(container => Run(container, volumes));
+        return pod.Containers.ConvertAll(one => Run(one with { Mounts = one.Mounts.ConvertAll(AfterInit) }, volumes));
+
+        Mount AfterInit(Mount mount) => filled.Contains(mount.Volume) ? mount with { IsEmpty = false } : mount;
     }
 
     private ContainerRun Run(ContainerMounts mounts, List<(string Path, List<TextFile> Parts)> volumes)
@@ -179,6 +187,11 @@ internal sealed partial class ProgramFiles
             return [Unproven(pod.Place, Hidden)];
         }
 
+        if (pod.IsInOtherNamespace)
+        {
+            return [Unproven(pod.Place, "their object is in another namespace than this pod, which cannot mount it")];
+        }
+
         // Beside a container that runs the program, one with another image or a plain command is a sidecar.
         var servers = runs.FindAll(run => Reads(run) || run.Starts.Exists(start => start.IsOutside) || IsTool(run));
         var isShared = pod.InitContainers.Count > 0 || runs.Count(run => run.Files.HasSettings) > 1;
@@ -205,9 +218,12 @@ internal sealed partial class ProgramFiles
     {
         if (start.HasSettings)
         {
-            var later = start.Read.Skip(start.Read.FindLastIndex(part => part.Members.Count > 0));
-            return _rules.CanInclude && later.Contains(TextFile.Unseen)
-                ? Unproven(run.Place, "after them, the program reads lines that the text does not have") : null;
+            return start switch
+            {
+                { HasLaterUnseen: true } => Overridable("the program reads lines that the text does not have"),
+                { MayGetFlags: true } => Overridable("a variable can add flags that the text does not have"),
+                _ => null,
+            };
         }
 
         if (start.Paths is null || (start.Paths is [] && run.Image.Length == 0))
@@ -222,6 +238,12 @@ internal sealed partial class ProgramFiles
             ? Unproven(run.Place, "the program is told to read another path, and no command here puts them there")
             : new Doubt(_whole.PlaceOf(run.Place).Line,
                 $"the program of the container does not read the settings. {_rules.Advice}");
+
+        Doubt Overridable(string source) => new(_whole.PlaceOf(run.Place).Line, "it is not established that the "
+            + $"settings stay in effect: after them, {source}. Add that part to the text, or put the settings last")
+        {
+            IsCertain = false,
+        };
     }
 
     private Doubt Unproven(int place, string reason) => new(_whole.PlaceOf(place).Line, "it is not established that "

@@ -14,6 +14,11 @@ internal sealed class ConsulFiles : FileRules
 
     public override string VariableFile => $"{Folder}/local.json";
 
+    public override bool MergesFiles => true;
+
+    // In Consul's chart, they save the region of the node and its token.
+    public override IReadOnlyList<string> Preparers => ["consul-k8s", "consul-k8s-control-plane"];
+
     public override IReadOnlyList<string> Overrides => ["CONSUL_CONFIG_DIR"];
 
     public override List<string> Complete(string image, List<string> words) =>
