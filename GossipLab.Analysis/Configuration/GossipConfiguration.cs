@@ -188,6 +188,11 @@ public sealed class GossipConfiguration
     public string? FindUnwritable(MembershipOptions options) =>
         ConfigurationWriter.FindUnwritable(_members, options)?.Found.Label;
 
+    /// <summary>Says why a timeout of the text can keep messages from arriving; null if none does.</summary>
+    /// <param name="roundTrip">The longest round trip between two members.</param>
+    internal string? FindShortTimeout(TimeSpan roundTrip) => _reading?.Rules.TimeoutsIn(EmbeddedText.Of(Text))
+        .Select(timeout => timeout.FindDoubt(roundTrip)).FirstOrDefault(doubt => doubt is not null);
+
     private static GossipConfiguration Find(string text, GossipPool pool, ProgramChoice choice)
     {
         var all = ConfigurationFinder.Find(text, choice, out var error);
@@ -234,7 +239,8 @@ public sealed class GossipConfiguration
         var unread = UnreadSettings.Find(members, others, use, difference);
         unread.AddRange(UnreadSettings.FindOtherPrograms(all));
         var canBeChecked = unread.Count == 0;
-        if (canBeChecked && (use.Doubt ?? difference) is { } doubt)
+        var deployed = OtherPrograms.AddTo(use with { Doubt = use.Doubt ?? difference }, all);
+        if (canBeChecked && deployed.Doubt is { } doubt)
         {
             unread.Add(UnreadSettings.Warn(doubt));
         }
@@ -247,6 +253,11 @@ public sealed class GossipConfiguration
             .. use.Unused.Select(unused => Warning($"no member reads the file at line {unused.Line}, so it is "
                 + "neither judged nor changed")),
         ];
+        if (deployed.OtherProgram is { } program)
+        {
+            notes.Add(UnreadSettings.Warn(program));
+        }
+
         if (groups.Count > 1)
         {
             notes.Add(Warning($"the members have {groups.Count} different sets of settings. Each is judged on its "

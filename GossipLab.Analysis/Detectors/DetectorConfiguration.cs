@@ -221,6 +221,7 @@ public sealed partial class DetectorConfiguration
             use = use with { Doubt = difference };
         }
 
+        use = OtherPrograms.AddTo(use, found);
         return
         [
             .. all.GroupBy(member => member.Node)
@@ -337,6 +338,11 @@ public sealed partial class DetectorConfiguration
         if (_unreadLine is { } line && Error is null)
         {
             yield return $"Line {line} names {Key} too, but is not read. So the text is not changed.";
+        }
+
+        if (_use.OtherProgram != _use.Doubt && Describe(_use.OtherProgram) is { } other)
+        {
+            yield return other;
         }
 
         foreach (var unused in _use.Unused)

@@ -128,12 +128,13 @@ public sealed record CandidateResult
     public CandidateResult AsDeployed(TuningPlan plan)
     {
         ArgumentNullException.ThrowIfNull(plan);
+        var mayDiffer = plan.HasUnreadSettings || plan.ShortTimeout is not null;
         return this with
         {
-            DetectionVerdict = Doubt(DetectionVerdict, plan.HasUnreadSettings),
-            FalseDeathsVerdict = Doubt(FalseDeathsVerdict, plan.HasUnreadSettings),
-            SlowDeathsVerdict = Doubt(SlowDeathsVerdict, plan.HasUnreadSettings),
-            TrafficVerdict = Doubt(TrafficVerdict, plan.HasUnreadSettings || plan.LimitsOtherTraffic),
+            DetectionVerdict = Doubt(DetectionVerdict, mayDiffer),
+            FalseDeathsVerdict = Doubt(FalseDeathsVerdict, mayDiffer),
+            SlowDeathsVerdict = Doubt(SlowDeathsVerdict, mayDiffer),
+            TrafficVerdict = Doubt(TrafficVerdict, mayDiffer || plan.LimitsOtherTraffic),
         };
 
         static TuningVerdict Doubt(TuningVerdict simulated, bool isUnproven) =>

@@ -42,6 +42,9 @@ public sealed record TuningPlan
     /// <summary>Whether members may run with other settings than were read; default false.</summary>
     public bool HasUnreadSettings { get; init; }
 
+    /// <summary>Why a timeout of the program can drop messages that the runs deliver; default null.</summary>
+    public string? ShortTimeout { get; init; }
+
     /// <summary>Whether the user has limited a bandwidth of which only a part is simulated; default false.</summary>
     public bool LimitsOtherTraffic { get; init; }
 
@@ -76,6 +79,7 @@ public sealed record TuningPlan
             Profiles = configuration.Profiles,
             OtherTraffic = configuration.Program?.OtherTraffic,
             HasUnreadSettings = configuration.Unread.Count > 0,
+            ShortTimeout = configuration.FindShortTimeout(2 * cluster.MaxLatency),
         };
     }
 

@@ -43,6 +43,12 @@ public sealed record TuningAdvice(string Sentence, string Reason)
                 $"Leave that limit out to get a verdict on the others.\nFor membership alone: {advice.AsParagraph()}");
         }
 
+        if (picture.Plan.ShortTimeout is { } timeout)
+        {
+            advice = new("It is not established that the messages of the members arrive.",
+                $"{timeout}\nOnly if they do: {advice.AsParagraph()}");
+        }
+
         if (change.Unread is { } unread)
         {
             var sign = $"{unread.Key} {unread.Text}".TrimStart();

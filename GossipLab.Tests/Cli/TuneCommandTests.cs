@@ -198,6 +198,18 @@ public sealed class TuneCommandTests : IDisposable
         await RunAsync("--nodes", "8", "--loss", "10", "--overloaded", "0", "--check", "--max-false-deaths", "10"));
 
     [Fact]
+    public async Task A_packet_timeout_below_the_round_trip_is_undecided()
+    {
+        const string Text = "auth_enabled: false\nmemberlist:\n  retransmit_factor: 6\n  packet_dial_timeout: 1ms\n";
+        await File.WriteAllTextAsync(_file, Text, TestContext.Current.CancellationToken);
+
+        var code = await RunAsync("--nodes", "6", "--zones", "3", "--check");
+
+        Assert.Equal(ExitCode.Undecided, code);
+        Assert.Contains("Line 4: packet_dial_timeout is not longer than a round trip", $"{_out}");
+    }
+
+    [Fact]
     public async Task Settings_that_break_a_limit_are_not_written()
     {
         var code = await RunAsync("--nodes", "8", "--overloaded", "0", "--max-bandwidth", "0.001", "--write");

@@ -15,6 +15,12 @@ internal abstract class ConfigurationFormat
     /// <summary>How the program finds its files in a container.</summary>
     public virtual FileRules Files => new NamedFiles();
 
+    /// <summary>The keys and flags of its gossip settings.</summary>
+    public abstract IReadOnlySet<string> SettingNames { get; }
+
+    /// <summary>Returns the parts of a text without comments that list the addresses of members.</summary>
+    public virtual IEnumerable<string> AddressListsIn(string plain) => [];
+
     /// <summary>Returns how many top-level keys of a text in JSON or HCL the program knows.</summary>
     public virtual int CountKeys(ConfigurationEntry root) => 0;
 

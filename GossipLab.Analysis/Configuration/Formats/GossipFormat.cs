@@ -32,6 +32,14 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>The flags and folders that stand for files which can have gossip settings.</summary>
     public virtual IReadOnlyList<string> FileMarks => [];
 
+    /// <inheritdoc/>
+    public override IReadOnlySet<string> SettingNames => field ??= Enum.GetValues<ConfigurationSyntax>()
+        .SelectMany(names => SettingsOf(names, GossipPool.Lan).Keys).Select(key => key.Name)
+        .Concat(FindProfileName(DefaultsOf()) is null ? [] : ["profile"]).ToHashSet();
+
+    /// <summary>Returns the timeouts that a whole text sets for connections between members.</summary>
+    public virtual IEnumerable<TransportTimeout> TimeoutsIn(EmbeddedText whole) => [];
+
     /// <summary>Returns whether a configuration is in a command line or a variable, and no file.</summary>
     public virtual bool IsOnCommandLine(FoundConfiguration found) => found.Syntax == ConfigurationSyntax.Flags;
 

@@ -40,6 +40,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>The key of the timeout.</summary>
     public string Key => Settings[0].Key;
 
+    /// <inheritdoc/>
+    public override IReadOnlySet<string> SettingNames => field ??= new HashSet<string> { Key };
+
     /// <summary>Returns what a number with a unit is multiplied by; null if the unit is not allowed.</summary>
     public virtual decimal? FactorOf(string unit) => null;
 

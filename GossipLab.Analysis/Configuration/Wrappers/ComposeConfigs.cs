@@ -28,6 +28,19 @@ internal static class ComposeConfigs
             ? null : whole.PlaceOf(services[0].KeyAt).Line;
     }
 
+    /// <summary>Returns the names of the services that get a config with the settings.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static HashSet<string> UsersOf(IReadOnlyList<FoundConfiguration> members)
+    {
+        if (ConfigurationFinder.ReadYaml(TemplateMask.Apply(members[0].Text.Whole)) is not { } root)
+        {
+            return [];
+        }
+
+        var read = NamesOf(members, root);
+        return [.. root.ItemsOf("services").Where(service => Gets(service, read)).Select(service => service.Key)];
+    }
+
     /// <summary>Returns the services that can be members; empty for a template.</summary>
     /// <param name="files">The configurations that are files; at least one.</param>
     /// <param name="members">All configurations that are judged.</param>

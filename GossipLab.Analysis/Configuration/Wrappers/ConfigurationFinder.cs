@@ -58,6 +58,16 @@ internal sealed class ConfigurationFinder
         return [];
     }
 
+    /// <summary>Returns the configurations of one program, also those that the settings of another hide.</summary>
+    /// <param name="text">The whole text.</param>
+    /// <param name="format">The format of the program.</param>
+    public static IEnumerable<FoundConfiguration> FindAlone(string text, ConfigurationFormat format)
+    {
+        var finder = new ConfigurationFinder([format]);
+        finder.Search(EmbeddedText.Of(text), null, 0);
+        return Ordered(finder._found);
+    }
+
     // A text can start programs of both kinds. Their searches differ, so the caller says which one comes first.
     private static IEnumerable<ConfigurationFormat>[] PassesOf(string text, ProgramChoice choice)
     {
@@ -82,10 +92,18 @@ internal sealed class ConfigurationFinder
     // Keeps the configurations of one program. If there is none, the whole text is its file.
     private void Restrict(EmbeddedText text, ConfigurationFormat format)
     {
-        var own = _found.Where(found => format.Reads(found.Format))
-            .Select(found => found with { Format = format }).ToList();
+        var own = _found.FindAll(found => format.Reads(found.Format));
+        if (own.Count < _found.Count && !own.Exists(HasSettings))
+        {
+            List<FoundConfiguration> hidden = [.. FindAlone(text.Text, format)];
+            if (own is [] || hidden.Exists(HasSettings))
+            {
+                own = hidden;
+            }
+        }
+
         _found.Clear();
-        _found.AddRange(own);
+        _found.AddRange(own.Select(found => found with { Format = format }));
         if (own.Count == 0)
         {
             TryAdd(text, () => format.ReadWhole(text) is { } whole
@@ -246,7 +264,7 @@ internal sealed class ConfigurationFinder
         var members = new List<FoundConfiguration>();
         foreach (var service in services)
         {
-            var name = service.Text.Split(':', 2)[0].Trim();
+            var name = MemberParts.NameOf(service);
             foreach (var found in SearchAlone(service).GroupBy(one => one.Format))
             {
                 var chosen = found.First().IsMember ? found.Where(one => one.IsMember) : found.Take(1);

@@ -37,6 +37,9 @@ internal static partial class MemberParts
         && ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is { } root
             ? Services(EmbeddedText.Of(whole), root, out _) : [];
 
+    /// <summary>Returns the name of a service.</summary>
+    public static string NameOf(EmbeddedText service) => service.Text.Split(':', 2)[0].Trim();
+
     /// <summary>Returns the services in which nothing was read.</summary>
     /// <param name="members">The configurations of one program in one text; at least one.</param>
     public static IEnumerable<EmbeddedText> FindUnread(IReadOnlyList<FoundConfiguration> members) =>

@@ -47,8 +47,9 @@ internal sealed partial class ProgramFiles
     {
         // A compose file with aliases is checked once they are resolved.
         List<FoundConfiguration> files = [.. members.Where(IsFile)];
-        return files is [] || ComposeAliases.AreResolved(files[0].Text.Whole)
+        var use = files is [] || ComposeAliases.AreResolved(files[0].Text.Whole)
             ? new FileUse() : new ProgramFiles(files).Compute(members);
+        return use with { Doubt = use.Doubt ?? NamedMembers.FindUnseen(members) };
     }
 
     private static bool IsFile(FoundConfiguration found) => found.Text.IsJsonOnly
@@ -271,6 +272,9 @@ internal sealed record FileUse
 {
     /// <summary>Why a member may not read them; null if nothing suggests that.</summary>
     public Doubt? Doubt { get; init; }
+
+    /// <summary>What to say about a second program with settings in the text; null for none.</summary>
+    public Doubt? OtherProgram { get; init; }
 
     /// <summary>Whether the text has containers, and shows that each member reads such a file.</summary>
     public bool IsProven { get; init; }

@@ -71,6 +71,9 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
     // Of the resource that the Prometheus operator reads. All its other keys are without effect.
     public override string SectionOf(GossipPool pool) => "spec";
 
+    public override IEnumerable<string> AddressListsIn(string plain) =>
+        FlagReader.Read(plain).Named("cluster.peer").Select(flag => flag.Value);
+
     public override bool IsWithoutEffect(string key) => true;
 
     public override void Read(SettingReading reading)

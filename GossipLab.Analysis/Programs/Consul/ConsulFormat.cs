@@ -121,6 +121,9 @@ internal sealed partial class ConsulFormat : GossipFormat
         (Keys.Contains(entry.Key) || ConsulReader.FindError(entry.Key, "gossip_lan") is not null)
         && !(entry.Kind == ConfigurationKind.Block && entry.Key.ToUpperInvariant() is "SERVER" or "CLIENT"));
 
+    public override IEnumerable<string> AddressListsIn(string plain) =>
+        Join().Matches(plain).Select(found => found.Groups["list"].Value);
+
     public override bool KnowsKey(string key) => Keys.Contains(key);
 
     public override bool IsNamedIn(string line) => line.Contains("consul", StringComparison.OrdinalIgnoreCase)
@@ -185,4 +188,7 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     [GeneratedRegex("""\bagent\b[^\n]*?[\s"']-dev\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Development();
+
+    [GeneratedRegex("""[-_]join[ =:"',]+(?<list>\[[^\]]*|[\w.-]+)""", RegexOptions.NonBacktracking)]
+    private static partial Regex Join();
 }

@@ -93,11 +93,17 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         }
 
         DskitRing.CheckTimeouts(reading);
+        DskitTransport.CheckUnits(reading);
         if (reading.Section is { } section && DskitChart.DescribeAssumption(reading.Found) is { } assumption)
         {
             reading.AddNote(section, ConfigurationNoteKind.Warning, assumption);
         }
     }
+
+    public override IEnumerable<TransportTimeout> TimeoutsIn(EmbeddedText whole) => DskitTransport.TimeoutsIn(whole);
+
+    public override IEnumerable<string> AddressListsIn(string plain) =>
+        Join().Matches(plain).Select(found => found.Groups["list"].Value);
 
     public override bool HasOwnKey(ConfigurationEntry root) => root.Entries.Any(entry => Blocks.Contains(entry.Key));
 
@@ -238,4 +244,8 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     [GeneratedRegex(@"\bstore: +(?:inmemory|consul|etcd)\b", RegexOptions.NonBacktracking)]
     private static partial Regex OtherStore();
+
+    [GeneratedRegex(@"(?:join_members:|memberlist\.join=)(?<list> *\[[^\]]*|(?:\s+- +\S+)+|\S+)",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex Join();
 }
