@@ -143,7 +143,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
                 + "different timeouts. Roles change with each failover: give both the same.";
         }
 
-        if (MemberParts.FindWithoutCommand(members).FirstOrDefault() is { } service)
+        if (RedisServices.FindWithoutCommand(members).FirstOrDefault() is { } service)
         {
             return $"The service in line {service.PlaceOf(0).Line} has the same image, but neither a command nor these "
                 + "flags. If it is a node, give it those of the others. If not, name its command too.";
@@ -160,15 +160,18 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "Further lines are added that are not read, and may set another value: check the resulting file.";
         }
 
-        return FindUnreadArgument(members, plain);
+        return RedisServices.FindDoubt(members) ?? FindUnreadArgument(members, plain);
     }
+
+    public override IEnumerable<string> AddressListsIn(string plain) =>
+        NodeList().Matches(plain).Select(found => found.Groups["list"].Value);
 
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
     public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
     {
         if (Array.Find(Charts, name => IsChart(root, name)) is not { } chart)
         {
-            return [];
+            return FindDefaultNodes(text, root);
         }
 
         var entry = root.Named(chart).LastOrDefault()?.Named("configmap").LastOrDefault();
@@ -210,6 +213,19 @@ internal sealed partial class RedisFormat : TimeoutFormat
         }
 
         return text.Text.Contains(Key, StringComparison.Ordinal) ? ReadWhole(text) : null;
+    }
+
+    // The file of Bitnami's image for a cluster turns the cluster on, and has no timeout.
+    private IEnumerable<FoundConfiguration> FindDefaultNodes(EmbeddedText text, ConfigurationEntry root)
+    {
+        var nodes = RedisServices.NodesOfBitnami(text, root);
+        return nodes is [] || AnyKey().IsMatch(CommentMask.Apply(text.Text)) ? [] : nodes.Select(node =>
+            Found(node, ConfigurationSyntax.Code, []) with
+            {
+                IsMember = true,
+                Service = node.IsWhole ? null : MemberParts.NameOf(node),
+                Section = "overrides.conf in the folder mounted-etc of each node",
+            });
     }
 
     private string? FindUnreadArgument(IReadOnlyList<FoundConfiguration> members, string plain)
@@ -429,4 +445,13 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex CommentedLine();
+
+    [GeneratedRegex(Keys, RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex AnyKey();
+
+    // The addresses and flags of redis-cli, or the variable of Bitnami's image.
+    [GeneratedRegex(@"--cluster[\s""',-]+(create|add-node)(?<list>([\s""',\\-]+([\w.-]+:\$?\{?\w+\}?|--[\w-]+|\d+))+)"
+        + @"|(REDIS|VALKEY)_NODES[=:][ ""']*(?<list>[\w. -]+)",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex NodeList();
 }

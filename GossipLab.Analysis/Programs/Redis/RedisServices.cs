@@ -1,0 +1,66 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+
+namespace GossipLab.Analysis.Programs.Redis;
+
+/// <summary>The services of a compose file that run an image of Redis or Valkey as it is, without a command.</summary>
+internal static partial class RedisServices
+{
+    // A cluster needs three primaries. Beside fewer nodes, a further server can be meant as the missing one.
+    private const int MinNodes = 3;
+
+    /// <summary>Returns the services with Bitnami's image for a cluster, or the whole text if it has aliases.</summary>
+    /// <param name="text">Any text.</param>
+    /// <param name="root">Its structure.</param>
+    public static List<EmbeddedText> NodesOfBitnami(EmbeddedText text, ConfigurationEntry root) =>
+        text.IsWhole && root.Named("services").Any()
+            ? [.. MemberParts.Services(text, root, out _).DefaultIfEmpty(text).Where(IsNodeOfBitnami)] : [];
+
+    /// <summary>Says why such a node may not have the default timeout; null if nothing can give it another.</summary>
+    /// <param name="members">The configurations of one text; at least one.</param>
+    public static string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
+    {
+        // A compose file with aliases is checked once they are resolved.
+        var nodes = members.Where(member => member.Syntax == ConfigurationSyntax.Code && IsNodeOfBitnami(member.Text));
+        var open = nodes.FirstOrDefault(node => Source().IsMatch(CommentMask.Apply(node.Text.Text)));
+        return open is null || ComposeAliases.AreResolved(open.Text.Whole) ? null
+            : $"The text has no timeout, but {open.Label} can get one from a file, a command or a variable: check that "
+                + "file, or the reply to CONFIG GET.";
+    }
+
+    /// <summary>Returns the services that have the image of a node and no command, and may be meant as nodes.</summary>
+    /// <param name="members">The configurations of one text; at least one.</param>
+    public static IEnumerable<EmbeddedText> FindWithoutCommand(IReadOnlyList<FoundConfiguration> members)
+    {
+        var services = MemberParts.FindWithoutCommand(members).ToList();
+        if (members.Count < MinNodes)
+        {
+            return services;
+        }
+
+        var named = NamedMembers.Among(services, members[0]).ToHashSet();
+        return services.Where(service => named.Contains(service) || !IsStandalone(CommentMask.Apply(service.Text)));
+    }
+
+    // Without arguments, the official images read no file, so the server is not in cluster mode.
+    private static bool IsStandalone(string service) => OfficialImage().IsMatch(service) && !Source().IsMatch(service);
+
+    private static bool IsNodeOfBitnami(EmbeddedText service) =>
+        BitnamiImage().IsMatch(CommentMask.Apply(service.Text));
+
+    [GeneratedRegex("""\bimage: *["']?(?:docker\.io/)?(?:(?:library/)?redis|valkey/valkey)(?:[:@\s"',]|$)""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex OfficialImage();
+
+    [GeneratedRegex("""\bimage: *["']?(?:docker\.io/)?bitnami(?:legacy)?/(?:redis|valkey)-cluster(?:[:@\s"',]|$)""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex BitnamiImage();
+
+    // All that can give a server settings: keys of a service, variables, mounted files, and a template.
+    [GeneratedRegex(@"\b(?:command|entrypoint|env_file|build|extends|configs|volumes_from)[""']?:"
+        + @"|_(?:FLAGS|ARGS|OVERRIDES_FILE|CONF_DIR|CONF_FILE|NODE_TIMEOUT|CLUSTER_ENABLED)\b"
+        + @"|\.(?:conf|sh)\b|/opt/bitnami|/etc/(?:redis|valkey)|/usr/local|\{[{%]", RegexOptions.NonBacktracking)]
+    private static partial Regex Source();
+}
