@@ -69,6 +69,7 @@ public sealed record OutageBar(
         }
 
         bars.AddRange(FindShutdowns(diagnosis));
+        bars.AddRange(FindRejections(diagnosis));
         var known = bars.ToLookup(bar => bar.Member);
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
@@ -96,6 +97,18 @@ public sealed record OutageBar(
             }
         }
     }
+
+    // From a restart after which the others refuse a member to its first meeting with one.
+    private static IEnumerable<OutageBar> FindRejections(ClusterDiagnosis diagnosis) =>
+        from cause in diagnosis.Causes
+        where cause is { IsRejection: true, Members: [_] }
+        let member = cause.Members[0]
+        let start = diagnosis.Restarts.LastOf(found => found.Author == member && found.At <= cause.From + Meeting)?.At
+        where cause.From - start <= MaxSuspicion
+        let joined = diagnosis.Log.Events.FirstOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+            && found.At >= start && found.Author != found.Subject && found.Concerns(member))?.At
+        where joined > cause.From + Meeting
+        select new OutageBar(member, OutageBarKind.Away, start.GetValueOrDefault(), joined.GetValueOrDefault(), []);
 
     // The state at the end also names members that nobody accuses.
     private static OutageBar? FindLasting(AbsentMember absent, EndState state)

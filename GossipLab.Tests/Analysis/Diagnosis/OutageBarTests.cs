@@ -120,6 +120,17 @@ public sealed class OutageBarTests
         Assert.Equal(diagnosis.State?.At, OutageBar.Of(diagnosis).Last(bar => bar.Member == blocked).To);
     }
 
+    [Fact]
+    public void A_member_that_restarts_with_another_key_is_away_until_it_meets_one_with_that_key()
+    {
+        var diagnosis = Of("consul-new-key-by-restarts");
+
+        var last = OutageBar.Of(diagnosis).Last(bar => diagnosis.Log.Members[bar.Member].Name == "n5");
+
+        Assert.Equal(OutageBarKind.Away, last.Kind);
+        Assert.Equal("between 03:41:34 and 03:43:04", diagnosis.Log.Times.Between(last.From, last.To));
+    }
+
     private static IEnumerable<string> NamesWith(ClusterDiagnosis diagnosis, OutageBarKind kind) => OutageBar
         .Of(diagnosis).Where(bar => bar.Kind == kind).Select(bar => diagnosis.Log.Members[bar.Member].Name)
         .Distinct().Order(StringComparer.Ordinal);
