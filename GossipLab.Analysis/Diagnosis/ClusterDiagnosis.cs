@@ -280,6 +280,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(FailedSynchronizations.Find(facts, causes));
         causes.AddRange(BlockedBusPorts.Find(facts, causes));
+        causes.AddRange(LoopbackAddresses.Find(facts));
         causes.AddRange(FindLocalFaults(facts));
     }
 

@@ -203,7 +203,7 @@ internal sealed class ClusterLogBuilder
         log = OwnLines.WithExitsAsStops(log);
         log = LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] });
         log = KeyMismatches.TieSenders(ReusedAddresses.Resolve(log));
-        log = SideEvents.SetApart(log);
+        log = SideEvents.SetApart(LoopbackAddresses.Mark(log));
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateElections.Remove(log);
         log = ReplacedConnections.Remove(log);

@@ -18,7 +18,7 @@ internal static class DuplicateIds
     [
         .. log.Events.Where(found => found is { Kind: LogEventKind.AddressChanged, Address: >= 0 })
             .GroupBy(found => (found.Author, found.Subject)).SelectMany(same => LogFacts.Split(same, MaxPause))
-            .Where(run => run.Count >= MinChanges && run.DistinctBy(found => found.Address).Count() == 2)
+            .Where(run => CountChanges(run) >= MinChanges && run.DistinctBy(found => found.Address).Count() == 2)
             .SelectMany(run => run),
     ];
 
@@ -50,4 +50,8 @@ internal static class DuplicateIds
         bool IsStartOfCopy(LogEvent found) => found.Kind == LogEventKind.Started && found.Author == member
             && (first.At - found.At).Duration() <= Starting;
     }
+
+    // A node reports the same address again each time that it has dropped it.
+    private static int CountChanges(List<LogEvent> run) =>
+        run.Zip(run.Skip(1)).Count(pair => pair.First.Address != pair.Second.Address);
 }

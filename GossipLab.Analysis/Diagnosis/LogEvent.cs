@@ -461,6 +461,9 @@ public enum LogEventKind
     /// <summary>The author, a replica, has nothing to continue from, or changes its shard by itself.</summary>
     CopyNeeded,
 
+    /// <summary>The author has reached itself at the address that the subject announces.</summary>
+    ReachedItself,
+
     /// <summary>The author has learned that the subject is a replica. It is kept only as a return.</summary>
     RoleLearned,
 }

@@ -181,7 +181,13 @@ internal static class RedisLog
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
             OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
             OfAuthor("for SYNC: error:", LogEventKind.TlsFailed),
-            OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with { Read = ReadReplicaLost },
+            OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with
+            {
+                Read = ReadReplicaLost,
+
+                // A client that fetches a snapshot, such as redis-cli --rdb, announces no port.
+                Condition = rest => !rest.Contains("<unknown-replica-port>", StringComparison.Ordinal),
+            },
             OfAuthor(" flags=S", LogEventKind.ReplicaBufferFull) with
             {
                 Condition = rest => rest.Contains("overcoming of output buffer limits", StringComparison.Ordinal),

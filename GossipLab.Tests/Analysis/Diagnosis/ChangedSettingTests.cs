@@ -54,4 +54,31 @@ public sealed class ChangedSettingTests
     [Fact]
     public void A_node_whose_log_ends_with_a_fatal_error_is_down_without_a_witness() =>
         Assert.Contains("redis1 is down", Of("redis-full-disk-ends-a-restart").State?.Headline);
+
+    [Fact]
+    public void Only_the_node_that_announces_a_loopback_address_is_named_although_all_report_it_for_their_own_id()
+    {
+        var diagnosis = Of("redis-primary-announces-loopback");
+
+        Assert.StartsWith("n3 announces 127.0.0.1:6379, which leads", Assert.Single(diagnosis.Causes).Title);
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("new address"));
+    }
+
+    [Fact]
+    public void After_the_correction_of_such_an_address_the_other_nodes_can_keep_it_as_their_own()
+    {
+        var cause = Of("redis-loopback-address-is-corrected").OngoingFirst[0];
+
+        Assert.EndsWith("n1, n2, n4, n5 and n6 can still give that address to clients as their own.", cause.Title);
+        Assert.Equal(IncidentStatus.Unknown, cause.Period.Status);
+    }
+
+    [Fact]
+    public void An_address_that_is_reported_again_and_again_and_then_corrected_shows_no_copy_of_a_node() =>
+        Assert.DoesNotContain(
+            Of("redis-loopback-address-is-corrected").Causes, cause => cause.Kind == FaultKind.NameConflict);
+
+    [Fact]
+    public void A_client_that_fetches_a_snapshot_is_no_replica_that_is_lost() =>
+        Assert.Equal(DiagnosisVerdict.Healthy, Of("redis-backups-with-the-client").Verdict);
 }
