@@ -8,9 +8,10 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 internal readonly record struct RedisFacts(string Lines)
 {
     /// <summary>The values that describe the replicas of a primary, except those that await their first copy.</summary>
+    /// <remarks>A client that reads the stream, such as <c>redis-cli --replica</c>, has no port and is none.</remarks>
     public IEnumerable<string> Replicas => Lines.Split('\n')
         .Where(line => line.Contains(",state=online,", StringComparison.Ordinal))
-        .Select(line => line[(line.IndexOf(':') + 1)..].Trim());
+        .Select(line => line[(line.IndexOf(':') + 1)..].Trim()).Where(replica => FieldOf(replica, "port") != "0");
 
     /// <summary>Returns a field of a value; empty if it is missing.</summary>
     public static string FieldOf(string? value, string name) => (value ?? "").Split(',')

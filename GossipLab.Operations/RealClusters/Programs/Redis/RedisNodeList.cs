@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Numerics;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
@@ -98,9 +99,10 @@ internal sealed class RedisNodeList(string address)
             Outage = isAlone ? null : OutageOf(nodes, self),
             IsLinkDown = IsLinkDown(self),
             Doubt = writeDoubt ?? DescribeUnanswered(self, unanswered) ?? DescribeRedirects(nodes, self)
-                ?? DescribeMove(self) ?? DescribeLostReplica(nodes, self) ?? DescribeLag(self),
+                ?? DescribeLoopback(nodes, self) ?? DescribeMove(self) ?? DescribeLostReplica(nodes, self)
+                ?? DescribeLag(self),
             NeedsSecondAnswer = self.Slots > 0 && Trend.NeedsSecondAnswer,
-            Unchecked = self.Slots > 0 && !isGarnet ? DescribeUnchecked() : [],
+            Unchecked = self.Slots > 0 && !isGarnet ? DescribeUnchecked(self) : [],
             DoubtedMember = unanswered?.Id[..NameLetters],
             RefusesWrites = refusal is not null,
             MayRefuseWrites = (refusal ?? fullMemory) is not null
@@ -157,6 +159,14 @@ internal sealed class RedisNodeList(string address)
         EndpointType == "hostname" && nodes.Find(node => node is { Slots: > 0, Host: "" }) is { } nameless
             ? $"{self.Id[..NameLetters]} sends clients to the host \"?\": its cluster-preferred-endpoint-type is "
                 + $"hostname, but {nameless.Id[..NameLetters]} has no cluster-announce-hostname."
+            : null;
+
+    // Redis 8.8.0 and Valkey 9.1.0 take over such an address from another node, and keep it after a restart.
+    private string? DescribeLoopback(List<NodeLine> nodes, NodeLine self) =>
+        self.IsOnLoopback && EndpointType is "" or "ip" && nodes.Count > 1
+        && nodes.TrueForAll(one => one.IsSelf || one is { Announced: not null, IsOnLoopback: false })
+            ? $"{self.Id[..NameLetters]} gives clients a loopback address as its own. Check its "
+                + "cluster-announce-ip. If it has none, run CLUSTER MEET with its right address on another node."
             : null;
 
     // The link counts as up until repl-timeout. Each replica has a line such as "slave0:ip=…,state=online,…,lag=30".
@@ -244,7 +254,7 @@ internal sealed class RedisNodeList(string address)
         };
     }
 
-    private List<string> DescribeUnchecked()
+    private List<string> DescribeUnchecked(NodeLine self)
     {
         var limits = new List<string>();
         if (Fact("maxmemory") is null)
@@ -257,6 +267,18 @@ internal sealed class RedisNodeList(string address)
         {
             limits.Add("Not checked: whether a primary has as many replicas as its min-replicas-to-write demands. That "
                 + "needs the permission +config|get.");
+        }
+
+        // The first node is asked at the address that was entered, which can be that of a tunnel.
+        if (self.Announced is { } announced && $"{announced}" != address && !self.IsOnLoopback)
+        {
+            limits.Add($"Not checked: whether clients reach {self.Id[..NameLetters]} at {announced}, which it "
+                + "announces. To check that, enter this address or that of another node.");
+        }
+
+        if (EndpointType == "hostname")
+        {
+            limits.Add("Not checked: whether clients reach the nodes under the host names in their redirects.");
         }
 
         if (IsPaused is null && Fact("paused_reason") != "none")
@@ -318,9 +340,11 @@ internal sealed class RedisNodeList(string address)
             return null; // The node is not a member yet.
         }
 
-        var where = flags.Contains("myself") ? address : WithBrackets(place.Split('@')[0]);
+        var announced = WithBrackets(place.Split('@')[0]);
+        var where = flags.Contains("myself") ? address : announced;
         return new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
             {
+                Announced = IPEndPoint.TryParse(announced, out var endpoint) ? endpoint : null,
                 Host = PollText.Clean(place.Split(',').ElementAtOrDefault(1) ?? ""),
                 Primary = PollText.Clean(primary[..Math.Min(primary.Length, NameLetters)]),
                 Epoch = PollText.Clean(epoch),
@@ -411,6 +435,10 @@ internal sealed class RedisNodeList(string address)
     private sealed record NodeLine(string Id, string Address, string[] Flags, string Link)
     {
         public required string Host { get; init; }
+
+        public required IPEndPoint? Announced { get; init; }
+
+        public bool IsOnLoopback => Announced is { } endpoint && IPAddress.IsLoopback(endpoint.Address);
 
         public required string Primary { get; init; }
 

@@ -251,6 +251,47 @@ public sealed class RedisNodeListTests
             """);
 
         Assert.Equal(isDoubtful, answer.Doubt is not null);
+        Assert.Equal(type == "hostname", answer.Unchecked.Any(limit => limit.Contains("host names")));
+    }
+
+    [Theory]
+    [InlineData("10.0.0.1:7777", true)]
+    [InlineData("10.0.0.1:6379", false)]
+    [InlineData(":6379", false)]
+    public void An_announced_address_at_which_the_node_was_not_asked_is_named_as_not_checked(string own, bool isNamed)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379")
+            .Read($"{new string('1', 40)} {own}@1 myself,master - 0 0 1 connected 0-16383");
+
+        Assert.Equal(isNamed, answer.Unchecked.Any(limit => limit.Contains("which it announces")));
+    }
+
+    [Theory]
+    [InlineData("10.0.0.2", true)]
+    [InlineData("127.0.0.1", false)]
+    public void A_node_that_alone_has_a_loopback_address_as_its_own_rules_out_health(string other, bool isDoubtful)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379").Read($"""
+            {new string('1', 40)} 127.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99
+            {new string('2', 40)} {other}:6380@1 master - 0 0 2 connected 100-16383
+            """);
+
+        Assert.Equal(isDoubtful, answer.Doubt?.Contains("loopback") == true);
+    }
+
+    [Theory]
+    [InlineData(6379, true)]
+    [InlineData(0, false)]
+    public void A_client_that_reads_the_stream_of_replication_is_no_replica_that_lags(int port, bool isDoubtful)
+    {
+        var list = new RedisNodeList("10.0.0.1:6379")
+        {
+            Facts = $"slave0:ip=10.0.0.7,port={port},state=online,offset=0,lag=30",
+        };
+
+        var answer = list.Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383");
+
+        Assert.Equal(isDoubtful, answer.Doubt is not null);
     }
 
     [Fact]
