@@ -101,6 +101,12 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Whether only its next answer tells if it refuses writes. A single check waits for that.</summary>
     public bool NeedsSecondAnswer { get; init; }
 
+    /// <summary>The host and port to which clients are sent for this member; null if none is known.</summary>
+    public string? ClientAddress { get; init; }
+
+    /// <summary>Whether the member answers at <see cref="ClientAddress"/>; null without that address.</summary>
+    public RedirectCheck? Redirect { get; init; }
+
     /// <summary>Whether it is a primary without a working replica, in a cluster that has replicas.</summary>
     public bool LacksReplica { get; init; }
 

@@ -12,6 +12,9 @@ namespace GossipLab.Operations.RealClusters.Polling;
 /// <param name="cluster">The answers.</param>
 internal sealed class MemberAssessor(PolledCluster cluster)
 {
+    private const string TranslationLimit = "Not checked: whether clients reach the nodes at the addresses in their "
+        + "redirects. GossipLab reaches none of these, as behind address translation.";
+
     private readonly List<Memory> _memories = [];
     private int _failures;
 
@@ -48,6 +51,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
         // No client is sent to a primary without slots, and each new node is one that has yet to learn the slots.
         var isOnlyIdle = outage is { IsIdle: true } && answers.Sum(answer => answer.OwnShare) is 1;
+        var isTranslated = IsBehindAddressTranslation(observers);
+        string[] limits = isTranslated ? [TranslationLimit] : [];
         return (members, new ClusterFacts
         {
             Expected = Expected,
@@ -79,9 +84,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                     .Select(one => one.Name)]
                 : [],
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
-            Doubt = FindDoubt(answers, tallies)
+            Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : DescribeRedirects(answers))
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
-            Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
+            Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct(), .. limits],
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
             AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
@@ -104,6 +109,30 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
+
+    private static string? DescribeRedirects(List<PollAnswer> answers)
+    {
+        var misses = answers.FindAll(answer => answer.Redirect is RedirectCheck.Missed);
+        if (misses is not [{ Redirect: RedirectCheck.Missed missed } first, ..])
+        {
+            return answers.Exists(answer => answer.Redirect is RedirectCheck.Pending)
+                ? "The addresses in redirects are being tried." : null;
+        }
+
+        var others = misses.Count == 1 ? ""
+            : $" Nor does it reach {ClusterVerdict.Join([.. misses.Skip(1).Select(one => $"{one.Self}")])} at theirs.";
+        return $"Clients are sent to {first.Self} at {missed.Address}, where GossipLab does not reach it: "
+            + $"{missed.Reason}.{others} If clients do not either, requests fail: check the announced address. If only "
+            + "GossipLab is outside of their network, enter the addresses of all nodes.";
+    }
+
+    // The operator has entered every address, and the announced ones are all of another network.
+    private bool IsBehindAddressTranslation(int[] observers)
+    {
+        var checks = observers.Select(member => cluster.AnswerOf(member)?.Redirect).OfType<RedirectCheck>().ToList();
+        return checks.Count > 0 && checks.TrueForAll(check => check is RedirectCheck.Missed)
+            && Array.TrueForAll(observers, cluster.HasFixedAddress);
+    }
 
     // A node that has forgotten all others tells nothing about them.
     private int[] FindWitnesses(int[] observers)
@@ -303,12 +332,13 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
         var listed = cluster.Member(member);
+        var isUnfinished = cluster.AnswerOf(member) is { NeedsSecondAnswer: true } or { Redirect: RedirectCheck.Pending };
         return new MemberReading(_memories[member].Name, condition)
         {
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
             AnswerAge = now - cluster.AnsweredAt(member),
-            IsPending = (!tally.Answers || cluster.AnswerOf(member) is { NeedsSecondAnswer: true })
-                && condition != MemberCondition.Gone && cluster.ProblemOf(member) is null,
+            IsPending = (!tally.Answers || isUnfinished) && condition != MemberCondition.Gone
+                && cluster.ProblemOf(member) is null,
             Doubters = tally.Others - tally.Alive,
             IsSuspected = tally.Suspect > 0,
             HasFailed = fate == Fate.Failed,

@@ -97,6 +97,9 @@ internal sealed class PolledCluster
         _rows[member].IsFixed = true;
     }
 
+    /// <summary>Returns whether a member is asked only at an address that was entered for it.</summary>
+    public bool HasFixedAddress(int member) => _rows[member].IsFixed;
+
     /// <summary>Returns the number of a member; null if it is unknown.</summary>
     public int? Find(string? name) => name is not null && _numbers.TryGetValue(name, out var number) ? number : null;
 

@@ -98,15 +98,26 @@ internal sealed class RedisAccess(string user = "", string password = "")
     // names either.
     private bool IsTrusted(X509Certificate? certificate, SslPolicyErrors errors)
     {
-        if (certificate is null || _authorities.Count == 0)
+        if (certificate is null)
         {
-            return (errors & ~SslPolicyErrors.RemoteCertificateNameMismatch) == SslPolicyErrors.None;
+            return false;
+        }
+
+        if (_authorities.Count == 0 && errors is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateNameMismatch)
+        {
+            return true;
         }
 
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
         chain.ChainPolicy.CustomTrustStore.AddRange(_authorities);
+        if (_client is not null)
+        {
+            // Small clusters have one self-signed certificate for nodes and clients. No other one counts as a root.
+            chain.ChainPolicy.CustomTrustStore.Add(_client);
+        }
+
         using var copy = X509CertificateLoader.LoadCertificate(certificate.Export(X509ContentType.Cert));
         return chain.Build(copy);
     }

@@ -52,6 +52,9 @@ internal sealed class RedisNodeList(string address)
     /// <summary>The setting <c>cluster-preferred-endpoint-type</c> of that node; empty if it is unknown.</summary>
     public string EndpointType { get; init; } = "";
 
+    /// <summary>Whether that node does not tell its settings.</summary>
+    public bool HidesSettings { get; init; }
+
     /// <summary>What this answer shows together with the earlier ones.</summary>
     public RedisTrend Trend { get; init; } = new();
 
@@ -108,10 +111,19 @@ internal sealed class RedisNodeList(string address)
             MayRefuseWrites = (refusal ?? fullMemory) is not null
                 || (failedSave is not null && self.Slots > 0 && IsMisconfigured is null),
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
+            ClientAddress = self is { IsPrimary: true, Slots: 0 } ? null : ClientAddressOf(self),
             OwnShare = (double)self.Slots / Slots,
             OwnSlots = BitsOf(self.Ranges),
         };
     }
+
+    // With the type "unknown-endpoint", clients keep the host that they have asked.
+    private string? ClientAddressOf(NodeLine self) => (EndpointType, self) switch
+    {
+        ("" or "ip", { Announced: { } endpoint }) => $"{endpoint}",
+        ("hostname", { Announced: { } endpoint, Host: not "" }) => $"{self.Host}:{endpoint.Port}",
+        _ => null,
+    };
 
     private bool HasReplica(List<NodeLine> nodes, NodeLine self) => Fact("connected_slaves") != "0"
         && nodes.Exists(node => node.Primary == self.Id[..NameLetters] && StateOf(node.Flags) == MemberState.Alive);
@@ -269,16 +281,15 @@ internal sealed class RedisNodeList(string address)
                 + "needs the permission +config|get.");
         }
 
-        // The first node is asked at the address that was entered, which can be that of a tunnel.
-        if (self.Announced is { } announced && $"{announced}" != address && !self.IsOnLoopback)
+        if (HidesSettings)
         {
-            limits.Add($"Not checked: whether clients reach {self.Id[..NameLetters]} at {announced}, which it "
-                + "announces. To check that, enter this address or that of another node.");
+            limits.Add("Not checked: whether redirects have host names in place of the announced IP addresses. That "
+                + "needs the permission +config|get.");
         }
 
-        if (EndpointType == "hostname")
+        if (EndpointType == "unknown-endpoint")
         {
-            limits.Add("Not checked: whether clients reach the nodes under the host names in their redirects.");
+            limits.Add("Not checked: whether clients can follow redirects, which have no host.");
         }
 
         if (IsPaused is null && Fact("paused_reason") != "none")

@@ -18,7 +18,7 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// The first question asks for the node timeout, which needs +config|get. If a node tells it, later questions ask for
 /// the number of replicas that a write needs, and for the kind of host in redirects. With +multi and +evalsha they
 /// notice a pause of writes, with +ping whether a node that cannot save its data refuses writes, and with +info the
-/// errors that clients get.
+/// errors that clients get. A node that sends clients to another address than the asked one is also asked there.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -65,10 +65,15 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // Garnet gets no test of writes, so the first question has none.
     private volatile bool _testsWrites;
 
+    private RedisRedirects? _redirects;
+
     public ProgramQuery Rules => RedisProgram.Query;
 
     /// <summary>The setting <c>cluster-node-timeout</c> of the first node; null if it did not tell.</summary>
     public TimeSpan? NodeTimeout { get; private set; }
+
+    private RedisRedirects Redirects =>
+        LazyInitializer.EnsureInitialized(ref _redirects, () => new RedisRedirects(IdentifyAsync));
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
@@ -92,7 +97,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
         var replies = RepliesOf(reply.Bytes);
         var trend = _trends.GetOrAdd(address, _ => new RedisTrend());
-        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, trend);
+        var hidesSettings = NodeTimeout is null && _skipped.ContainsKey(TimeoutCommand);
+        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, trend, hidesSettings);
         if (answer.Problem is null)
         {
             _testsWrites = answer.DetectsFailures;
@@ -106,6 +112,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         {
             _failing.Clear(); // Nodes come and go.
             _trends.Clear();
+            Redirects.Clear();
         }
 
         _failing[address] = [.. answer.FailingIds.Take(MaxVotes)];
@@ -122,7 +129,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             }
         }
 
-        return answer;
+        return answer with { Redirect = Redirects.Check(address, answer, reply.Endpoint, cancel) };
     }
 
     /// <summary>Asks a port that has left another question unanswered whether it is one of these programs.</summary>
@@ -148,9 +155,10 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     /// <param name="extras">The further commands, without one that the node has postponed.</param>
     /// <param name="access">The user and the encryption.</param>
     /// <param name="trend">The earlier answers of the node, to which this one is added; null without any.</param>
+    /// <param name="hidesSettings">Whether a node has refused to tell its settings.</param>
     internal static PollAnswer Read(
         IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access,
-        RedisTrend? trend = null)
+        RedisTrend? trend = null, bool hidesSettings = false)
     {
         var rest = access.Password.Length > 0 && replies is [{ IsError: false }, ..]
             ? replies.Skip(1).ToArray() : replies;
@@ -184,6 +192,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Facts = facts,
             Trend = trend,
             EndpointType = results.GetValueOrDefault(EndpointCommand, "").Split('\n')[^1],
+            HidesSettings = hidesSettings || (extras.Contains(EndpointCommand) && !results.ContainsKey(EndpointCommand)),
             MinReplicas = NumberOf(results.GetValueOrDefault(MinReplicasCommand, "")),
             IsPaused = isPaused || results.ContainsKey(PauseCommand) ? isPaused : null,
             IsMisconfigured = extras.Zip(rest.Skip(1)).FirstOrDefault(pair => pair.First == SaveCommand).Second switch
@@ -236,6 +245,17 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             "this Redis server is not part of a cluster",
         _ => $"the node refused the question: {PollText.Clean(error)}",
     };
+
+    private async Task<PollAnswer> IdentifyAsync(string address, CancellationToken cancel)
+    {
+        var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor([])), MaxBytes)
+        {
+            Encrypt = access.UsesTls ? access.EncryptAsync : null,
+        };
+        var reply = await PollConnection.AskAsync(connections, address, question, cancel);
+        return reply.Problem is { } problem
+            ? PollAnswer.Failed(problem) : Read(RepliesOf(reply.Bytes), address, [], access);
+    }
 
     // They come last, so that a pause holds back no other reply.
     private List<string> WriteTests()

@@ -32,9 +32,9 @@ internal sealed class PollRig(IMemberQuery query) : IAsyncDisposable
                 : throw new ArgumentException(text))],
         });
 
-    /// <summary>Finds the members through one of them.</summary>
-    public async Task FindAsync(string contact) =>
-        Assert.Null(await _poller.FindMembersAsync([contact], _patience.Token));
+    /// <summary>Finds the members through one of them, or through all.</summary>
+    public async Task FindAsync(params string[] contacts) =>
+        Assert.Null(await _poller.FindMembersAsync(contacts, _patience.Token));
 
     /// <summary>Waits until the answers fulfill a condition.</summary>
     public async Task UntilAsync(Func<bool> isSo)

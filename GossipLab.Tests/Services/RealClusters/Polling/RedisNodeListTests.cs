@@ -251,19 +251,20 @@ public sealed class RedisNodeListTests
             """);
 
         Assert.Equal(isDoubtful, answer.Doubt is not null);
-        Assert.Equal(type == "hostname", answer.Unchecked.Any(limit => limit.Contains("host names")));
+        Assert.Equal(type == "hostname" ? "one.example:6379" : "10.0.0.1:6379", answer.ClientAddress);
     }
 
     [Theory]
-    [InlineData("10.0.0.1:7777", true)]
-    [InlineData("10.0.0.1:6379", false)]
-    [InlineData(":6379", false)]
-    public void An_announced_address_at_which_the_node_was_not_asked_is_named_as_not_checked(string own, bool isNamed)
+    [InlineData("10.0.0.1:7777@1 myself,master - 0 0 1 connected 0-16383", "10.0.0.1:7777")]
+    [InlineData("10.0.0.1:7777@1 myself,slave 222 0 0 1 connected", "10.0.0.1:7777")]
+    [InlineData("10.0.0.1:7777@1 myself,master - 0 0 1 connected", null)]
+    [InlineData(":6379@1 myself,master - 0 0 1 connected 0-16383", null)]
+    public void Clients_are_sent_to_the_announced_address_of_a_node_with_slots_or_of_a_replica(
+        string line, string? expected)
     {
-        var answer = new RedisNodeList("10.0.0.1:6379")
-            .Read($"{new string('1', 40)} {own}@1 myself,master - 0 0 1 connected 0-16383");
+        var answer = new RedisNodeList("10.0.0.1:6379").Read($"{new string('1', 40)} {line}");
 
-        Assert.Equal(isNamed, answer.Unchecked.Any(limit => limit.Contains("which it announces")));
+        Assert.Equal(expected, answer.ClientAddress);
     }
 
     [Theory]

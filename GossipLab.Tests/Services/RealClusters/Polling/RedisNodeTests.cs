@@ -108,6 +108,68 @@ public sealed class RedisNodeTests
     }
 
     [Fact]
+    public async Task Host_names_in_redirects_are_followed()
+    {
+        using var nodes = await RedisNodes.StartAsync(
+            3, "--cluster-preferred-endpoint-type", "hostname", "--cluster-announce-hostname", "localhost");
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0));
+        await watch.UntilAsync(() => watch.Verdict.Text == "All 3 members answer and agree.");
+
+        // RFC 6761: no name in this domain resolves.
+        await nodes.RunAsync(1, "CONFIG", "SET", "cluster-announce-hostname", "redis.invalid");
+
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Unknown
+            && watch.Verdict.Text.Contains("at redis.invalid:", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_entered_node_is_not_healthy_if_it_announces_a_wrong_port_until_that_is_repaired()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0), nodes.AddressOf(1), nodes.AddressOf(2));
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
+
+        await nodes.RunAsync(0, "CONFIG", "SET", "cluster-announce-port", "1");
+        await watch.UntilAsync(() => watch.Verdict.Text.Contains("at 127.0.0.1:1, where", StringComparison.Ordinal));
+        var broken = watch.Verdict;
+        await nodes.RunAsync(0, "CONFIG", "SET", "cluster-announce-port", "0");
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
+
+        Assert.Equal(VerdictKind.Unknown, broken.Kind);
+    }
+
+    [Fact]
+    public async Task Behind_address_translation_the_redirects_are_named_as_not_checked()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        for (var node = 0; node < 3; node++)
+        {
+            await nodes.RunAsync(node, "CONFIG", "SET", "cluster-announce-port", $"{node + 1}");
+        }
+
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0), nodes.AddressOf(1), nodes.AddressOf(2));
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
+
+        Assert.EndsWith("as behind address translation.", watch.Verdict.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_the_settings_the_kind_of_host_in_redirects_is_named_as_not_checked()
+    {
+        using var nodes = await RedisNodes.StartAsync(3, "--cluster-preferred-endpoint-type", "hostname");
+        await nodes.RunAsync(0, "ACL", "SETUSER", "watcher", "on", ">secret", "+@all", "-config");
+        var query = Query(new RedisAccess("watcher", "secret"));
+
+        await query.AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken);
+        var answer = await query.AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken);
+
+        Assert.Contains(answer.Unchecked, limit => limit.Contains("whether redirects", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_cluster_that_tells_its_timeout_can_be_simulated()
     {
         using var nodes = await RedisNodes.StartAsync(3);
@@ -135,6 +197,9 @@ public sealed class RedisNodeTests
         Assert.Contains("is not trusted", await AskAsync(nodes, new RedisAccess().OverTls("")));
         Assert.Contains("wants a client certificate", await AskAsync(nodes, new RedisAccess().OverTls(authority)));
         Assert.Null(await AskAsync(nodes, new RedisAccess().OverTls(authority + authority + client)));
+        Assert.Null(await AskAsync(nodes, new RedisAccess().OverTls(authority + client)));
+        var (other, otherKey) = CreateCertificate();
+        Assert.Contains("is not trusted", await AskAsync(nodes, new RedisAccess().OverTls(other + otherKey)));
         Assert.Throws<FormatException>(() => new RedisAccess().OverTls("my certificate"));
     }
 
