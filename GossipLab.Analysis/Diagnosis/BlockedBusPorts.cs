@@ -48,7 +48,7 @@ internal static class BlockedBusPorts
             From = lines[0].At,
             To = last,
             Period = new IncidentPeriod(lines[0].At, until) { LastSeen = last },
-            For = [new($"It says so in {LogFacts.Count(lines.Count, "line")}.", RaftPort.LinesOf(facts, lines))],
+            For = [new($"It says so in {LogFacts.Count(lines.Count, "line")}.", facts.LinesOf(lines))],
         };
         var change = facts.About(member, lines[0].At - MaxPause, lines[0].At)
             .LastOf(found => found.Kind == LogEventKind.AddressChanged);
@@ -58,7 +58,7 @@ internal static class BlockedBusPorts
             Title = $"{facts.NameOf(member)} announced {facts.AddressOf(moved)}, where the other nodes did not reach "
                 + "it. That address is wrong, or its port of the cluster bus is blocked.",
             Advice = facts.Log.Program.Advice.GetValueOrDefault(FaultKind.WrongAddress, cause.Advice),
-            For = [new("That address was new.", RaftPort.LinesOf(facts, [moved])), .. cause.For],
+            For = [new("That address was new.", facts.LinesOf([moved])), .. cause.For],
         };
     }
 }

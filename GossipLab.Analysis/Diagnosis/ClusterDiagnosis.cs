@@ -106,7 +106,9 @@ public sealed record ClusterDiagnosis
             return WithoutEvents(log);
         }
 
-        if ((log.ClockChange ?? MixedAuthors.Describe(log)) is { } reason)
+        var reason = log.SeveralPrograms ?? log.ClockChange ?? MixedAuthors.Describe(log)
+            ?? SeparateClusters.Describe(log);
+        if (reason is not null)
         {
             return WithoutUsableLog(log, reason);
         }

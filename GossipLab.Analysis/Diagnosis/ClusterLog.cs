@@ -67,6 +67,9 @@ public sealed record ClusterLog
     /// <summary>The first lines of panics, with the time of the line before each.</summary>
     internal IReadOnlyList<LogEvent> Panics => Side.Of(LogEventKind.Panic);
 
+    /// <summary>Which programs have written the lines, as sentences; null unless there are several.</summary>
+    internal string? SeveralPrograms { get; init; }
+
     /// <summary>Why the times of the lines do not tell the order of the events; null if they do.</summary>
     internal string? ClockChange { get; init; }
 

@@ -135,6 +135,7 @@ public sealed class ClusterLogReader
             Program = _configuration is { IsValid: true } ? program with { Options = _configuration.Options } : program,
             Configuration = _configuration,
             OtherProgram = _otherProgram,
+            SeveralPrograms = SeparateClusters.DescribePrograms(_sources),
             HasGaps = _filter.HasGaps,
             IsFiltered = _filter.AreFiltered(_sources.Count, _accusations),
             UnusedFiles = [.. _unused],
@@ -314,8 +315,9 @@ public sealed class ClusterLogReader
             source.Unexplained.Add(line, time);
         }
 
-        _marks.Add(line, isKnown
-            && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered);
+        var isProblem = isKnown
+            && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered;
+        source.LatestProgram = _marks.Add(line, isProblem) ?? source.LatestProgram;
         if (isKnown)
         {
             _untimed = null;

@@ -55,7 +55,7 @@ internal static class DemotedServers
             From = start.At,
             To = start.At,
             Period = new IncidentPeriod(start.At, back?.At),
-            For = [new("Its lines are those of a client.", RaftPort.LinesOf(facts, [start]))],
+            For = [new("Its lines are those of a client.", facts.LinesOf([start]))],
         };
     }
 

@@ -100,7 +100,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             From = From,
             To = Attempts[^1].At,
             Period = new IncidentPeriod(From, repair ?? FindEnd(facts)) { LastSeen = Attempts[^1].At },
-            For = [new("No connection could be made.", RaftPort.LinesOf(facts, Attempts))],
+            For = [new("No connection could be made.", facts.LinesOf(Attempts))],
         };
     }
 

@@ -70,7 +70,7 @@ internal static class FailedStores
                 LastSeen = isLasting ? null : last,
                 MayEndEarlier = true,
             },
-            For = [new("It says so itself.", RaftPort.LinesOf(facts, errors))],
+            For = [new("It says so itself.", facts.LinesOf(errors))],
         };
     }
 

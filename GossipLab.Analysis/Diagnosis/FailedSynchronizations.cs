@@ -80,7 +80,7 @@ internal static class FailedSynchronizations
             From = replies[0].At,
             To = last,
             Period = new IncidentPeriod(replies[0].At, result?.At) { LastSeen = last },
-            For = [new("Each new attempt shows that the one before has failed.", RaftPort.LinesOf(facts, replies))],
+            For = [new("Each new attempt shows that the one before has failed.", facts.LinesOf(replies))],
         };
     }
 }

@@ -30,7 +30,7 @@ internal static class FullReplicaBuffers
             From = drops[0].At,
             To = last,
             Period = new IncidentPeriod(drops[0].At, back?.At) { LastSeen = last },
-            For = [new("It says so itself.", RaftPort.LinesOf(facts, drops))],
+            For = [new("It says so itself.", facts.LinesOf(drops))],
         };
     }
 }

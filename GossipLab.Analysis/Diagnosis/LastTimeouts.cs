@@ -42,7 +42,7 @@ internal static class LastTimeouts
             From = timeouts[0].At,
             To = timeouts[^1].At,
             Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },
-            For = [new("No connection could be made.", RaftPort.LinesOf(facts, timeouts))],
+            For = [new("No connection could be made.", facts.LinesOf(timeouts))],
         };
     }
 

@@ -164,7 +164,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         var text = $"It was the leader, so writes failed or waited. {facts.NameOf(won.Author)} was elected at "
             + $"{facts.TimeOf(won.At)}.";
-        return cause with { For = [.. cause.For, new LogEvidence(text, RaftPort.LinesOf(facts, [won]))] };
+        return cause with { For = [.. cause.For, new LogEvidence(text, facts.LinesOf([won]))] };
     }
 
     /// <summary>Returns the first line after a time in which a server names its leader; null for none.</summary>

@@ -250,11 +250,15 @@ internal sealed class LogFacts
     public LogEvidence Cite(string text, Func<LogEvent, bool> which) => Cite(text, Events, which);
 
     /// <summary>The same for some events, such as those of a setting that is reported only at the start.</summary>
-    public LogEvidence Cite(string text, IEnumerable<LogEvent> events, Func<LogEvent, bool> which) => new(text,
+    public LogEvidence Cite(string text, IEnumerable<LogEvent> events, Func<LogEvent, bool> which) =>
+        new(text, LinesOf(events.Where(which)));
+
+    /// <summary>Returns the lines of the first three events that have one, each after the name of its author.</summary>
+    public string[] LinesOf(IEnumerable<LogEvent> events) =>
     [
-        .. events.Where(found => found.Line >= 0 && which(found)).Take(MaxCited)
+        .. events.Where(found => found.Line >= 0).Take(MaxCited)
             .Select(found => $"{NameOf(found.Author)}: {Log.Texts[found.Line]}"),
-    ]);
+    ];
 
     /// <summary>
     /// Runs a search for each period, which sees only the problems, outages and events of that one. Afterward, those

@@ -76,8 +76,8 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
 /// <summary>Recognizes the program of a log. Of several programs or pools, it chooses the one with problems.</summary>
 internal sealed class ProgramMarks
 {
-    private static readonly (string Text, string Program)[] Marks =
-        [.. LogProgram.All.SelectMany(program => program.Marks.Select(mark => (mark, program.Name)))];
+    private static readonly (string Text, LogProgram Program)[] Marks =
+        [.. LogProgram.All.SelectMany(program => program.Marks.Select(mark => (mark, program)))];
 
     private static readonly PhraseSearch Search = new(Marks.Select(mark => mark.Text));
 
@@ -104,8 +104,8 @@ internal sealed class ProgramMarks
     public static string? FindOther(string line) => Array.Find(
         Others, other => Array.Exists(other.Marks, mark => line.Contains(mark, StringComparison.Ordinal))).Program;
 
-    /// <summary>Looks for a mark in a line.</summary>
-    public void Add(ReadOnlySpan<char> line, bool isProblem)
+    /// <summary>Looks for a mark in a line, and returns its program; null if the line has none.</summary>
+    public LogProgram? Add(ReadOnlySpan<char> line, bool isProblem)
     {
         var first = (Start: int.MaxValue, Mark: -1);
         foreach (var (mark, start) in Search.In(line))
@@ -116,17 +116,20 @@ internal sealed class ProgramMarks
             }
         }
 
-        if (first.Mark >= 0)
+        if (first.Mark < 0)
         {
-            _problems[first.Mark] = _problems[first.Mark].GetValueOrDefault() + (isProblem ? 1 : 0);
+            return null;
         }
+
+        _problems[first.Mark] = _problems[first.Mark].GetValueOrDefault() + (isProblem ? 1 : 0);
+        return Marks[first.Mark].Program;
     }
 
     /// <summary>Returns the program that fits the lines best.</summary>
     public LogProgram Choose()
     {
         var seen = Marks.Zip(_problems).Where(one => one.Second is not null)
-            .ToLookup(one => one.First.Program, one => one.Second);
+            .ToLookup(one => one.First.Program.Name, one => one.Second);
         var programs = LogProgram.All.Where(one => seen.Contains(one.Name)).ToList();
 
         // What fails in the first pool also fails in the second, but not the other way round.

@@ -16,6 +16,7 @@ internal sealed class LogSource(int index, string path)
 
     private readonly List<(LogSilence Time, bool EndsWithEvent)> _silences = [];
     private readonly List<string> _ownNames = [];
+    private readonly HashSet<LogProgram> _programs = new(ReferenceEqualityComparer.Instance);
     private TimeSpan? _lastEvent;
     private bool _hasAdvanced;
     private bool _hasYear;
@@ -42,6 +43,12 @@ internal sealed class LogSource(int index, string path)
 
     /// <summary>Whether it has a line that a filter for trouble would have dropped.</summary>
     public bool IsUnfiltered { get; set; }
+
+    /// <summary>The program of the latest line with a mark; null if no line has one.</summary>
+    public LogProgram? LatestProgram { get; set; }
+
+    /// <summary>The programs that have written its known messages, as far as their marks tell.</summary>
+    public IReadOnlySet<LogProgram> Programs => _programs;
 
     /// <summary>What shows that the lines have more than one author.</summary>
     public AuthorTrail Trail { get; } = new();
@@ -153,6 +160,11 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Records that the latest line has a known message.</summary>
     public void OnEvent()
     {
+        if (LatestProgram is { } program)
+        {
+            _programs.Add(program);
+        }
+
         _hasAdvanced |= Now > _lastEvent; // A log with the newest line first never advances.
         _lastEvent = Now ?? _lastEvent;
         if (_silences is [.., var (latest, _)] && Now - latest.To <= MinSilence)

@@ -145,7 +145,7 @@ internal static class LoneLeaders
             From = from,
             To = lastSeen,
             Period = new IncidentPeriod(from, added?.At) { LastSeen = lastSeen, MayEndEarlier = true },
-            For = [new("Neither stepped down when the other was elected.", RaftPort.LinesOf(facts, [alone, rival]))],
+            For = [new("Neither stepped down when the other was elected.", facts.LinesOf([alone, rival]))],
         };
     }
 }

@@ -58,7 +58,7 @@ internal static class LoopbackAddresses
             From = lines[0].At,
             To = lines[^1].At,
             Period = new IncidentPeriod(lines[0].At, Until: null),
-            For = [new("Other nodes then report that address for their own id.", RaftPort.LinesOf(facts, lines))],
+            For = [new("Other nodes then report that address for their own id.", facts.LinesOf(lines))],
         };
         if (facts.About(member, lines[^1].At, facts.End).FirstOf(IsCorrection) is not { } correction)
         {

@@ -27,7 +27,7 @@ internal static class OpenFileLimits
             From = errors[0].At,
             To = last,
             Period = new IncidentPeriod(errors[0].At, restart?.At) { LastSeen = last, MayEndEarlier = true },
-            For = [new("It says so itself.", RaftPort.LinesOf(facts, errors))],
+            For = [new("It says so itself.", facts.LinesOf(errors))],
         };
     }
 }

@@ -69,7 +69,7 @@ internal static class OwnReports
         {
             Title = $"{cause.Title} The log of {names} has a panic.",
             Advice = $"Read the panic first: what it names can end the next process too. {cause.Advice}",
-            For = [new LogEvidence("It reports a panic itself.", RaftPort.LinesOf(facts, panics)), .. cause.For],
+            For = [new LogEvidence("It reports a panic itself.", facts.LinesOf(panics)), .. cause.For],
         };
     }
 

@@ -79,7 +79,7 @@ internal static class PartialPartitions
             Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, but connections between {between} "
                 + $"still timed out at {facts.TimeOf(last)}: a part of the cut had remained, or a new one had begun.",
             Period = cut.Period with { Until = FindEnd(facts, cut.Members, ends, last), LastSeen = last },
-            For = [.. cut.For, new("Connections timed out after the return.", RaftPort.LinesOf(facts, late))],
+            For = [.. cut.For, new("Connections timed out after the return.", facts.LinesOf(late))],
         };
     }
 
@@ -215,7 +215,7 @@ internal static class PartialPartitions
             [
                 facts.Cite("Probes between the sides got no answer.", across, IsProbe),
                 new($"At least {LogFacts.Count(bridged.Count, "connection")} between the sides timed out while neither "
-                    + "end was listed as failed.", RaftPort.LinesOf(facts, bridged)),
+                    + "end was listed as failed.", facts.LinesOf(bridged)),
             ],
             Against =
             [

@@ -3,7 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>What failed connections to the port of Raft tell about a server: it has stopped, or is blocked.</summary>
 internal static class RaftPort
 {
-    private const int MaxCited = 2;
+    private const int MaxNotes = 2;
     private const int MinTimeouts = 2;
     private const int MaxTimeouts = 200;
 
@@ -233,7 +233,7 @@ internal static class RaftPort
             For =
             [
                 new($"At least {LogFacts.Count(timeouts.Count, "connection")} timed out, and no known line near them "
-                    + "shows trouble of the gossip between their ends.", LinesOf(facts, timeouts)),
+                    + "shows trouble of the gossip between their ends.", facts.LinesOf(timeouts)),
             ],
         };
     }
@@ -241,14 +241,14 @@ internal static class RaftPort
     /// <summary>Returns what the lines of Raft show beside the causes.</summary>
     public static IEnumerable<string> FindNotes(LogFacts facts, List<LikelyCause> causes)
     {
-        foreach (var found in FindExclusions(facts).Take(MaxCited))
+        foreach (var found in FindExclusions(facts).Take(MaxNotes))
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. A leader removes a failed server, and only a leader can add it again. So "
                 + "its return does not restore the majority: bring back the other servers.";
         }
 
-        foreach (var removal in FindRemovedVoters(facts).Take(MaxCited))
+        foreach (var removal in FindRemovedVoters(facts).Take(MaxNotes))
         {
             yield return $"{facts.NameOf(removal.Subject)} was removed at {facts.TimeOf(removal.At)}, "
                 + "and has returned while there was no leader. Only a leader can make it a voter again. So "
@@ -293,7 +293,7 @@ internal static class RaftPort
     /// <summary>Returns refusals as evidence.</summary>
     public static LogEvidence Cite(LogFacts facts, List<LogEvent> refusals) => new(
         $"At least {LogFacts.Count(refusals.Count, "connection")} to the port of Raft refused: no process listened.",
-        LinesOf(facts, refusals));
+        facts.LinesOf(refusals));
 
     private static IEnumerable<LogEvent> FindExclusions(LogFacts facts) => facts.Log.RaftExclusions.Reverse()
         .DistinctBy(found => found.Author)
@@ -352,13 +352,6 @@ internal static class RaftPort
         var common = Array.FindAll(ends, end => failures.TrueForAll(found => found.Concerns(end)));
         return common.Length > 0 ? common : ends;
     }
-
-    /// <summary>Returns the first lines of some events.</summary>
-    public static string[] LinesOf(LogFacts facts, List<LogEvent> events) =>
-    [
-        .. events.Where(found => found.Line >= 0).Take(MaxCited)
-            .Select(found => $"{facts.NameOf(found.Author)}: {facts.Log.Texts[found.Line]}"),
-    ];
 
     // Requests use the same port. Once its server leads, nobody else connects there for Raft.
     private static LogEvent FindLastRequest(LogFacts facts, List<LogEvent> timeouts, LogEvent last)

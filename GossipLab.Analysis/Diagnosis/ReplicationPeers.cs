@@ -191,7 +191,7 @@ internal static class ReplicationPeers
             From = failures[0].At,
             To = last.At,
             Period = new(failures[0].At, facts.Next(last.Author, LogEventKind.Synchronized, last.At)?.At),
-            For = [new("It says so itself.", RaftPort.LinesOf(facts, failures))],
+            For = [new("It says so itself.", facts.LinesOf(failures))],
         };
     }
 

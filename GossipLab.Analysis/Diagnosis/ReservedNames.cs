@@ -88,7 +88,7 @@ internal static class ReservedNames
             From = refusals[0].At,
             To = last,
             Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
-            For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", RaftPort.LinesOf(facts, refusals))],
+            For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", facts.LinesOf(refusals))],
         };
         if (FindNamesake(facts, agent) is { } log)
         {

@@ -48,7 +48,7 @@ internal static class ServerLinks
             For =
             [
                 new($"At least {LogFacts.Count(timeouts.Count, "connection")} to the port of Raft timed out.",
-                    RaftPort.LinesOf(facts, timeouts)),
+                    facts.LinesOf(timeouts)),
                 facts.Cite($"{LogFacts.Count(problems.Count, "problem")} in the WAN pool.", explained.Contains),
             ],
         };

@@ -68,7 +68,7 @@ internal static class SlowLoads
             Period = new IncidentPeriod(start.At, outage.IsOpen ? end?.At : outage.End),
             For =
             [
-                new("A primary answers no other node while it loads.", RaftPort.LinesOf(facts, [start])),
+                new("A primary answers no other node while it loads.", facts.LinesOf([start])),
                 .. Consequences.Of(facts, [member], outage.From),
             ],
             Against = end is null ? [new("A process that hangs or was killed while it loads writes no line.", [])] : [],

@@ -94,7 +94,7 @@ internal static class StoppedProcesses
         if (requests.Count > 0)
         {
             return new LogEvidence($"Requests were refused, but a firewall can do that too. {MayRun}",
-                RaftPort.LinesOf(facts, requests));
+                facts.LinesOf(requests));
         }
 
         var refusals = facts.Within(ends[0].From, ends.Max(end => end.To))

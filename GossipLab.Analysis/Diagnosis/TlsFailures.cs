@@ -64,7 +64,7 @@ internal static class TlsFailures
             From = errors[0].At,
             To = last,
             Period = new IncidentPeriod(errors[0].At, Until: null) { LastSeen = last },
-            For = [new($"{LogFacts.Count(errors.Count, "line")} say so.", RaftPort.LinesOf(facts, errors))],
+            For = [new($"{LogFacts.Count(errors.Count, "line")} say so.", facts.LinesOf(errors))],
         };
     }
 }

@@ -121,7 +121,7 @@ internal static class UnassignedSlots
             To = refusals[^1].At,
             Period = new IncidentPeriod(from, until) { Basis = TimeBasis.Exact },
             Returned = [.. members.Where(one => !MajorityLosses.WasUnavailable(facts.By(one), TimeSpan.MaxValue))],
-            For = [new LogEvidence("That is the reason in the logs.", RaftPort.LinesOf(facts, [.. reasons]))],
+            For = [new LogEvidence("That is the reason in the logs.", facts.LinesOf(reasons))],
         };
     }
 }

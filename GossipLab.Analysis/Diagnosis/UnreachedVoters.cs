@@ -150,7 +150,7 @@ internal static class UnreachedVoters
             From = attempts[0].At,
             To = attempts[^1].At,
             Period = new IncidentPeriod(attempts[0].At, Until: null) { LastSeen = attempts[^1].At },
-            For = [new($"At least {count} failed.", RaftPort.LinesOf(facts, attempts))],
+            For = [new($"At least {count} failed.", facts.LinesOf(attempts))],
         };
     }
 }

@@ -1,0 +1,121 @@
+using GossipLab.Analysis.Programs;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Notices logs of more than one cluster. Read as one, they would give restarts and majorities that no cluster had:
+/// Consul and Nomad often run on the same machines, under the same names.
+/// </summary>
+internal static class SeparateClusters
+{
+    // One log alone can be that of a member which has lost its data, or has never joined.
+    private const int MinWitnesses = 2;
+
+    // Fewer can be machines that were cloned.
+    private const int MinNamesakes = 3;
+    private const int MaxNamed = 4;
+
+    /// <summary>Returns the answer for logs that several programs have written; null if only one has.</summary>
+    public static string? DescribePrograms(IReadOnlyList<LogSource> sources)
+    {
+        var paths = (
+            from source in sources
+            from program in source.Programs
+            where program.HasCluster
+            select (Program: NameOf(program), source.Path)).Distinct().ToList();
+        var programs = paths.ToLookup(one => one.Program, one => LogPaths.NameOf(one.Path));
+        if (programs.Count < 2)
+        {
+            return null;
+        }
+
+        var isShared = paths.DistinctBy(one => one.Path).Count() < paths.Count;
+        var names = programs.Select(same => isShared ? same.Key : $"{same.Key} ({ListOf(same)})");
+        var remedy = isShared ? " A journal or a collector can select by service, as with journalctl -u." : "";
+        return $"These logs are of several programs, each with a cluster of its own: {LogFacts.List([.. names])}. "
+            + $"Give the logs of one program at a time.{remedy}";
+    }
+
+    /// <summary>Returns the answer for logs of several clusters of one program; null without a sign of that.</summary>
+    public static string? Describe(ClusterLog log) => DescribeNamesakes(log) ?? DescribeGroups(log);
+
+    private static string? DescribeNamesakes(ClusterLog log)
+    {
+        var doubled = log.Members.Where(member => member.NamesakePath is not null).ToList();
+        if (doubled.Count < MinNamesakes || 2 * doubled.Count <= log.Members.Count(member => member.HasLog))
+        {
+            return null;
+        }
+
+        return "These logs seem to be of separate clusters with the same names, because two processes ran at the same "
+            + $"time as each of {ListOf(doubled.Select(member => member.Name))}: see {ListOf(doubled[0].Paths)}. Give "
+            + "the logs of one cluster at a time, and each line only once.";
+    }
+
+    private static string? DescribeGroups(ClusterLog log)
+    {
+        var groups = FindGroups(log);
+        var clusters = log.Events.Where(found => found.Author != found.Subject && IsSpread(found))
+            .GroupBy(found => groups[found.Author]).Where(HasWitnesses).Take(MaxNamed).ToList();
+        var logs = log.Members.Index().Where(one => one.Item.HasLog)
+            .ToLookup(one => groups[one.Index], one => one.Item);
+
+        // Without a start, a log may be that of a member which the other group knows only by its id. But news reach
+        // every member, so a log of that time without them is of another cluster.
+        var haveStarts = clusters.TrueForAll(news => logs[news.Key].All(member => member.OwnNames.Count > 0));
+        var missNews = clusters.Exists(
+            news => clusters.Exists(other => other != news && Covers([.. logs[other.Key]], news)));
+        if (clusters.Count < 2 || !(haveStarts || missNews))
+        {
+            return null;
+        }
+
+        var names = clusters.Select(news => ListOf(logs[news.Key].Select(member => member.Name)));
+        return "These logs seem to be of separate clusters, because no line of one group is about a member of another: "
+            + $"{string.Join("; ", names)}. Give the logs of one group at a time. If the groups should be one cluster, "
+            + "they have not found each other: compare their lists of members, and the addresses that they join.";
+    }
+
+    private static string NameOf(LogProgram program)
+    {
+        var log = ProgramCatalog.Logs.First(one => one.Programs.Contains(program));
+        return string.Join(" or ", ProgramCatalog.All.Where(one => one.Log == log).Select(one => one.Name));
+    }
+
+    private static string ListOf(IEnumerable<string> names) => LogFacts.List([.. names.Distinct()]);
+
+    private static bool IsSpread(LogEvent found) => found.Kind is LogEventKind.Failed || found.IsAnnouncement;
+
+    private static bool HasWitnesses(IEnumerable<LogEvent> news) =>
+        news.DistinctBy(found => found.Author).Skip(MinWitnesses - 1).Any();
+
+    private static bool Covers(LogMember[] logs, IEnumerable<LogEvent> news)
+    {
+        var first = logs.Min(member => member.First);
+        var last = logs.Max(member => member.Last);
+        return news.Any(found => first <= found.At && found.At <= last);
+    }
+
+    // Returns a number for each member, which is the same for those that a chain of lines connects (union-find).
+    private static int[] FindGroups(ClusterLog log)
+    {
+        int[] parents = [.. Enumerable.Range(0, log.Members.Count)];
+        foreach (var found in log.Events.Concat(log.RaftTimeouts).Concat(log.RaftRefusals))
+        {
+            parents[RootOf(found.Author)] = RootOf(found.Subject);
+        }
+
+        return [.. Enumerable.Range(0, parents.Length).Select(RootOf)];
+
+        int RootOf(int member)
+        {
+            while (parents[member] != member)
+            {
+                parents[member] = parents[parents[member]];
+                member = parents[member];
+            }
+
+            return member;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A support bundle or a journal can have the logs of more than one cluster.</summary>
+public sealed class SeparateClusterTests
+{
+    [Fact]
+    public void Consul_and_Nomad_on_the_same_machines_give_no_invented_restarts()
+    {
+        var diagnosis = Diagnose(Read("consul-healthy"), Read("nomad-crashed"));
+
+        Assert.Equal((DiagnosisVerdict.Unclear, 0), (diagnosis.Verdict, diagnosis.Incidents.Count));
+        Assert.Contains("a cluster of its own: Consul and Nomad. Give the logs of one program", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void The_answer_tells_which_files_each_program_has_written()
+    {
+        var redis = Read("sequences/redis-wrong-password-twice").Replace("==> n", "==> r", StringComparison.Ordinal);
+
+        var diagnosis = Diagnose(Read("consul-healthy"), redis);
+
+        Assert.Matches(@"Consul \(n1, [^)]*\) and Redis \(r1, [^)]*\)\.", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void Two_clusters_of_one_program_are_named_with_their_members()
+    {
+        var first = Read("consul-partition");
+        var second = Regex.Replace(InAnotherNetwork(first), @"\bn(\d)", "m$1");
+
+        var diagnosis = Diagnose(first, second);
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Matches("separate clusters.*: (n1, [^;m]*; m1|m1, [^;]*; n1), ", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void Two_clusters_with_the_same_names_are_noticed_because_they_ran_at_the_same_time()
+    {
+        var first = Read("consul-partition");
+        var later = Regex.Replace(InAnotherNetwork(first), @"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d", time =>
+            DateTime.Parse(time.Value, CultureInfo.InvariantCulture).AddSeconds(15).ToString("s"));
+
+        var diagnosis = Diagnose(InFolder("prod", first), InFolder("test", later));
+
+        Assert.Empty(diagnosis.Incidents);
+        Assert.Contains("separate clusters with the same names", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void Two_copies_of_the_same_logs_are_one_cluster()
+    {
+        var logs = Read("consul-partition");
+
+        var diagnosis = Diagnose(InFolder("monday", logs), InFolder("tuesday", logs));
+
+        Assert.DoesNotContain("separate clusters", diagnosis.Summary);
+    }
+
+    private static string InAnotherNetwork(string logs) => Regex.Replace(logs, @"\b10\.\d+\.", "10.200.");
+
+    private static string InFolder(string folder, string logs) =>
+        logs.Replace("==> n", $"==> {folder}/n", StringComparison.Ordinal);
+}
