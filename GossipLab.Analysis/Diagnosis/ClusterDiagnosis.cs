@@ -106,9 +106,7 @@ public sealed record ClusterDiagnosis
             return WithoutEvents(log);
         }
 
-        var reason = log.SeveralPrograms ?? log.ClockChange ?? MixedAuthors.Describe(log)
-            ?? SeparateClusters.Describe(log);
-        if (reason is not null)
+        if (DescribeUnusable(log) is { } reason)
         {
             return WithoutUsableLog(log, reason);
         }
@@ -213,6 +211,9 @@ public sealed record ClusterDiagnosis
         { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
+
+    private static string? DescribeUnusable(ClusterLog log) =>
+        log.SeveralPrograms ?? log.ClockChange ?? MixedAuthors.Describe(log) ?? SeparateClusters.Describe(log);
 
     // A shutdown after which service is lost, or a start fails, has other advice.
     private static bool MayBePlanned(LikelyCause incident) =>

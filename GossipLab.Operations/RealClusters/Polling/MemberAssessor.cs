@@ -33,9 +33,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             && cluster.BeliefOf(member, member).Belief == ObservedBelief.Alive);
         observers = Array.FindAll(observers, member => !WasRemovedFromRedis(member, observers));
         var answers = observers.Select(cluster.AnswerOf).OfType<PollAnswer>().ToList();
-        var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
-        var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
-        failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
+        var failed = FindRememberedFailures(answers);
         var witnesses = FindWitnesses(observers);
         var tallies = Array.ConvertAll(all, member => Count(member, witnesses, failed, now));
         foreach (var lone in observers.Except(witnesses))
@@ -106,6 +104,14 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             .. observers.Where(member => cluster.AnswerOf(member) is { } answer && which(answer))
                 .Select(member => members[member].Name),
         ];
+    }
+
+    private static HashSet<string> FindRememberedFailures(List<PollAnswer> answers)
+    {
+        var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
+        var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
+        failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
+        return failed;
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
@@ -332,7 +338,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
         var listed = cluster.Member(member);
-        var isUnfinished = cluster.AnswerOf(member) is { NeedsSecondAnswer: true } or { Redirect: RedirectCheck.Pending };
+        var answer = cluster.AnswerOf(member);
+        var isUnfinished = answer is { NeedsSecondAnswer: true } or { Redirect: RedirectCheck.Pending };
         return new MemberReading(_memories[member].Name, condition)
         {
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,

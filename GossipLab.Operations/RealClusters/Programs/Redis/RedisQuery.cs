@@ -97,8 +97,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
         var replies = RepliesOf(reply.Bytes);
         var trend = _trends.GetOrAdd(address, _ => new RedisTrend());
-        var hidesSettings = NodeTimeout is null && _skipped.ContainsKey(TimeoutCommand);
-        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, trend, hidesSettings);
+        var answer = Read(replies, address, reply.IsHeldBack ? extras[..^1] : extras, access, trend);
         if (answer.Problem is null)
         {
             _testsWrites = answer.DetectsFailures;
@@ -155,10 +154,9 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     /// <param name="extras">The further commands, without one that the node has postponed.</param>
     /// <param name="access">The user and the encryption.</param>
     /// <param name="trend">The earlier answers of the node, to which this one is added; null without any.</param>
-    /// <param name="hidesSettings">Whether a node has refused to tell its settings.</param>
     internal static PollAnswer Read(
         IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access,
-        RedisTrend? trend = null, bool hidesSettings = false)
+        RedisTrend? trend = null)
     {
         var rest = access.Password.Length > 0 && replies is [{ IsError: false }, ..]
             ? replies.Skip(1).ToArray() : replies;
@@ -192,7 +190,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Facts = facts,
             Trend = trend,
             EndpointType = results.GetValueOrDefault(EndpointCommand, "").Split('\n')[^1],
-            HidesSettings = hidesSettings || (extras.Contains(EndpointCommand) && !results.ContainsKey(EndpointCommand)),
+            HidesSettings = !results.ContainsKey(EndpointCommand) && !results.ContainsKey(TimeoutCommand),
             MinReplicas = NumberOf(results.GetValueOrDefault(MinReplicasCommand, "")),
             IsPaused = isPaused || results.ContainsKey(PauseCommand) ? isPaused : null,
             IsMisconfigured = extras.Zip(rest.Skip(1)).FirstOrDefault(pair => pair.First == SaveCommand).Second switch
