@@ -46,6 +46,13 @@ internal sealed class SerfFormat : GossipFormat
         }
     }
 
+    public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) =>
+        from member in members
+        where member is { Syntax: ConfigurationSyntax.Flags, Profile: null }
+        from flag in member.Root.Entries.Where(flag => flag.Key is "config-file" or "config-dir").Take(1)
+        select new ConfigurationNote(member.Found.Text.PlaceOf(flag.KeyAt).Line, 1, ConfigurationNoteKind.Warning,
+            flag.Key, "names further configuration, which is not read. Give that instead, or add -profile");
+
     public override IEnumerable<TextEdit> AddToCommand(
         SettingReading reading, IReadOnlyList<(string Name, string Value)> missing)
     {
