@@ -154,7 +154,10 @@ internal static class TuneCommand
             var text = given.GetValue(Json) ? TuneReport.Json(picture, change) : TuneReport.Text(picture, change, path);
             var verdict = best.AsDeployed(plan).Verdict;
             reports.Add(new GroupReport(group, text, verdict));
-            if (change.Settings.Count > 0 && verdict == TuningVerdict.Holds)
+
+            // Settings are changed where they stand, also without a proof that the members get them.
+            var inEffect = best.AsDeployed(plan with { HasUnreadSettings = false });
+            if (change.Settings.Count > 0 && inEffect.Verdict == TuningVerdict.Holds)
             {
                 wanted = change;
             }

@@ -93,8 +93,8 @@ public sealed class GossipConfiguration
     /// </summary>
     public bool CanBeChecked { get; private init; } = true;
 
-    /// <summary>What an answer takes for granted about the text around the settings; null if there is none.</summary>
-    public string? Assumption => _reading?.Found.Assumption;
+    /// <summary>What the text proves about the settings in effect. It matters if no sign speaks against them.</summary>
+    public SettingsProof Proof => Detector?.Proof ?? Search?.Result ?? SettingsProof.Unevaluated;
 
     /// <summary>The program that the caller named; null if it was recognized.</summary>
     public ProgramDefinition? Chosen { get; private init; }
@@ -114,6 +114,8 @@ public sealed class GossipConfiguration
 
     /// <summary>Why a container may not read the file with the settings; null if nothing suggests that.</summary>
     internal Doubt? FileDoubt { get; private init; }
+
+    private ProofSearch? Search { get; init; }
 
     private static string Unrecognized => "this is not a configuration that GossipLab knows. It reads those of "
         + $"{string.Join("; ", ProgramCatalog.Configurable.Select(program => program.Title))}; also within Helm "
@@ -265,6 +267,8 @@ public sealed class GossipConfiguration
         }
 
         notes = [.. notes.Distinct().OrderBy(note => (note.Line, note.Column))];
+        var search = new ProofSearch(members.ConvertAll(member => member.Found), pool,
+            other => other.IsValid && groups.Exists(group => group.Key == other.Options));
         return groups.ConvertAll(group => new GossipConfiguration(text, pool, [.. group], notes)
         {
             Program = ProgramCatalog.Of(all[0].Format),
@@ -274,6 +278,7 @@ public sealed class GossipConfiguration
             Unread = unread,
             CanBeChecked = canBeChecked,
             FileDoubt = use.Doubt,
+            Search = search,
         });
 
         static ConfigurationNote Warning(string why) => new(0, 0, ConfigurationNoteKind.Warning, "", why);

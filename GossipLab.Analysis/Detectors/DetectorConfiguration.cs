@@ -120,8 +120,8 @@ public sealed partial class DetectorConfiguration
     /// <summary>The difference between two values of the timeout that are worth trying.</summary>
     public decimal Step => _format.Step;
 
-    /// <summary>What an answer takes for granted about the text around the settings; null if there is none.</summary>
-    public string? Assumption => _own[0].Found.Assumption;
+    /// <summary>What the text proves about the timeout in effect. It matters if it <see cref="IsComplete"/>.</summary>
+    public SettingsProof Proof => Search?.Result ?? SettingsProof.Unevaluated;
 
     /// <summary>Whether it <see cref="IsComplete"/>, or only lacks the proof that the members read the file.</summary>
     internal bool CanBeChecked => _unreadLine is null && !_all.Exists(HasLaterInclude) && _doubt is null;
@@ -132,6 +132,8 @@ public sealed partial class DetectorConfiguration
     /// <summary>The line of each member with these settings.</summary>
     internal IReadOnlyList<int> Lines => _own.ConvertAll(member => member.Timeout is { } entry
         ? member.Found.Text.PlaceOf(entry.KeyAt).Line : member.Found.Line);
+
+    private ProofSearch? Search { get; init; }
 
     /// <summary>Returns the timeout of some settings as it is written in the file.</summary>
     /// <param name="node">The settings.</param>
@@ -222,10 +224,12 @@ public sealed partial class DetectorConfiguration
         }
 
         use = OtherPrograms.AddTo(use, found);
+        var search = new ProofSearch(members, GossipPool.Lan,
+            other => other.Detector is { Error: null } read && all.Exists(member => member.Node == read.Node));
         return
         [
             .. all.GroupBy(member => member.Node)
-                .Select(group => new DetectorConfiguration(all, [.. group], unread, doubt, use))
+                .Select(group => new DetectorConfiguration(all, [.. group], unread, doubt, use) { Search = search })
                 .OrderBy(group => group.NumberOf(group.Node)),
         ];
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Settings;
@@ -92,8 +93,8 @@ public sealed class TimeoutSearch
     public TuningVerdict Verdict => (After ?? Before) switch
     {
         { Deaths: > 0 } => TuningVerdict.Breaks,
-        { IsSafe: true } when Configuration is { IsComplete: true, IsVariable: false, IsTurnedOff: false } =>
-            TuningVerdict.Holds,
+        { IsSafe: true } when Configuration is
+        { IsComplete: true, IsVariable: false, IsTurnedOff: false, Proof.IsGiven: true } => TuningVerdict.Holds,
         _ => TuningVerdict.Open,
     };
 
@@ -314,10 +315,15 @@ public sealed class TimeoutSearch
         };
         var sentences = Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
         var caveats = string.Concat(sentences.Select(caveat => $"{caveat} "));
-        var headline = Configuration.IsComplete ? $"{caveats}{advice}"
-            : $"The timeout in effect is unknown. {caveats}Only if it is {given}: {advice}";
-        var assumption = Configuration.IsComplete ? Configuration.Assumption : null;
-        return (headline, $"{reason}{size} {assumption}".TrimEnd());
+        var details = $"{reason}{size}".TrimEnd();
+        return Configuration switch
+        {
+            { IsComplete: false } =>
+                ($"The timeout in effect is unknown. {caveats}Only if it is {given}: {advice}", details),
+            { Proof: { IsGiven: false } proof } =>
+                ($"{caveats}{SettingsProof.Headline} {proof.Text} Only if they do: {advice}", details),
+            _ => ($"{caveats}{advice}", $"{details} {Configuration.Proof.Text}"),
+        };
     }
 
     private string DescribeMargin() => IsDuration ? "For a margin, the value is above the pause."

@@ -78,7 +78,7 @@ public sealed record TuningPlan
             Changeable = configuration.Changeable,
             Profiles = configuration.Profiles,
             OtherTraffic = configuration.Program?.OtherTraffic,
-            HasUnreadSettings = configuration.Unread.Count > 0,
+            HasUnreadSettings = configuration.Unread.Count > 0 || !configuration.Proof.IsGiven,
             ShortTimeout = configuration.FindShortTimeout(2 * cluster.MaxLatency),
         };
     }

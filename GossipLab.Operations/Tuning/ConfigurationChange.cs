@@ -24,8 +24,8 @@ public sealed record ConfigurationChange(
     /// <summary>The first sign that members run with other settings than were judged; null if there is none.</summary>
     public ConfigurationNote? Unread { get; init; }
 
-    /// <summary>What the answer takes for granted about the text around the settings; null if there is none.</summary>
-    public string? Assumption { get; init; }
+    /// <summary>What the text proves about the settings in effect; null if the answer is not about a text.</summary>
+    public SettingsProof? Proof { get; init; }
 
     /// <summary>Returns the change of a valid configuration.</summary>
     /// <param name="configuration">The configuration.</param>
@@ -38,7 +38,7 @@ public sealed record ConfigurationChange(
         return new(options, configuration.ChangesTo(options), text, diff)
         {
             Unread = configuration.Unread is [var first, ..] ? first : null,
-            Assumption = configuration.Assumption,
+            Proof = configuration.Proof,
         };
     }
 

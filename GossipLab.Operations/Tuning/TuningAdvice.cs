@@ -55,9 +55,13 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             advice = new("Members may run with other settings than were read.",
                 $"Line {unread.Line}: {sign}.\nOnly if those that were read are in effect: {advice.AsParagraph()}");
         }
-        else if (change.Assumption is { } assumption)
+        else if (change.Proof is { IsGiven: false } missing)
         {
-            advice = advice with { Reason = $"{advice.Reason} {assumption}" };
+            advice = new(SettingsProof.Headline, $"{missing.Text}\nOnly if they do: {advice.AsParagraph()}");
+        }
+        else if (change.Proof is { } proof)
+        {
+            advice = advice with { Reason = $"{advice.Reason} {proof.Text}" };
         }
 
         if (picture.Plan.OtherTraffic is { } other)

@@ -392,6 +392,25 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "3", option, value, "--write"));
     }
 
+    [Theory]
+    [InlineData("docker run own/store --cluster-node-timeout 5000", "--pause 9")]
+    [InlineData("cat > /tmp/a.hcl <<EOF\ngossip_lan {\n  retransmit_mult = 4\n}\nEOF\n",
+        "--nodes 64 --loss 6 --overloaded 0")]
+    public async Task A_script_is_written_and_can_break_a_limit_but_does_not_pass(string text, string options)
+    {
+        await File.WriteAllTextAsync(_file, text, TestContext.Current.CancellationToken);
+        var words = options.Split(' ');
+
+        int[] codes =
+        [
+            await RunAsync([.. words, "--check"]), await RunAsync([.. words, "--write"]),
+            await RunAsync([.. words, "--check"]),
+        ];
+
+        Assert.Equal([ExitCode.BreaksLimit, ExitCode.Undecided, ExitCode.Undecided], codes);
+        Assert.Contains("Check the file or the command line that results.", $"{_out}", StringComparison.Ordinal);
+    }
+
     // Eight times the effort counts 1 to 1.7 false deaths a day. The lower bound of the formula is 4.9.
     [Fact]
     public async Task A_formula_that_the_count_shows_too_high_breaks_no_limit()

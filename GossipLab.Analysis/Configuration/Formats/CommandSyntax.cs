@@ -14,6 +14,9 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
     /// <summary>Parts of the names of images whose entrypoint is the program itself.</summary>
     public string[] Images { get; init; } = [];
 
+    /// <summary>The flags that change the defaults of gossip settings, with their dashes.</summary>
+    public string[] ModeFlags { get; init; } = [];
+
     /// <summary>What a flag begins with.</summary>
     public string Dashes { get; init; } = "-";
 
@@ -73,6 +76,22 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
 
         stray = null;
         return settings;
+    }
+
+    /// <summary>Returns the arguments of a command that calls the program directly; null for any other.</summary>
+    public List<string>? ArgumentsOf(List<string> command)
+    {
+        if (command is not [var program, .. var rest] || !Names.Contains(ShellCommand.NameOf(program)))
+        {
+            return null;
+        }
+
+        if (Subcommand is null)
+        {
+            return rest;
+        }
+
+        return rest.FirstOrDefault() == Subcommand ? rest[1..] : null;
     }
 
     /// <summary>Returns the values of the flags with some names; null if a variable can add such a flag.</summary>

@@ -72,6 +72,12 @@ internal abstract class ConfigurationFormat
         return new FoundConfiguration(text, syntax, root, this);
     }
 
+    /// <summary>Returns what a text proves as a file of the program or as values; null if it is neither.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public virtual SettingsProof? FindProof(List<FoundConfiguration> members) => members is
+        [{ Text.IsWhole: true, Syntax: ConfigurationSyntax.Json or ConfigurationSyntax.Hcl or ConfigurationSyntax.Ini }]
+        ? SettingsProof.OwnFile : null;
+
     /// <summary>Returns whether the program reads what was recognized as the configuration of another.</summary>
     public virtual bool Reads(ConfigurationFormat other) => other == this;
 

@@ -41,6 +41,9 @@ internal abstract class FileRules
     /// <param name="arguments">The arguments of the program.</param>
     public abstract List<string>? PathsOf(string image, List<string> arguments);
 
+    /// <summary>Returns whether the entrypoint of one of <see cref="Images"/> takes settings from variables.</summary>
+    public virtual bool TakesVariables(string image) => VariableFile is not null;
+
     /// <summary>Returns whether a variable can add flags, which override the files.</summary>
     /// <param name="image">One of <see cref="Images"/>, or empty for another.</param>
     /// <param name="arguments">The arguments of the program.</param>

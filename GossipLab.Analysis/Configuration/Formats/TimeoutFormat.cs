@@ -82,6 +82,14 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <inheritdoc/>
     public override FoundConfiguration? ReadWhole(EmbeddedText text) => Found(text, ConfigurationSyntax.Code, []);
 
+    /// <summary>Returns whether the whole text is one configuration, and each of its lines fits a pattern.</summary>
+    /// <param name="members">The configurations that are judged.</param>
+    /// <param name="line">The pattern for a line that has more than a comment.</param>
+    protected static bool IsWholeFile(List<FoundConfiguration> members, Regex line) =>
+        members is [{ Text.IsWhole: true, Syntax: ConfigurationSyntax.Lines or ConfigurationSyntax.Json } found]
+        && CommentMask.Apply(found.Text.Text).Split('\n').Select(text => text.TrimEnd())
+            .All(text => text.Length == 0 || line.IsMatch(text));
+
     /// <summary>Returns a configuration with some settings.</summary>
     protected FoundConfiguration Found(
         EmbeddedText text, ConfigurationSyntax syntax, IReadOnlyList<ConfigurationEntry> entries)

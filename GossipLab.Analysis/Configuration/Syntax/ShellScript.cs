@@ -319,4 +319,7 @@ internal sealed record ShellCommand
 
     /// <summary>Whether the output is added to the end of that file.</summary>
     public bool Appends { get; set; }
+
+    /// <summary>Returns the last part of a path.</summary>
+    public static string NameOf(string path) => path[(path.LastIndexOf('/') + 1)..];
 }

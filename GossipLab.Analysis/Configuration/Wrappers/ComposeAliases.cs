@@ -45,9 +45,7 @@ internal sealed partial class ComposeAliases
             return null;
         }
 
-        var text = PlainMerge().Replace(whole, ": *${name}");
-        var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(text));
-        var resolved = root is null ? null : new ComposeAliases(text).Resolve(root);
+        var resolved = FindResolved(whole);
         var difference = new Doubt(EmbeddedText.Of(whole).PlaceOf(at).Line, Warning);
         if (resolved is null)
         {
@@ -70,6 +68,14 @@ internal sealed partial class ComposeAliases
             Line = EmbeddedText.Of(whole).PlaceOf(Services().Match(plain).Index).Line,
             Warning = $"in one of these services, {doubt.Warning}",
         };
+    }
+
+    /// <summary>Returns a compose file without its aliases and extensions; null if they cannot be resolved.</summary>
+    public static string? FindResolved(string whole)
+    {
+        var text = PlainMerge().Replace(whole, ": *${name}");
+        var root = ConfigurationFinder.ReadYaml(TemplateMask.Apply(text));
+        return root is null ? null : new ComposeAliases(text).Resolve(root);
     }
 
     /// <summary>Returns whether a text without comments has an alias of YAML.</summary>

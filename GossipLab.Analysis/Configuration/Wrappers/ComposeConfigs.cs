@@ -53,12 +53,7 @@ internal static class ComposeConfigs
             return [];
         }
 
-        var configs = (
-            from config in root.ItemsOf("configs")
-            from content in config.Named("content")
-            let file = TextFile.Of(content, 0, files)
-            select (Path: $"/{config.Key}",
-                File: file with { Text = file.Text.Replace("$$", "$", StringComparison.Ordinal) })).ToList();
+        var configs = FilesOf(root, whole, files);
         var shown = configs.Select(config => config.Path).ToHashSet();
         var read = NamesOf(files, root);
         var images = root.ItemsOf("services").Where(IsUser).Select(ImageOf).ToHashSet();
@@ -69,8 +64,7 @@ internal static class ComposeConfigs
             from service in root.ItemsOf("services")
             let container = new ContainerMounts(service, 0, [.. MountsOf(service, shown)])
             let isAlike = images.Contains(ImageOf(service)) && !members.Any(container.Holds)
-            let isWhole = service.Entries.Any(key => key.Key is "image" or "build" or "extends")
-            where IsUser(service) || isAlike || (isWhole && files.Exists(container.Holds))
+            where IsUser(service) || isAlike || (IsWhole(service) && files.Exists(container.Holds))
             select new Pod(service.KeyAt)
             {
                 Containers = [container],
@@ -81,11 +75,42 @@ internal static class ComposeConfigs
         bool IsUser(ConfigurationEntry service) => Gets(service, read);
     }
 
+    /// <summary>Returns every service of a compose file; empty for another text.</summary>
+    /// <param name="whole">The whole text.</param>
+    /// <param name="files">The configurations that are judged and are files.</param>
+    public static IEnumerable<Pod> AllServicesOf(string whole, List<FoundConfiguration> files)
+    {
+        if (ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole)) is not { } root
+            || !root.ItemsOf("services").Any(IsWhole))
+        {
+            return [];
+        }
+
+        var configs = FilesOf(root, whole, files);
+        var shown = configs.Select(config => config.Path).ToHashSet();
+        return
+            from service in root.ItemsOf("services")
+            let container = new ContainerMounts(service, 0, [.. MountsOf(service, shown)])
+            select new Pod(service.KeyAt) { Containers = [container], Files = configs };
+    }
+
+    private static List<(string Path, TextFile File)> FilesOf(
+        ConfigurationEntry root, string whole, List<FoundConfiguration> files) =>
+    [
+        .. from config in root.ItemsOf("configs")
+           from content in config.Named("content")
+           let file = TextFile.Of(content, 0, whole, files)
+           select ($"/{config.Key}", file with { Text = file.Text.Replace("$$", "$", StringComparison.Ordinal) }),
+    ];
+
     private static HashSet<string> NamesOf(IReadOnlyList<FoundConfiguration> members, ConfigurationEntry root) =>
     [
         .. members.Select(member => root.PathTo(member.Place)).Where(path => path is ["configs", _, ..])
             .Select(path => path[1]),
     ];
+
+    private static bool IsWhole(ConfigurationEntry service) =>
+        service.Entries.Any(key => key.Key is "image" or "build" or "extends");
 
     private static string ImageOf(ConfigurationEntry service) =>
         service.Named("image").LastOrDefault()?.Value.Split(':')[0] ?? "";

@@ -351,11 +351,6 @@ internal sealed record FoundConfiguration(
     /// <summary>The member in words, for example "the service redis-2".</summary>
     public string Label => Service is null ? $"the member at line {Line}" : $"the service {Service}";
 
-    /// <summary>What an answer takes for granted about the text around it; null for a file or a single line.</summary>
-    public string? Assumption => Text.IsWhole && (Syntax != ConfigurationSyntax.Flags
-        || !Text.Whole.AsSpan().Trim().Contains('\n')) ? null
-        : "The text around the settings was not run or deployed, so this holds only if every member gets them.";
-
     /// <summary>Position of its start in the whole text.</summary>
     public int Place => Text.SourceOf(Root.Start);
 

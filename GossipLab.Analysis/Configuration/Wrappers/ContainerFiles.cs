@@ -92,7 +92,7 @@ internal sealed class ContainerFiles
 
     /// <summary>Returns whether a volume that the text does not show can have files at a path.</summary>
     public bool IsOnOtherVolume(string path) => _mounts.Exists(mount => IsUnknown(mount.Path + mount.Source)
-        || (!mount.IsShown && (Mount.IsWithin(Locate(path), mount.Path) || Mount.IsWithin(mount.Path, Locate(path)))));
+        || (!mount.IsShown && mount.Overlaps(Locate(path))));
 
     /// <summary>Returns the parts of a file.</summary>
     public List<TextFile> Read(string path) => TakeStep() ? PartsOf(path) : [TextFile.Unseen];

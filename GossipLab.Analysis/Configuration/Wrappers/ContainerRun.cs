@@ -34,6 +34,12 @@ internal sealed partial class ContainerRun(
     /// <summary>The settings in the variable that the entrypoint of the image saves; null for none.</summary>
     public TextFile? Variable { get; init; }
 
+    /// <summary>Its entry in the text, with its mounts.</summary>
+    public ContainerMounts Mounts => mounts;
+
+    /// <summary>The starts of the program with their arguments, also if its rules for files are not known.</summary>
+    public List<ProgramStart> Calls { get; } = [];
+
     /// <summary>The starts of the program.</summary>
     public List<ProgramStart> Starts { get; } = [];
 
@@ -45,10 +51,28 @@ internal sealed partial class ContainerRun(
         .Select(command => command.Words is ["exec", var program, ..] ? program : command.Words[0])
         .All(program => files.Has(program) || FollowedCommands.Concat(rules.Preparers).Contains(NameOf(program)));
 
-    private bool HasUnseenVariables => mounts.Entry.Entries.Any(entry => entry.Key is "env_file" or "envFrom");
+    /// <summary>Whether it runs another program of the image, which is no member.</summary>
+    public bool IsTool => Starts is [] && !HasScript
+        && container.Words.Exists(word => rules.Tools.Any(tool => word.Contains(tool, StringComparison.Ordinal)));
 
-    private IEnumerable<string> Variables =>
+    /// <summary>Whether it gets variables whose names the text does not have.</summary>
+    public bool HasUnseenVariables => mounts.Entry.Entries.Any(entry => entry.Key is "env_file" or "envFrom");
+
+    /// <summary>Whether a variable for flags or for a configuration gets its value from outside of the text.</summary>
+    public bool HasUnseenOptions => NamedVariables.Any(variable => OptionsName().IsMatch(variable.Name)
+        && (variable.Value.Length == 0 || variable.Value.AsSpan().ContainsAny('$', ConfigurationScanner.Unknown)));
+
+    /// <summary>The words of its variables for further flags.</summary>
+    public IEnumerable<string> AddedFlags => NamedVariables
+        .Where(variable => variable.Name.EndsWith("_EXTRA_FLAGS", StringComparison.Ordinal))
+        .SelectMany(variable => variable.Value.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>The texts of its variables.</summary>
+    public IEnumerable<string> Variables =>
         mounts.Entry.Entries.Where(entry => entry.Key is "env" or "environment").SelectMany(ValuesOf);
+
+    private IEnumerable<(string Name, string Value)> NamedVariables =>
+        mounts.Entry.ItemsOf("env").Concat(mounts.Entry.ItemsOf("environment")).Select(VariableOf);
 
     /// <summary>Runs the commands of the container.</summary>
     /// <param name="syntax">How the program reads its arguments.</param>
@@ -56,12 +80,11 @@ internal sealed partial class ContainerRun(
     {
         foreach (var arguments in ProgramArguments.StartsOf(this, syntax).TakeWhile(_ => files.TakeStep()))
         {
-            if (rules.KnowsArguments)
-            {
-                Starts.Add(Start(arguments));
-            }
+            var start = rules.KnowsArguments ? Start(arguments) : new(Paths: [], Read: []);
+            Calls.Add(start with { Arguments = arguments });
         }
 
+        Starts.AddRange(rules.KnowsArguments ? Calls : []);
         if (!rules.KnowsArguments && FindNamedStart() is { HasSettings: true } named)
         {
             Starts.Add(named);
@@ -87,7 +110,24 @@ internal sealed partial class ContainerRun(
     private static IEnumerable<string> ValuesOf(ConfigurationEntry entry) =>
         entry.Entries.SelectMany(ValuesOf).Prepend(entry.Value);
 
-    private static string NameOf(string path) => path[(path.LastIndexOf('/') + 1)..];
+    // A key of a mapping, an item of a pod's list, or an item such as NAME=value.
+    private static (string Name, string Value) VariableOf(ConfigurationEntry entry)
+    {
+        if (entry.Key.Length > 0)
+        {
+            return (entry.Key, entry.IsNull ? "" : entry.Value);
+        }
+
+        if (entry.ValueOf("name") is { } name)
+        {
+            return (name, entry.ValueOf("value") ?? "");
+        }
+
+        var parts = entry.Value.Split('=', 2);
+        return (parts[0], parts.ElementAtOrDefault(1) ?? "");
+    }
+
+    private static string NameOf(string path) => ShellCommand.NameOf(path);
 
     // An earlier command can name the file only to copy it.
     private ProgramStart FindNamedStart()
@@ -102,7 +142,8 @@ internal sealed partial class ContainerRun(
         var paths = rules.PathsOf(Image, arguments);
         if (paths is null || paths.Exists(path => path.Contains(ConfigurationScanner.Unknown)))
         {
-            return new(Paths: null, [TextFile.Unseen]) { IsOutside = rules.IsOutside(Image, arguments, texts: null) };
+            var isOutside = rules.IsOutside(Image, arguments, texts: null);
+            return new(Paths: null, [TextFile.Unseen]) { IsOutside = isOutside, HasUnseen = true };
         }
 
         List<TextFile> read = [.. paths.TakeWhile(_ => !files.IsTooLarge).SelectMany(path => Read(path, arguments))];
@@ -111,20 +152,23 @@ internal sealed partial class ContainerRun(
         var named = container.Words.SelectMany(word => word.Split(' ', '\n')).Where(files.Has).Distinct();
         var isMeant = named.SelectMany(files.Read).Any(part => part.Members.Count > 0 && !read.Contains(part));
         var isKnown = !isMeant && !read.Contains(TextFile.Unseen) && (Image.Length > 0 || read.Count > 0);
+        var merged = rules.MergesFiles ? Merge(paths, arguments) : read;
         return new(paths, read)
         {
             IsOutside = rules.IsOutside(
                 Image, arguments, isKnown ? [.. read.Select(part => part.Text).Distinct(), .. Variables] : null),
             IsOnOtherVolume = paths.Take(ContainerFiles.MaxPaths).Any(files.IsOnOtherVolume),
             MayGetFlags = rules.MayGetFlags(Image, arguments, HasUnseenVariables),
-            HasLaterUnseen = rules.MergesFiles ? MergesUnseen(paths, arguments) : IncludesUnseen(read),
+            HasUnseen = merged.Contains(TextFile.Unseen),
+            HasLaterUnseen = rules.MergesFiles
+                ? merged.SkipWhile(part => part.Members is []).Contains(TextFile.Unseen) : IncludesUnseen(read),
         };
     }
 
     private bool IncludesUnseen(List<TextFile> read) => rules.CanInclude
         && read.Skip(read.FindLastIndex(part => part.Members.Count > 0)).Contains(TextFile.Unseen);
 
-    private bool MergesUnseen(List<string> paths, List<string> arguments)
+    private List<TextFile> Merge(List<string> paths, List<string> arguments)
     {
         string[] saved = HasUnseenVariables && Image.Length > 0 && rules.VariableFile is { } variable ? [variable] : [];
         var parts =
@@ -133,7 +177,7 @@ internal sealed partial class ContainerRun(
             from part in files.List(
                 path, file => rules.PathsTo(file, arguments).Contains(located), Image.Length > 0, saved)
             select part;
-        return parts.SkipWhile(part => part.Members is []).Contains(TextFile.Unseen);
+        return [.. parts];
     }
 
     // A file comes after those that it includes. The rules of its program look for an include after its settings.
@@ -153,6 +197,9 @@ internal sealed partial class ContainerRun(
 
     [GeneratedRegex(@"\.sh\b", RegexOptions.NonBacktracking)]
     private static partial Regex Script();
+
+    [GeneratedRegex("_(?:FLAGS|CONFIG)$", RegexOptions.NonBacktracking)]
+    private static partial Regex OptionsName();
 }
 
 /// <summary>One start of the program in a container.</summary>
@@ -160,6 +207,12 @@ internal sealed partial class ContainerRun(
 /// <param name="Read">What it finds there, in the order of reading.</param>
 internal sealed record ProgramStart(List<string>? Paths, List<TextFile> Read)
 {
+    /// <summary>The words after the executable and the subcommand.</summary>
+    public List<string> Arguments { get; init; } = [];
+
+    /// <summary>Whether it can read a file that the text does not have.</summary>
+    public bool HasUnseen { get; init; }
+
     /// <summary>Whether it is known not to join a cluster.</summary>
     public bool IsOutside { get; init; }
 

@@ -50,25 +50,24 @@ internal static partial class Manifests
     }
 
     /// <summary>Returns the pods. One that is not written out has no containers, if it can have the settings.</summary>
-    /// <param name="members">The configurations that are judged; at least one.</param>
-    public static IEnumerable<Pod> PodsOf(List<FoundConfiguration> members)
+    /// <param name="whole">The whole text.</param>
+    /// <param name="members">The configurations that are judged and are files.</param>
+    public static IEnumerable<Pod> PodsOf(string whole, List<FoundConfiguration> members)
     {
-        var whole = members[0].Text.Whole;
         var objects = ObjectsOf(whole);
         var configured = objects.FindAll(part => members.Exists(one => !one.Text.IsJsonOnly && part.Contains(one)));
         var stored = (
             from part in objects
             where Store().IsMatch(part.Text)
-            let root = Read(part)
+            let root = Read(whole, part)
             where root is not null
             let name = root.Named("metadata").LastOrDefault()?.ValueOf("name") ?? ""
             from key in root.ItemsOf("data").Concat(root.ItemsOf("stringData"))
-            select new StoredFile(name, NamespaceOf(root), key.Key, TextFile.Of(key, part.Start, members)))
+            select new StoredFile(name, NamespaceOf(root), key.Key, TextFile.Of(key, part.Start, whole, members)))
             .ToLookup(file => file.Owner);
         foreach (var part in objects.Where(part => Containers().IsMatch(part.Text) && !Store().IsMatch(part.Text)))
         {
-            var isWrittenOut = !Indirection().IsMatch(part.Text) && !TemplateMask.HasDirectives(part.Text);
-            if (isWrittenOut && Read(part) is { } root && root.FindParent("containers") is { } pod)
+            if (IsWrittenOut(part) && Read(whole, part) is { } root && root.FindParent("containers") is { } pod)
             {
                 yield return Pod.Of(pod, part.Start, NamespaceOf(root), stored);
             }
@@ -77,10 +76,19 @@ internal static partial class Manifests
                 yield return new Pod(part.Start + Containers().Match(part.Text).Index);
             }
         }
-
-        ConfigurationEntry? Read(Part part) =>
-            ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Substring(part.Start, part.Text.Length)));
     }
+
+    /// <summary>Returns whether each list of containers in a text is that of a workload which is written out.</summary>
+    public static bool ShowsAllPods(string whole) => ObjectsOf(whole)
+        .Where(part => AnyContainers().IsMatch(part.Text) && !Store().IsMatch(part.Text))
+        .All(part => Workload().IsMatch(part.Text) && Containers().Count(part.Text) == 1 && IsWrittenOut(part)
+            && Read(whole, part)?.FindParent("containers") is not null);
+
+    private static bool IsWrittenOut(Part part) =>
+        !Indirection().IsMatch(part.Text) && !TemplateMask.HasDirectives(part.Text);
+
+    private static ConfigurationEntry? Read(string whole, Part part) =>
+        ConfigurationFinder.ReadYaml(TemplateMask.Apply(whole.Substring(part.Start, part.Text.Length)));
 
     // Null if it is chosen when the object is applied, or by a template.
     private static string? NamespaceOf(ConfigurationEntry root) =>
@@ -100,6 +108,13 @@ internal static partial class Manifests
 
     [GeneratedRegex(@"\bcontainers:", RegexOptions.NonBacktracking)]
     private static partial Regex Containers();
+
+    [GeneratedRegex("""\bcontainers["']?:""", RegexOptions.NonBacktracking)]
+    private static partial Regex AnyContainers();
+
+    [GeneratedRegex(@"^kind: +(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|CronJob)\b",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Workload();
 
     [GeneratedRegex(@"^kind: +(?:Cron)?Job\b", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Job();

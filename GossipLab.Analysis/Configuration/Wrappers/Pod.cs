@@ -112,11 +112,12 @@ internal sealed record TextFile(string Text, List<FoundConfiguration> Members)
     /// <summary>Returns the file that is the value of a key in YAML.</summary>
     /// <param name="entry">The key.</param>
     /// <param name="offset">Position in the whole text from which it counts.</param>
-    /// <param name="members">The configurations that are judged; at least one.</param>
-    public static TextFile Of(ConfigurationEntry entry, int offset, IReadOnlyList<FoundConfiguration> members)
+    /// <param name="whole">The whole text.</param>
+    /// <param name="members">The configurations that are judged.</param>
+    public static TextFile Of(ConfigurationEntry entry, int offset, string whole, List<FoundConfiguration> members)
     {
         var start = offset + entry.Start;
-        var value = members[0].Text.Whole.Substring(start, entry.Length).ReplaceLineEndings("\n");
+        var value = whole.Substring(start, entry.Length).ReplaceLineEndings("\n");
         return new(string.Concat(YamlValue.Read(value).Items),
             [.. members.Where(member => member.Place >= start && member.Place < start + entry.Length)]);
     }
@@ -139,6 +140,9 @@ internal sealed record Mount(string Path, string Source, bool IsShown)
 
     /// <summary>The name of its volume.</summary>
     public string Volume => Source.Split('/').ElementAtOrDefault(1) ?? "";
+
+    /// <summary>Returns whether a normalized path lies on it, or is a folder above it.</summary>
+    public bool Overlaps(string path) => IsWithin(path, Path) || IsWithin(Path, path);
 
     /// <summary>Returns a path with one slash before each name, and without "." and "..". The root is empty.</summary>
     public static string Normalize(string path)

@@ -61,6 +61,9 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax, ContainerRu
         return command.Words is [] ? [] : arguments.StartsOf([command], shells: 0).Where(IsMember);
     }
 
+    /// <summary>Returns whether a path is that of a script with which a known image starts its program.</summary>
+    public static bool IsOfImage(string path) => ImageScript().IsMatch(path);
+
     // Scripts, units and Dockerfiles also call "sh -c". Their variables are not known, so only later flags are checked.
     private (int Line, string Warning)? CheckShells(string plain)
     {
@@ -212,7 +215,7 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax, ContainerRu
 
     private static bool IsScript(string word) => word.EndsWith(".sh", StringComparison.Ordinal);
 
-    private static string NameOf(string path) => path[(path.LastIndexOf('/') + 1)..];
+    private static string NameOf(string path) => ShellCommand.NameOf(path);
 
     // Arguments are not quoted: they can be passwords, and the answer can end up in the log of a pipeline.
     private static string DescribeStray(List<string> arguments, int index) => arguments[index] switch

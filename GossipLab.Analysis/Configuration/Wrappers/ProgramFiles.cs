@@ -27,12 +27,15 @@ internal sealed partial class ProgramFiles
     private readonly bool _hasInclude;
     private bool _hasChoice;
 
-    private ProgramFiles(List<FoundConfiguration> members)
+    /// <summary>Prepares the computation for a text.</summary>
+    /// <param name="first">Any configuration of the program in the text.</param>
+    /// <param name="files">The configurations that are judged and are files.</param>
+    public ProgramFiles(FoundConfiguration first, List<FoundConfiguration> files)
     {
-        _members = members;
-        _syntax = members[0].Format.CommandLine ?? new CommandSyntax(["unknown program"], _ => false);
-        _rules = members[0].Format.Files;
-        _whole = EmbeddedText.Of(members[0].Text.Whole);
+        _members = files;
+        _syntax = first.Format.CommandLine ?? new CommandSyntax(["unknown program"], _ => false);
+        _rules = first.Format.Files;
+        _whole = EmbeddedText.Of(first.Text.Whole);
         _plain = CommentMask.Apply(_whole.Text);
         _keepsDefaults = !_rules.Overrides.Any(word => _plain.Contains(word, StringComparison.Ordinal));
         _hasInclude = _rules.IncludesOf(_plain).Any();
@@ -48,13 +51,39 @@ internal sealed partial class ProgramFiles
         // A compose file with aliases is checked once they are resolved.
         List<FoundConfiguration> files = [.. members.Where(IsFile)];
         var use = files is [] || ComposeAliases.AreResolved(files[0].Text.Whole)
-            ? new FileUse() : new ProgramFiles(files).Compute(members);
+            ? new FileUse() : new ProgramFiles(files[0], files).Compute(members);
         return use with { Doubt = use.Doubt ?? NamedMembers.FindUnseen(members) };
     }
 
-    private static bool IsFile(FoundConfiguration found) => found.Text.IsJsonOnly
+    /// <summary>Returns whether a configuration is a file within another text.</summary>
+    public static bool IsFile(FoundConfiguration found) => found.Text.IsJsonOnly
         || (found is { Text.IsWhole: false, Syntax: not (ConfigurationSyntax.Flags or ConfigurationSyntax.Code) }
             && !(found.Format is GossipFormat format && format.IsOnCommandLine(found)));
+
+    /// <summary>Follows the init containers of a pod, and then its other containers.</summary>
+    public (List<ContainerRun> Init, List<ContainerRun> Main) RunAll(Pod pod)
+    {
+        // Objects without a namespace can have the same name. Either can be meant.
+        var volumes = pod.Files.GroupBy(file => file.Path, (path, same) =>
+            (Path: path, Parts: same.Select(file => file.File).ToList())).ToList();
+        var filled = new HashSet<string>(); // The volumes that can get files which the text does not have.
+        var init = new List<ContainerRun>();
+        foreach (var container in pod.InitContainers)
+        {
+            var run = Run(container, volumes);
+            init.Add(run);
+            volumes.AddRange([.. run.Files.OnVolumes.Except(volumes)]);
+            if (!run.IsFollowed)
+            {
+                filled.UnionWith(container.Mounts.Select(mount => mount.Volume));
+            }
+        }
+
+        var main = pod.Containers.Select(one => one with { Mounts = one.Mounts.ConvertAll(AfterInit) });
+        return (init, [.. main.Select(one => Run(one, volumes))]);
+
+        Mount AfterInit(Mount mount) => filled.Contains(mount.Volume) ? mount with { IsEmpty = false } : mount;
+    }
 
     private static HashSet<string> WordsOf(string text) => [.. Word().Matches(text).Select(word => word.Value)];
 
@@ -62,14 +91,14 @@ internal sealed partial class ProgramFiles
 
     private FileUse Compute(IReadOnlyList<FoundConfiguration> all)
     {
-        var pods = ComposeConfigs.ServicesOf(_members, all).Concat(Manifests.PodsOf(_members)).Where(Expects)
-            .Take(MaxContainers + 1).ToList();
+        var pods = ComposeConfigs.ServicesOf(_members, all).Concat(Manifests.PodsOf(_whole.Text, _members))
+            .Where(Expects).Take(MaxContainers + 1).ToList();
         if (pods.Sum(pod => Math.Max(1, pod.InitContainers.Count + pod.Containers.Count)) > MaxContainers)
         {
             return new FileUse { Doubt = Unproven(pods[0].Place, Hidden) };
         }
 
-        var runs = pods.ConvertAll(Run);
+        var runs = pods.ConvertAll(pod => RunAll(pod).Main);
         var starts = runs.SelectMany(pod => pod).SelectMany(run => run.Starts).ToList();
 
         // Without a node that is seen to join, the cluster is turned on elsewhere, and every server counts.
@@ -111,27 +140,6 @@ internal sealed partial class ProgramFiles
     private bool Expects(Pod pod) => pod.Containers is [] || pod.Files.Count > ContainerFiles.MaxFiles
         || pod.IsInOtherNamespace || pod.Files.Exists(file => file.File.Members.Count > 0)
         || pod.InitContainers.Concat(pod.Containers).Any(container => _members.Exists(container.Holds));
-
-    private List<ContainerRun> Run(Pod pod)
-    {
-        // Objects without a namespace can have the same name. Either can be meant.
-        var volumes = pod.Files.GroupBy(file => file.Path, (path, same) =>
-            (Path: path, Parts: same.Select(file => file.File).ToList())).ToList();
-        var filled = new HashSet<string>(); // The volumes that can get files which the text does not have.
-        foreach (var container in pod.InitContainers)
-        {
-            var run = Run(container, volumes);
-            volumes.AddRange([.. run.Files.OnVolumes.Except(volumes)]);
-            if (!run.IsFollowed)
-            {
-                filled.UnionWith(container.Mounts.Select(mount => mount.Volume));
-            }
-        }
-
-        return pod.Containers.ConvertAll(one => Run(one with { Mounts = one.Mounts.ConvertAll(AfterInit) }, volumes));
-
-        Mount AfterInit(Mount mount) => filled.Contains(mount.Volume) ? mount with { IsEmpty = false } : mount;
-    }
 
     private ContainerRun Run(ContainerMounts mounts, List<(string Path, List<TextFile> Parts)> volumes)
     {
@@ -194,12 +202,12 @@ internal sealed partial class ProgramFiles
         }
 
         // Beside a container that runs the program, one with another image or a plain command is a sidecar.
-        var servers = runs.FindAll(run => Reads(run) || run.Starts.Exists(start => start.IsOutside) || IsTool(run));
+        var servers = runs.FindAll(run => Reads(run) || run.Starts.Exists(start => start.IsOutside) || run.IsTool);
         var isShared = pod.InitContainers.Count > 0 || runs.Count(run => run.Files.HasSettings) > 1;
         return
             from run in runs
             where !(servers.Count > 0 || pod.IsOptional) || servers.Contains(run) || !IsSidecar(run)
-            from doubt in run.Starts is [] && !IsTool(run)
+            from doubt in run.Starts is [] && !run.IsTool
                 ? [Unproven(run.Place, "its image or its script does not show which file the program reads")]
                 : run.Starts.Where(counts).Select(start => FindDoubt(run, start, isShared)).OfType<Doubt>()
             select doubt;
@@ -211,9 +219,6 @@ internal sealed partial class ProgramFiles
                 : run is { Image: "", Container.HasEntrypoint: false } && !isSame && servers.Count > 0;
         }
     }
-
-    private bool IsTool(ContainerRun run) => run is { Starts: [], HasScript: false }
-        && run.Container.Words.Exists(word => _rules.Tools.Any(tool => word.Contains(tool, StringComparison.Ordinal)));
 
     private Doubt? FindDoubt(ContainerRun run, ProgramStart start, bool isShared)
     {

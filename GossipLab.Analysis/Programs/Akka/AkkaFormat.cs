@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
@@ -12,7 +13,7 @@ namespace GossipLab.Analysis.Programs.Akka;
 
 /// <summary>The settings of Akka's cluster in HOCON. Its fork Pekko has the same under another name.</summary>
 /// <param name="root">The name of the outermost block.</param>
-internal sealed class AkkaFormat(string root) : TimeoutFormat
+internal sealed partial class AkkaFormat(string root) : TimeoutFormat
 {
     public static AkkaFormat Akka { get; } = new("akka");
 
@@ -107,4 +108,23 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
         var syntax = isInBraces ? ConfigurationSyntax.Json : ConfigurationSyntax.Lines;
         return entries.Count > 0 ? Found(text, syntax, entries) : null;
     }
+
+    // A variable for the timeout itself has a caveat of its own.
+    public override SettingsProof? FindProof(List<FoundConfiguration> members)
+    {
+        if (!IsWholeFile(members, HoconLine()))
+        {
+            return null;
+        }
+
+        var variable = Settings.Skip(1).SelectMany(setting => members[0].Root.Named(setting.Key))
+            .FirstOrDefault(entry => entry.Value.Contains("${", StringComparison.Ordinal));
+        return variable is null ? SettingsProof.OwnFile
+            : SettingsProof.Missing($"A variable can replace {variable.Key}", "Check a copy with its value");
+    }
+
+    // A key, an item of a list, a bracket or an include. A line of a script or a program begins with two words.
+    [GeneratedRegex("""^\s*(?:[\[\]{}"$,]|include\s|[\w."/*-]+\s*(?:[=:{,\]]|\+=|$))""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex HoconLine();
 }

@@ -115,6 +115,25 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
             + "settings. Give it one, such as --cluster.listen-address=0.0.0.0:9094"));
     }
 
+    public override SettingsProof? FindProof(List<FoundConfiguration> members)
+    {
+        if (members is not [{ Syntax: ConfigurationSyntax.Yaml, Text.IsWhole: true } found]
+            || ChartValues.RootOf(found) is not { } root)
+        {
+            return base.FindProof(members);
+        }
+
+        if (found.Section is null)
+        {
+            return ChartValues.ChangeStart(root) || root.Named("kind").Count() > 1
+                ? SettingsProof.Missing("Further objects and arguments are not read", "Check the StatefulSet")
+                : new(IsGiven: true, "This is about the resource as the Prometheus operator reads it.");
+        }
+
+        return found.Section == "alertmanagerSpec" && root.PathTo(found.Root.KeyAt) is ["alertmanager"]
+            ? ChartValues.Of(found.Root, "kube-prometheus-stack") : ChartValues.Unknown;
+    }
+
     public override FoundConfiguration? FindOwnFile(EmbeddedText text, string masked)
     {
         try

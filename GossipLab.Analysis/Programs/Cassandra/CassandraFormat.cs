@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
@@ -38,6 +39,20 @@ internal sealed partial class CassandraFormat : TimeoutFormat
 
     public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml) =>
         Mark().IsMatch(text.Text) ? Found(text, ConfigurationSyntax.Lines, Match(Setting(), text.Text)) : null;
+
+    public override SettingsProof? FindProof(List<FoundConfiguration> members)
+    {
+        if (!IsWholeFile(members, YamlLine()))
+        {
+            return null;
+        }
+
+        var keys = ChartValues.RootOf(members[0])?.Entries.Select(entry => entry.Key) ?? [];
+        return keys.Any(ChartValues.IsUsualKey) ? ChartValues.Unknown : SettingsProof.OwnFile;
+    }
+
+    [GeneratedRegex(@"^(?:[\s-]|\w+:)", RegexOptions.NonBacktracking)]
+    private static partial Regex YamlLine();
 
     [GeneratedRegex(@"^(?<key>phi_convict_threshold):[ \t]*(?<value>\S+)",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]

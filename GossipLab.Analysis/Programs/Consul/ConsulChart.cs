@@ -39,6 +39,18 @@ internal static class ConsulChart
                 + $"clients the same ones, each in its {Extra}");
     }
 
+    /// <summary>Returns what a text proves as the values of the chart; null if it has none.</summary>
+    public static SettingsProof? FindProof(List<FoundConfiguration> members)
+    {
+        if (ChartValues.RootOf(members[0]) is not { } root || root.FindParent(IsOfChart) is not { } values)
+        {
+            return null;
+        }
+
+        var isDeployed = values == root && members.TrueForAll(found => GroupOf(values, found) is not null);
+        return isDeployed ? ChartValues.Of(root, "consul") : ChartValues.Unknown;
+    }
+
     private static ConfigurationNote Warn(int line, string key, string text) =>
         new(line, 1, ConfigurationNoteKind.Warning, key, text);
 

@@ -21,8 +21,12 @@ internal sealed class ConsulFiles : FileRules
 
     public override IReadOnlyList<string> Overrides => ["CONSUL_CONFIG_DIR"];
 
-    public override List<string> Complete(string image, List<string> words) =>
-        words is [] or ["agent", ..] ? ["agent", $"-config-dir={Folder}", .. words.Skip(1)] : words;
+    public override List<string> Complete(string image, List<string> words) => words switch
+    {
+        [] => ["agent", $"-config-dir={Folder}", "-dev"],
+        ["agent", .. var flags] => ["agent", $"-config-dir={Folder}", .. flags],
+        _ => words,
+    };
 
     public override List<string>? PathsOf(string image, List<string> arguments) =>
         ConsulFormat.Instance.CommandLine.ValuesOf(arguments, "config-dir", "config-file");

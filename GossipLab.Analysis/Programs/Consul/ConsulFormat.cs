@@ -48,6 +48,7 @@ internal sealed partial class ConsulFormat : GossipFormat
     public override CommandSyntax CommandLine => new(["consul"], name => name == "hcl")
     {
         Subcommand = "agent",
+        ModeFlags = ["-dev", "--dev"],
         MaxValues = name => name is "server" or "ui" or "dev" or "bootstrap" or "rejoin" or "syslog" ? 0 : 1,
         IsValue = IsHcl,
     };
@@ -72,6 +73,9 @@ internal sealed partial class ConsulFormat : GossipFormat
         var found = members.ConvertAll(one => one.Found);
         return ConsulChart.FindUndeployed(found, members[0].Pool).Concat(ConsulContainer.FindUnread(found));
     }
+
+    public override SettingsProof? FindProof(List<FoundConfiguration> members) =>
+        base.FindProof(members) ?? ConsulChart.FindProof(members);
 
     // Consul's WAN pool has the WAN profile's times, but the number of gossip targets of the LAN pool.
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new()

@@ -73,27 +73,40 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
             new(whole.PlaceOf(at).Line, 1, ConfigurationNoteKind.Warning, key, text);
     }
 
-    /// <summary>
-    /// Says how settings are read that fit a file as well as the values of several charts; null if the text shows which
-    /// it is.
-    /// </summary>
-    public static string? DescribeAssumption(FoundConfiguration found)
+    /// <summary>Returns what a text proves as the program's file or as values; null if it is neither.</summary>
+    public static SettingsProof? FindProof(List<FoundConfiguration> members)
     {
-        if (found is not { Names: ConfigurationSyntax.Yaml, Text.IsWhole: true, Section: null }
-            || ConfigurationFinder.ReadYaml(TemplateMask.Apply(found.Text.Whole)) is not { } root
-            || FindValues(root) is not null || root.Entries.Any(DskitFormat.IsOfOwnFile))
+        var found = members[0];
+        if (ChartValues.RootOf(found) is not { } root)
         {
             return null;
         }
 
-        return found.Root.Key switch
+        var values = FindValues(root);
+        if (values is not null || root.Entries.Any(entry => entry.Key is "traces" or "metricsGenerator"))
         {
-            "" when found.Format != DskitFormat.Tempo => "is read as part of the program's own file. If these are "
-                + "values for Helm, the answer does not hold: the charts of Loki, Mimir and Cortex ignore it here",
-            "config" => "is read as a value of Cortex's chart. For any other, the answer does not hold: the charts of "
-                + "Loki, Mimir and Tempo do not take it here",
-            _ => null,
-        };
+            var chart = new DskitChart(root, found.Format == DskitFormat.Tempo);
+            var names = members.Select(chart.FindName).Distinct().ToList();
+            var hasOtherFile = CommentMask.Apply(found.Text.Whole).Contains("-config.file", StringComparison.Ordinal);
+            return (values ?? root) == root && !hasOtherFile && names is [{ } name]
+                ? ChartValues.Of(root, name) : ChartValues.Unknown;
+        }
+
+        if (found is not { Syntax: ConfigurationSyntax.Yaml, Text.IsWhole: true })
+        {
+            return null;
+        }
+
+        if (found.Root.Key.Length > 0 || found.Root.KeyAt != root.KeyAt || found.Section is not null
+            || root.Entries.Any(entry => ChartValues.IsUsualKey(entry.Key) || IsMain(entry)))
+        {
+            return ChartValues.Unknown;
+        }
+
+        // The block alone is a valid file, and also the most common mistake in values.
+        return found.Choice.Format is not null || root.Entries.Any(DskitFormat.IsOfOwnFile) ? SettingsProof.OwnFile
+            : SettingsProof.Missing("It can be the program's own file, or values for a chart that ignores them",
+                "Name the program if it is its file, or check the output of helm template");
     }
 
     /// <summary>Returns whether an entry is the block of a chart that is common to all components.</summary>
@@ -111,6 +124,35 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         || ((IsMain(entry) || Component().IsMatch(entry.Key)) && entry.Entries.Any(inner =>
             inner.Key is "replicas" or "resources" or "persistence" or "memberlist"
             || inner.Key.Any(char.IsAsciiLetterUpper)));
+
+    // Returns the charts that take settings from the place of a configuration; null if the values show none.
+    private string? FindName(FoundConfiguration found)
+    {
+        if (found.Names == ConfigurationSyntax.Flags)
+        {
+            var flags = Flag().Matches(CommentMask.Apply(found.Text.Whole)).Take(MaxFlags + 1).ToList();
+            var areArguments = flags.Count <= MaxFlags
+                && flags.TrueForAll(flag => values.PathTo(flag.Index) is [_, "extraArgs", ..]);
+            return IsLokiChart && areArguments ? "loki" : null;
+        }
+
+        var place = found.Text.IsWhole ? found.Root.KeyAt : found.Place;
+        var isTop = found is { Text.IsWhole: true, Root.Key: "" };
+        return (isTop ? [] : values.PathTo(place)) switch
+        {
+            [] when isTempo && values.Entries.Any(IsDistributed) => "tempo-distributed",
+            ["tempo", "structuredConfig"] => "tempo-distributed",
+            ["mimir", "structuredConfig"] => "mimir-distributed",
+            ["loki"] when found.Section is not null => "loki",
+            ["loki", "structuredConfig"] => "loki or loki-distributed",
+            ["loki", "config"] when !found.Text.IsWhole => "loki or loki-distributed",
+            ["config"] when found.Text.IsWhole && _main is null && !isTempo => "cortex",
+            _ => null,
+        };
+
+        static bool IsDistributed(ConfigurationEntry entry) =>
+            entry.Key is "traces" or "metricsGenerator" or "ingester" or "distributor";
+    }
 
     private ConfigurationEntry? FindOtherObject()
     {

@@ -94,11 +94,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
         DskitRing.CheckTimeouts(reading);
         DskitTransport.CheckUnits(reading);
-        if (reading.Section is { } section && DskitChart.DescribeAssumption(reading.Found) is { } assumption)
-        {
-            reading.AddNote(section, ConfigurationNoteKind.Warning, assumption);
-        }
     }
+
+    public override SettingsProof? FindProof(List<FoundConfiguration> members) => DskitChart.FindProof(members);
 
     public override IEnumerable<TransportTimeout> TimeoutsIn(EmbeddedText whole) => DskitTransport.TimeoutsIn(whole);
 
@@ -210,7 +208,8 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     /// <summary>Returns whether a top-level entry beside the gossip settings shows the program's own file.</summary>
     public static bool IsOfOwnFile(ConfigurationEntry entry) =>
-        entry.Key is "target" or "common" || (entry.Key != "memberlist" && Blocks.Contains(entry.Key));
+        entry.Key is "target" or "common" or "server" or "storage"
+        || (entry.Key != "memberlist" && Blocks.Contains(entry.Key));
 
     private static List<GossipKey> KeysOf(ConfigurationSyntax syntax) => syntax == ConfigurationSyntax.Flags
         ? [

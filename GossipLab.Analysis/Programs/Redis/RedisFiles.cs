@@ -43,9 +43,11 @@ internal sealed partial class RedisFiles : FileRules
     }
 
     // The scripts of all images but that of Redis append a variable such as REDIS_EXTRA_FLAGS.
+    public override bool TakesVariables(string image) => image is not ("" or "redis");
+
     public override bool MayGetFlags(string image, List<string> arguments, bool hasUnseenVariables) =>
         RedisFormat.Instance.CommandLine.ValuesOf(arguments) is null
-        || (hasUnseenVariables && image is not ("" or "redis"));
+        || (hasUnseenVariables && TakesVariables(image));
 
     public override IEnumerable<string> IncludesOf(string text) =>
         Include().Matches(text).Select(found => found.Groups["path"].Value);

@@ -163,6 +163,26 @@ internal sealed partial class RedisFormat : TimeoutFormat
         return RedisServices.FindDoubt(members) ?? FindUnreadArgument(members, plain);
     }
 
+    public override SettingsProof? FindProof(List<FoundConfiguration> members)
+    {
+        if (members[0] is { Syntax: ConfigurationSyntax.Reply, Text.IsWhole: true })
+        {
+            return new(IsGiven: true, "This is about the node that gave this reply, until it restarts.");
+        }
+
+        if (ChartValues.RootOf(members[0]) is not { } root
+            || Array.Find(Charts, name => members[0].Section == $"{name}.configmap") is not { } chart)
+        {
+            return IsWholeFile(members, Directive()) ? SettingsProof.OwnFile : null;
+        }
+
+        // Bitnami's charts without a cluster have a block of the same name.
+        var repository = root.Named("image").LastOrDefault()?.ValueOf("repository");
+        var isShown = repository?.EndsWith($"/{chart}-cluster", StringComparison.Ordinal)
+            ?? root.ItemsOf("cluster").Any(entry => entry.Key == "nodes");
+        return isShown ? ChartValues.Of(root, $"{chart}-cluster of Bitnami") : ChartValues.Unknown;
+    }
+
     public override IEnumerable<string> AddressListsIn(string plain) =>
         NodeList().Matches(plain).Select(found => found.Groups["list"].Value);
 
@@ -349,6 +369,14 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     [GeneratedRegex(@"^[ \t]*" + Keys + @"[ \t]+\w+[ \t]+#", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex LateComment();
+
+    // A name of several words, or one of the others in config.c. A line of a script or of YAML has neither.
+    [GeneratedRegex(@"^\s*([a-z][a-z0-9]*([-._][a-z0-9]+)+|bind|port|timeout|daemonize|supervised|pidfile|loglevel"
+        + "|logfile|databases|save|rdbcompression|rdbchecksum|dbfilename|dir|replicaof|slaveof|requirepass|maxclients"
+        + "|(master|primary)(auth|user)|maxmemory|append(only|filename|dirname|fsync)|hz|include|loadmodule|user"
+        + @"|aclfile|unixsocket(perm|group)?|activerehashing|activedefrag)[ \t]+[^\s=]",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex Directive();
 
     // The flag of redis-cli, the variable of Bitnami's image, or the value of its chart.
     [GeneratedRegex(@"cluster[-_]replicas[\s""',:=]+0\b|^cluster: *\r?\n(( .*|\r?)\n)*  replicas: +0\b",

@@ -59,10 +59,6 @@ public sealed class ChartValuesTests
     [InlineData($"{Ingesters}config:\n  {Block}\n", false)]
     [InlineData($"traces:\n  otlp: true\n{Block}\n", false)]
     [InlineData($"loki:\n  structuredConfig:\n    {Block}\n", false)]
-    public void A_text_that_does_not_show_its_chart_gets_a_warning_about_those_that_ignore_it(string text, bool warns)
-    {
-        var warnings = GossipConfiguration.Read(text).Notes.Where(note => note.Kind == ConfigurationNoteKind.Warning);
-
-        Assert.Equal(warns, warnings.Any(note => note.Text.Contains("the charts of Loki", StringComparison.Ordinal)));
-    }
+    public void A_text_that_does_not_show_its_chart_has_no_proof(string text, bool lacksProof) =>
+        Assert.Equal(lacksProof, !GossipConfiguration.Read(text).Proof.IsGiven);
 }

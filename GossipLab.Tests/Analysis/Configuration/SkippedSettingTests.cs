@@ -69,6 +69,6 @@ public sealed class SkippedSettingTests
 
         search.Play(() => true);
 
-        Assert.Equal(says, search.Answer!.Contains("only if every member gets them", StringComparison.Ordinal));
+        Assert.Equal(says, search.Answer!.StartsWith(SettingsProof.Headline, StringComparison.Ordinal));
     }
 }

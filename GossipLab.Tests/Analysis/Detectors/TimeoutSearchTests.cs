@@ -116,7 +116,8 @@ public sealed class TimeoutSearchTests
         search.Play(() => true);
 
         Assert.Matches(@"writes then work again after a median of 1\d(\.\d)? s instead of [78](\.\d)? s\. "
-            + @"This is for 3 primaries with 1 replica each\.$", search.Answer);
+            + @"This is for 3 primaries with 1 replica each\. This is about the text as the program's own file: .*\.$",
+            search.Answer);
         Assert.Equal(6, search.After?.Example.Nodes);
         Assert.NotNull(search.Configuration.Write(search.After!.Node)); // Checked above.
     }

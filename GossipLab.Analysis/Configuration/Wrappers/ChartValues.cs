@@ -1,0 +1,39 @@
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>What the values of a Helm chart prove. A chart ignores the keys that it does not know.</summary>
+internal static class ChartValues
+{
+    // The usual keys by which values change how a program starts.
+    private static readonly string[] Overrides =
+    [
+        "command", "args", "containers", "additionalArgs", "extraFlags", "extraEnvVarsCM", "extraEnvVarsSecret",
+        "existingConfigmap",
+    ];
+
+    /// <summary>The missing proof for values that can belong to a chart which ignores their settings.</summary>
+    public static SettingsProof Unknown { get; } = SettingsProof.Missing(
+        "These can be values for a chart that ignores or overrides them", "Check the output of helm template");
+
+    /// <summary>Returns the structure of the whole text around a configuration; null if it is not YAML.</summary>
+    public static ConfigurationEntry? RootOf(FoundConfiguration found) =>
+        ConfigurationFinder.ReadYaml(TemplateMask.Apply(found.Text.Whole));
+
+    /// <summary>Returns the proof for values that show their chart, with the settings in its place.</summary>
+    /// <param name="root">The structure of the values.</param>
+    /// <param name="chart">The name of the chart.</param>
+    public static SettingsProof Of(ConfigurationEntry root, string chart) => ChangeStart(root) ? Unknown
+        : new(IsGiven: true, $"This is about the text as the only values of the chart {chart}.");
+
+    /// <summary>Returns whether values replace the command of a program, or add to it from elsewhere.</summary>
+    public static bool ChangeStart(ConfigurationEntry root) =>
+        root.FindParent(entry => Overrides.Contains(entry.Key) && IsSet(entry)) is not null;
+
+    /// <summary>Returns whether a top-level key is usual in values. Those of programs have no capitals.</summary>
+    public static bool IsUsualKey(string key) => key.Any(char.IsAsciiLetterUpper) || key is "image" or "global"
+        or "config" or "replicas" or "resources" or "persistence" or "ingress" or "service" or "enabled";
+
+    private static bool IsSet(ConfigurationEntry entry) =>
+        entry.Entries.Count > 0 || entry.Value is not ("" or "null" or "[]" or "{}");
+}

@@ -1,0 +1,233 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
+using GossipLab.Web.Features.Tune;
+
+namespace GossipLab.Tests.Analysis.Configuration;
+
+/// <summary>
+/// A text passes only with a proof that its settings are in effect. In none of these texts does a known sign speak
+/// against them, so only the proof decides.
+/// </summary>
+public sealed class SettingsProofTests
+{
+    private const string Timeout = "cluster-node-timeout 15000";
+    private const string Flags = $"--cluster-enabled yes --{Timeout}";
+    private const string Lines = $"cluster-enabled yes\n    {Timeout}";
+    private const string Json = """{"gossip_lan": {"retransmit_mult": 8}}""";
+    private const string Block = "memberlist: {gossip_nodes: 7}";
+    private const string Node = $"services:\n  a:\n    image: redis:7\n    command: {Flags}\n";
+    private const string Valkey = $"services:\n  a:\n    image: valkey/valkey\n    command: {Flags}\n";
+    private const string Alerts = "  alerts:\n    image: quay.io/prometheus/alertmanager\n    command: --cluster.peer=";
+    private const string Shell = "command: [sh, -c]\n    args:\n    - |\n      ";
+    private const string Agent = "args: [agent, -config-dir=/conf]";
+    private const string Other = "  - image: own\n    volumeMounts: [{name: site, mountPath: /site}]\n";
+
+    private const string Consul = "services:\n  a:\n    image: hashicorp/consul\n    command: agent -server\n"
+        + $"    environment:\n      CONSUL_LOCAL_CONFIG: '{Json}'\n";
+
+    [Fact]
+    public void Each_example_of_the_page_has_a_proof() =>
+        Assert.All(TunePreset.All, preset => Assert.True(ProofOf(preset.Text).IsGiven, preset.Name));
+
+    [Theory]
+    [InlineData($"# A node\r\nport 6379\r\nsave \"\"\r\ninclude base.conf\r\ncluster-enabled yes\r\n{Timeout}\r\n")]
+    [InlineData("bind_addr = \"{{ GetPrivateIP }}\"\ngossip_lan {\n  gossip_nodes = 4\n}\n")]
+    [InlineData($"server:\n  http_listen_port: 3100\n{Block}\n")]
+    [InlineData("seed_provider:\n- class_name: a\n  parameters:\n  - seeds: b\nphi_convict_threshold: 12\n")]
+    [InlineData("// A node\nakka {\n  cluster.seed-nodes = [\n    \"akka://a@b:1\",\n  ]\n}\n")]
+    [InlineData("""{"services": {"name": "web"}, "gossip_lan": {"gossip_nodes": 4}}""")]
+    [InlineData("[unified_alerting]\nha_gossip_interval = 1s\n")]
+    public void The_pass_of_a_file_of_the_program_is_about_that_file(string text)
+    {
+        var proof = ProofOf(text);
+
+        Assert.True(proof.IsGiven, proof.Text);
+        Assert.Contains("own file", proof.Text);
+    }
+
+    [Theory]
+    [InlineData($"/usr/bin/redis-server /etc/redis.conf \\\n  {Flags}\n")]
+    [InlineData($"redis-server {Flags}\nredis-cli --cluster create a:1 b:1 c:1\n")]
+    [InlineData("--cluster.peer=a:1\n--cluster.probe-interval=3s\n")]
+    [InlineData("consul agent -server -hcl='gossip_lan { probe_interval = \"2s\" }'")]
+    [InlineData("loki -target=all -memberlist.gossip-nodes=7")]
+    [InlineData("serf agent -profile=wan -config-file=a.json")]
+    public void A_plain_command_line_has_a_proof(string text) => Assert.Contains("This is about", ProofOf(text).Text);
+
+    [Theory]
+    [InlineData($"cat > /tmp/unused.conf <<EOF\ncluster-enabled yes\n{Timeout}\nEOF\nsystemctl start redis\n")]
+    [InlineData($"echo '\ncluster-enabled yes\n{Timeout}\n' > /tmp/unused.conf\n")]
+    [InlineData($"echo redis-server {Flags}")]
+    [InlineData($"docker run own/store {Flags}")]
+    [InlineData($"UNUSED=\"{Flags}\"\nsystemctl start redis\n")]
+    [InlineData($"[Service]\nExecStartPre=/bin/echo {Flags}\nExecStart=/usr/bin/start\n")]
+    [InlineData($"- hosts: none\n  tasks:\n  - copy:\n      dest: /tmp/a\n      content: |\n        {Json}\n")]
+    [InlineData("locals {\n  unused = jsonencode({ gossip_lan = { gossip_nodes = 4 } })\n}\n")]
+    [InlineData("unused:\n  gossip_lan:\n    gossip_nodes: 4\n")]
+    [InlineData($"cluster-enabled yes\n{Timeout}\n${{MORE}}\n")]
+    [InlineData($"cluster-enabled yes\n{Timeout}\n{{% include 'more.j2' %}}\n")]
+    [InlineData("akka.cluster.failure-detector.threshold = 8\nakka.cluster.failure-detector.threshold = ${?PHI}\n")]
+    [InlineData("alertmanager --cluster.probe-interval=3s $MORE")]
+    [InlineData($"redis-server {Flags} --include /etc/more.conf")]
+    [InlineData($"kind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a.conf: |\n    {Lines}\n")]
+    public void A_text_that_another_tool_runs_or_renders_has_no_proof(string text) =>
+        Assert.Contains(". Check ", ProofOf(text).Text);
+
+    [Theory]
+    [InlineData($"config:\n  {Block}\ningester:\n  replicas: 6\n", "cortex")]
+    [InlineData($"loki:\n  structuredConfig:\n    {Block}\n", "loki or loki-distributed")]
+    [InlineData("deploymentMode: SingleBinary\nloki:\n  extraMemberlistConfig: {gossip_nodes: 7}\n", "loki")]
+    [InlineData("deploymentMode: Distributed\nglobal:\n  extraArgs: [-memberlist.gossip-nodes=7]\n", "loki")]
+    [InlineData($"traces:\n  otlp: true\n{Block}\n", "tempo-distributed")]
+    [InlineData($"server:\n  extraConfig: |\n    {Json}\n", "consul")]
+    [InlineData("cluster:\n  nodes: 6\nredis:\n  command: []\n  configmap: \"\"\n", "redis-cluster of Bitnami")]
+    [InlineData("alertmanager:\n  alertmanagerSpec:\n    clusterGossipInterval: 1s\n", "kube-prometheus-stack")]
+    public void The_pass_of_values_names_their_chart(string text, string chart) =>
+        Assert.EndsWith($"values of the chart {chart}.", ProofOf(text).Text);
+
+    [Theory]
+    [InlineData($"{Block}\n")]
+    [InlineData($"image:\n  tag: 3.5.0\n{Block}\n")]
+    [InlineData($"config:\n  {Block}\n")]
+    [InlineData($"anything:\n  {Block}\n")]
+    [InlineData($"tempo:\n  reportingEnabled: false\n{Block}\n")]
+    [InlineData($"loki:\n  structuredConfig:\n    {Block}\nwrite:\n  extraArgs: [-config.file=/other.yaml]\n")]
+    [InlineData($"deploymentMode: Distributed\nunknown: |\n  auth_enabled: false\n  {Block}\n")]
+    [InlineData($"redis:\n  configmap: |\n    {Timeout}\n")]
+    [InlineData($"cluster:\n  nodes: 6\nredis:\n  extraEnvVarsCM: more\n  configmap: |\n    {Timeout}\n")]
+    [InlineData("alertmanagerSpec:\n  clusterGossipInterval: 1s\n")]
+    [InlineData("replicaCount: 3\nphi_convict_threshold: 12\n")]
+    public void Values_that_a_chart_can_ignore_have_no_proof(string text) =>
+        Assert.EndsWith("heck the output of helm template.", ProofOf(text).Text);
+
+    [Theory]
+    [InlineData($"{Block}\n", true)]
+    [InlineData($"image:\n  tag: 3.5.0\n{Block}\n", false)]
+    public void Naming_the_program_makes_a_block_alone_its_file(string text, bool isGiven) =>
+        Assert.Equal(isGiven, ProofOf(text, "loki").IsGiven);
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("  additionalArgs:\n  - name: cluster.label\n", false)]
+    public void A_resource_of_an_operator_has_a_proof_without_further_arguments(string more, bool isGiven) =>
+        Assert.Equal(isGiven, ProofOf($"kind: Alertmanager\nspec:\n  clusterGossipInterval: 1s\n{more}").IsGiven);
+
+    [Theory]
+    [InlineData($"{Node}    env_file: a.env\n  app:\n    build: .\n", "a")]
+    [InlineData($"{Node}  metrics:\n    image: oliver006/redis_exporter\n    command: --redis.addr=a\n", "a")]
+    [InlineData($"{Node}  cache:\n    image: redis\n    command: --maxmemory 1gb\n", "a")]
+    [InlineData($"{Node}  init:\n    image: redis\n    command: sh -c 'sleep 1 && redis-cli ping'\n", "a")]
+    [InlineData($"services:\n  a: &a\n    image: redis\n    command: {Flags}\n  b: *a\n", "a, the service b")]
+    [InlineData($"services:\n  a:\n    image: redis\n    command: /unseen.conf {Flags}\n", "a")]
+    [InlineData($"services:\n  a:\n    image: own\n    entrypoint: redis-server {Flags}\n", "a")]
+    [InlineData($"services:\n  a:\n    image: valkey/valkey\n    environment: [VALKEY_EXTRA_FLAGS={Flags}]\n", "a")]
+    [InlineData("services:\n  a:\n    image: bitnami/redis-cluster\n", "a")]
+    [InlineData($"services:\n{Alerts}a:1\n", "alerts")]
+    [InlineData(Consul, "a")]
+    public void The_pass_of_a_compose_file_names_its_members(string text, string names) =>
+        Assert.StartsWith($"This is about the service {names}, as", ProofOf(text).Text);
+
+    [Theory]
+    [InlineData($"services:\n  a:\n    image: own\n    command: {Flags}\n", "entrypoint")]
+    [InlineData($"{Node}    build: .\n", "entrypoint")]
+    [InlineData($"{Node}  b:\n    image: bitnami/redis\n    volumes: ['./a:/opt/bitnami/redis/etc']\n", "can read")]
+    [InlineData($"{Valkey}    env_file: a.env\n", "variable")]
+    [InlineData($"{Valkey}    environment: [VALKEY_EXTRA_FLAGS]\n", "variable")]
+    [InlineData($"services:\n  a:\n    image: redis\n    command: {Flags} ${{MORE:-}}\n", "variable")]
+    [InlineData($"services:\n  a:\n    image: redis\n    command: /own.sh redis-server {Flags}\n", "script")]
+    [InlineData($"{Consul}{Alerts}a:1\n", "also starts")]
+    public void A_service_that_is_not_followed_to_its_settings_has_no_proof(string text, string reason)
+    {
+        var proof = ProofOf(text);
+
+        Assert.False(proof.IsGiven);
+        Assert.Contains(reason, proof.Text);
+    }
+
+    [Theory]
+    [InlineData("args: [/conf/a.conf]", true)]
+    [InlineData("args: [/conf/a.conf]\n    lifecycle: {preStop: {sleep: 5}}", true)]
+    [InlineData($"{Shell}cp /conf/a.conf /a.conf; echo \"bind $IP\" >> /a.conf; exec redis-server /a.conf", true)]
+    [InlineData($"{Shell}cp /conf/a.conf /a.conf; echo \"$MORE\" >> /a.conf; exec redis-server /a.conf", false)]
+    [InlineData($"{Shell}cp /conf/a.conf /a.conf; sed -i /timeout/d /a.conf; exec redis-server /a.conf", false)]
+    [InlineData($"{Shell}cp /conf/a.conf /a.conf; render /a.conf; exec redis-server /a.conf", false)]
+    [InlineData($"{Shell}F=/b.conf; [ $A ] && F=/conf/a.conf; exec redis-server $F", false)]
+    [InlineData("command: [/other.sh, redis-server, /conf/a.conf]", false)]
+    public void Each_command_of_a_container_must_be_known(string keys, bool isGiven) =>
+        Assert.Equal(isGiven, ProofOf(Map("a.conf", Lines) + Workload("redis", keys)).IsGiven);
+
+    [Fact]
+    public void A_workload_that_does_not_mount_the_settings_prevents_the_proof()
+    {
+        const string Second = "---\nkind: StatefulSet\nspec:\n  containers:\n  - image: bitnami/redis-cluster\n";
+        var map = Map("a.conf", Lines.Replace("15000", "30000"));
+
+        var proof = ProofOf(map + Workload("redis", "args: [/conf/a.conf]") + Second);
+
+        Assert.StartsWith("In the container at line 27, the program starts without the settings", proof.Text);
+    }
+
+    [Theory]
+    [InlineData(Agent, "emptyDir: {}", "", true)]
+    [InlineData("args: [agent, -config-dir=/site, -config-dir=/conf]", "configMap: {name: site}", "", false)]
+    [InlineData("args: [agent, -config-dir=/conf, -config-dir=/site]", "emptyDir: {}", "", true)]
+    [InlineData("args: [agent, -config-dir=/conf, -config-dir=/site]", "emptyDir: {}", Other, false)]
+    [InlineData($"{Agent}\n    envFrom: [{{secretRef: {{name: a}}}}]", "emptyDir: {}", "", false)]
+    [InlineData(Agent, "emptyDir: {}", Other, true)]
+    [InlineData("args:\n    - agent\n    - -config-dir=/conf\n    - -dev", "emptyDir: {}", "", false)]
+    public void All_that_configures_an_agent_must_be_read(string keys, string volume, string sidecar, bool isGiven)
+    {
+        var pod = Workload("hashicorp/consul", keys, volume).Replace("  volumes:", $"{sidecar}  volumes:");
+
+        Assert.Equal(isGiven, ProofOf(Map("m.json", Json) + pod).IsGiven);
+    }
+
+    [Theory]
+    [InlineData("/conf/a.yaml", true)]
+    [InlineData("/site/a.yaml,/conf/a.yaml", false)]
+    public void Of_a_list_of_files_the_program_can_prefer_another(string paths, bool isGiven) => Assert.Equal(
+        isGiven, ProofOf(Map("a.yaml", Block) + Workload("grafana/loki", $"args: ['-config.file={paths}']")).IsGiven);
+
+    [Fact]
+    public void A_variable_that_names_a_file_does_not_prove_that_the_program_reads_it()
+    {
+        var pod = Workload("shop", "env: [{name: UNUSED, value: /conf}]");
+
+        Assert.False(ProofOf(Map("a.conf", "akka.cluster.failure-detector.threshold = 9") + pod).IsGiven);
+    }
+
+    [Fact]
+    public void A_command_line_of_Serf_without_a_profile_leaves_it_to_its_file() =>
+        Assert.False(GossipConfiguration.Read("serf agent -config-file=a.json").CanBeChecked);
+
+    private static SettingsProof ProofOf(string text, string? program = null)
+    {
+        var read = GossipConfiguration.Read(text, program: ProgramCatalog.Find(program));
+        Assert.True(read.IsValid || read.Detector is { Error: null });
+        Assert.Empty(read.Unread);
+        Assert.True(read.Detector?.IsComplete ?? true, string.Concat(read.Detector?.Caveats ?? []));
+        return read.Proof;
+    }
+
+    private static string Map(string key, string text) =>
+        $"kind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  {key}: |\n    {text}\n";
+
+    private static string Workload(string image, string keys, string volume = "emptyDir: {}") => $$"""
+        ---
+        kind: StatefulSet
+        spec:
+          containers:
+          - image: {{image}}
+            volumeMounts:
+            - {name: conf, mountPath: /conf}
+            - {name: site, mountPath: /site}
+            {{keys}}
+          volumes:
+          - name: conf
+            configMap:
+              name: settings
+          - name: site
+            {{volume}}
+
+        """;
+}
