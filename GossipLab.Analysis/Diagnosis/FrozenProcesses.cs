@@ -178,6 +178,8 @@ internal static class FrozenProcesses
             Title = freezes switch
             {
                 _ when Array.Exists(freezes, one => one.IsOpen) => $"The process of {name} is frozen or hangs.",
+                [var only] when MayBeCut(facts, only) => $"The process of {name} was frozen for at least {duration}. "
+                    + "A cut of the network that was as short can cause the same lines.",
                 _ when !Episodes.AreCountable(facts, freezes) =>
                     $"The process of {name} was frozen for at least {duration}.",
                 _ => $"The process of {name} was frozen {freezes.Length} times, once for at least {duration}.",
@@ -189,6 +191,12 @@ internal static class FrozenProcesses
             Against = [.. FindDoubts(facts, outage)],
         };
     }
+
+    // A member that is cut off can take some seconds to write its first suspicion.
+    private static bool MayBeCut(LogFacts facts, LogOutage outage) => !outage.IsListening
+        && outage.End - outage.From < Settling
+        && !facts.By(outage.Member, outage.From, outage.End + Settling)
+            .Any(found => found.Kind == LogEventKind.LateWrite);
 
     // Nobody probes a failed member. Without its log, it can have woken up or ended at any time before its return.
     private static TimeSpan FindShownEnd(LogFacts facts, LogOutage outage, TimeSpan end)

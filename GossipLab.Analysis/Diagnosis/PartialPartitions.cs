@@ -39,8 +39,9 @@ internal static class PartialPartitions
             .ToLookup(outage => outage.Member);
         var failures = facts.Problems.Where(IsProbe).Concat(timeouts).OrderBy(found => found.At).TakeLast(MaxFailures)
             .Where(found => !downtimes[found.Subject].Any(outage => Overlaps(outage, found)))
-            .Where(found => !IsOfRestart(facts, found));
-        return Divide(facts, failures).Select(part => FindIn(facts, part, verdicts, downtimes))
+            .Where(found => !IsOfRestart(facts, found) && !PrecedesLogOfSubject(facts, found));
+        return Divide(facts, failures).Select(part => LinkedTo(part[^1], part))
+            .Select(part => FindIn(facts, part, verdicts, downtimes))
             .FirstOrDefault(found => found is not null);
     }
 
@@ -258,6 +259,29 @@ internal static class PartialPartitions
     // A quick restart leads to no verdict, and members of any side miss it.
     private static bool IsOfRestart(LogFacts facts, LogEvent failure) =>
         facts.Next(failure.Subject, LogEventKind.Started, failure.At - DialTimeout)?.At <= failure.At + 2 * DialTimeout;
+
+    // That member may have been down then, and members of any side miss it.
+    private static bool PrecedesLogOfSubject(LogFacts facts, LogEvent failure) =>
+        facts.Log.Members[failure.Subject].First > failure.At + DialTimeout;
+
+    // Pairs that no chain of failures links to the others can lie either way across the cut.
+    private static List<LogEvent> LinkedTo(LogEvent start, List<LogEvent> failures)
+    {
+        var neighbors = failures.Select(found => (found.Author, found.Subject)).Distinct()
+            .SelectMany(pair => new[] { (From: pair.Author, To: pair.Subject), (From: pair.Subject, To: pair.Author) })
+            .ToLookup(link => link.From, link => link.To);
+        var linked = new HashSet<int> { start.Author };
+        var open = new Queue<int>(linked);
+        while (open.TryDequeue(out var member))
+        {
+            foreach (var other in neighbors[member].Where(linked.Add))
+            {
+                open.Enqueue(other);
+            }
+        }
+
+        return failures.FindAll(found => linked.Contains(found.Author));
+    }
 
     private static bool IsProbe(LogEvent found) => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false };
 

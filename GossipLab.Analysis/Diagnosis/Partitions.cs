@@ -201,10 +201,11 @@ internal static class Partitions
                 .All(one => one.Value <= MaxFailuresOfPair);
     }
 
-    // The suspicions that lead to a failure, but not those of a partition that had healed before.
+    // The suspicions that lead to a failure, but not those of a fault that had ended before.
     private static TimeSpan Since(LogFacts facts, TimeSpan failure) => facts.Outages
         .TakeWhile(outage => outage.From < failure)
-        .Where(outage => outage is { IsFailed: true, IsOpen: false } && outage.End < failure - Detection / 3)
+        .Where(outage => outage is { IsFailed: true, IsOpen: false } or { IsOpen: false, ReturnedAt: not null })
+        .Where(outage => outage.End < failure - Detection / 3)
         .Select(outage => outage.End).Append(failure - Detection).Max();
 
     // Members of the smaller side that miss each other too are each cut off. Returns the first of them.

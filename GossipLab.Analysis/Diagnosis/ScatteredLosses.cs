@@ -49,7 +49,7 @@ internal static class ScatteredLosses
         // Only the log of a member shows whether it ran while it was missed.
         var mayBeFrozen = cause.Kind == FaultKind.OverloadedMember
             && cause.Members.Any(member => !facts.Log.Members[member].HasLog);
-        var freezes = mayBeFrozen ? ", and so can repeated freezes" : "";
+        var freezes = mayBeFrozen ? ", and so can one or more freezes" : "";
         return cause with { Title = $"{cause.Title} A heavy loss of packets can cause the same lines{freezes}." };
 
         static bool IsLate(LogEvent found) => found.Kind is LogEventKind.LateWrite or LogEventKind.QueueFull;

@@ -62,7 +62,7 @@ public sealed class MissingViewTests
 
     [Fact]
     public void Without_its_log_a_member_that_seems_overloaded_can_have_been_frozen_several_times() =>
-        Assert.Contains("and so can repeated freezes", Of("consul-frozen-twice-without-its-log").Summary);
+        Assert.Contains("and so can one or more freezes", Of("consul-frozen-twice-without-its-log").Summary);
 
     // The freeze lasted 15 s. Then the process was killed, and it was started 90 s later.
     [Fact]

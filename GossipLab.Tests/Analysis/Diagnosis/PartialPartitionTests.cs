@@ -27,6 +27,15 @@ public sealed class PartialPartitionTests
         Assert.Equal(IncidentStatus.Unknown, cut.Period.Status);
     }
 
+    // Consul 1.7.3: n1 and n4 are cut off from all others, while n3 is shut down and started again.
+    [Fact]
+    public void Members_that_miss_one_whose_log_begins_later_get_no_side_by_that()
+    {
+        var diagnosis = Of("consul-tails-of-cut-beside-restart");
+
+        Assert.DoesNotContain(diagnosis.Causes, cause => cause.Kind == FaultKind.PartialPartition);
+    }
+
     [Fact]
     public void A_partial_partition_ends_when_a_leader_reaches_the_other_side() => Assert.Equal(
         "noticed at 23:55:42, until 23:59:10 at the latest, now over",
