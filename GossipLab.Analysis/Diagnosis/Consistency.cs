@@ -107,7 +107,7 @@ internal static class Consistency
             return $"Nobody has been declared failed, but the logs end with a replica without its primary. {Advice}";
         }
 
-        return null;
+        return ReplicationPeers.DescribeOpenAttempt(facts);
     }
 
     /// <summary>Returns whether an outage is a further report of a process that has ended or hangs for good.</summary>

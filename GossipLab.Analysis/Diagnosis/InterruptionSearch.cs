@@ -21,6 +21,7 @@ internal static class InterruptionSearch
     public static List<Interruption> Find(LogFacts facts, EndState state) =>
         Interruption.InOrder(FindReported(facts, state)
             .Concat(LastEvidence.FindUnservedShards(facts, state))
+            .Concat(LostService.FindUnservedSlots(facts, state))
             .Concat(FailedRequests.Find(facts, []).Select(one => one.ToInterruption(facts))));
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>

@@ -163,10 +163,18 @@ internal static class LastEvidence
     /// <summary>Returns whether a replica is refused at the address of a member at the end of the logs.</summary>
     public static bool StillRefuses(LogFacts facts, int member) => FindStillRefusing(facts, []).Contains(member);
 
-    /// <summary>Returns whether an address refuses that only this member, the one flagged, is left to have.</summary>
-    public static bool IsLikelyRefusing(LogFacts facts, int member) => AddressOf(facts, member) is null
-        && facts.AllOutages.All(outage => !outage.IsOpen || outage.Member == member)
-        && FindLastingRefusals(facts, []).Any(one => one.Owner is null && one.Last - one.First.At > UsualDetection);
+    /// <summary>Returns whether an address refuses that this member had, or that only it is left to have.</summary>
+    public static bool IsLikelyRefusing(LogFacts facts, int member)
+    {
+        if (AddressOf(facts, member) is not null)
+        {
+            return false;
+        }
+
+        var isOnlyFlagged = facts.AllOutages.All(outage => !outage.IsOpen || outage.Member == member);
+        return FindLastingRefusals(facts, []).Where(refusal => refusal.Owner is null).Any(refusal =>
+            (isOnlyFlagged && refusal.Last - refusal.First.At > UsualDetection) || HasAnswered(facts, member, refusal));
+    }
 
     /// <summary>Returns whether as many addresses still refuse as there are ended members that can have them.</summary>
     public static bool IsAmongRefusing(LogFacts facts, AbsentMember member, List<AbsentMember> absent)
@@ -222,6 +230,13 @@ internal static class LastEvidence
         return refusal.Owner is not { } owner ? one.AsOf is null || member.HasFile
             : AbsenceSentences.CanBeSame(facts, one, owner) && absent.TrueForAll(other => other.Member != owner);
     }
+
+    // The replica has last reached this member at the address that refuses it.
+    private static bool HasAnswered(LogFacts facts, int member, Refusal refusal) =>
+        facts.Log.PrimaryReplies.LastOf(found => found.Author == refusal.First.Author) is { } reply
+        && facts.By(reply.Author, TimeSpan.MinValue, reply.At)
+            .LastOf(found => found is { Kind: LogEventKind.Following, Address: >= 0 }) is { } request
+        && facts.AddressOf(request) == refusal.Address && ReplicationPeers.FindAsked(facts, request) == member;
 
     // A process that ends closes all its connections at once.
     private static bool HadEndedBefore(LogFacts facts, AbsentMember one, Refusal refusal) =>

@@ -84,8 +84,15 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
         var byRemoval = gone.Select(one => one.Member).Union(away).Order()
             .ToLookup(server => WasRemovedBy(facts, server, lost - MaxRemoval));
-        return byRemoval.Count < 2 ? "" : AdviseStart(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
+        return byRemoval.Count < 2 ? DescribeUnseenRemoval(gone)
+            : AdviseStart(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
     }
+
+    // A leader removes a failed server within seconds.
+    private static string DescribeUnseenRemoval(List<AbsentMember> gone) =>
+        gone.Count > 1 && gone.Exists(one => one.Since.Basis == TimeBasis.Open)
+            ? " A server that a leader has removed before these logs begin is no voter, and its start does not restore "
+                + "the majority: begin with the one that ran last." : "";
 
     private static bool WasEverRemoved(LogFacts facts, int server) =>
         facts.About(server).Any(found => found.Kind == LogEventKind.Left)

@@ -12,6 +12,7 @@ internal static class LostService
         + "on a replica that has the keys (DBSIZE): it can lack the last writes, and the primary then drops them.";
 
     private const int MaxListed = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
 
@@ -55,12 +56,22 @@ internal static class LostService
     public static IEnumerable<string> DescribeUnservedSlots(LogFacts facts, EndState state) => state.Absent
         .Where(one => ReplicaCauses.IsPrimary(facts, one.Member)).Select(one => one switch
         {
-            { Kind: Absence.Down, AsOf: null } when HasNoSequel(facts, one) => DescribeSlots(facts, one.Member),
+            _ when IsUnreplaced(facts, one) && !ShowsLostShard(facts, one) => DescribeSlots(facts, one.Member),
             { Kind: Absence.Left } when IsYetToBeFlagged(facts, state, one) => $"{facts.NameOf(one.Member)} was a "
                 + "primary when it was shut down, and no known line shows a failover yet. If it still had slots, "
                 + "requests to them fail.",
             _ => null,
         }).OfType<string>().Take(MaxListed);
+
+    /// <summary>Returns the effect of such primaries if the logs show that they had slots, and no successor.</summary>
+    public static IEnumerable<Interruption> FindUnservedSlots(LogFacts facts, EndState state) => state.Absent
+        .Where(one => ReplicaCauses.IsPrimary(facts, one.Member) && IsUnreplaced(facts, one))
+        .Where(one => ShowsLostShard(facts, one)).Take(MaxListed)
+        .Select(one => new Interruption([one.Member], one.Since.At, Until: null, IsOngoing: true)
+        {
+            Basis = one.Since.Basis,
+            Text = DescribeSlots(facts, one.Member),
+        });
 
     /// <summary>Says which primaries are left without a replica by the nodes that are gone.</summary>
     public static IEnumerable<string> DescribeUnprotected(LogFacts facts, EndState state)
@@ -87,6 +98,19 @@ internal static class LostService
         TimeSpan LastRoleAt(int member) => facts.By(member)
             .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.At ?? facts.End;
     }
+
+    private static bool IsUnreplaced(LogFacts facts, AbsentMember primary) =>
+        primary is { Kind: Absence.Down, AsOf: null } && HasNoSequel(facts, primary);
+
+    // A new or drained primary has no slots, so nothing follows its failure either. Another primary would have written
+    // its vote for a replica whose log is missing. The refusals of a replica are an effect of their own.
+    private static bool ShowsLostShard(LogFacts facts, AbsentMember primary) =>
+        HadShard(facts, primary.Member) && !LastEvidence.StillRefuses(facts, primary.Member)
+        && facts.About(primary.Member, primary.Since.At, facts.End)
+            .Any(found => found.IsFailure && ReplicaCauses.IsPrimary(facts, found.Author));
+
+    private static bool HadShard(LogFacts facts, int primary) => facts.By(primary)
+        .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.ReplicaConnected or LogEventKind.ReplicaLost);
 
     // A node that is removed becomes a primary without slots: it drops its own primary, or refuses commands.
     private static bool IsYetToBeFlagged(LogFacts facts, EndState state, AbsentMember primary) =>
@@ -254,13 +278,18 @@ internal static class LostService
             .Any(change => (change.At - leave.At).Duration() <= StoppedProcesses.Ending));
 
     /// <summary>Returns whether a primary was flagged, and neither a failover nor a refusal follows.</summary>
-    /// <remarks>A vote for a replica mentions it.</remarks>
-    public static bool HasNoSequel(LogFacts facts, AbsentMember primary) =>
-        facts.About(primary.Member, primary.Since.At, facts.End)
-            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed)
-        && !facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
-        && !facts.Within(primary.Since.At - MaxDetection, facts.End).Any(found => found.Author != primary.Member
-            && (found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned || MajorityLosses.IsRefusal(found)));
+    /// <remarks>A vote for a replica mentions it. The election that it has won itself is no sequel.</remarks>
+    public static bool HasNoSequel(LogFacts facts, AbsentMember primary)
+    {
+        var isFlagged = facts.About(primary.Member, primary.Since.At, facts.End)
+            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed);
+        var from = primary.Since.At - MaxDetection;
+        var elected = facts.By(primary.Member, from, facts.End).LastOf(found => found.Kind == LogEventKind.Promoted);
+        return isFlagged
+            && !facts.Authors.Any(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            && !facts.Within(elected?.At + Moment ?? from, facts.End).Any(found => found.Author != primary.Member
+                && (found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned || MajorityLosses.IsRefusal(found)));
+    }
 
     private static string DescribeSlots(LogFacts facts, int primary)
     {

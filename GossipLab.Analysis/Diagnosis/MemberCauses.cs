@@ -213,7 +213,9 @@ internal static class MemberCauses
         {
             Title = $"Serf's queue of joins and leaves overflows on {facts.NamesOf(members)}.",
             Advice = "Look for members that join and leave in a loop, for mass removals, and for old leaves that "
-                + "circulate (\"messageLeaveType\" at level DEBUG). Members that miss a leave list it as a failure.",
+                + "circulate (\"messageLeaveType\" at level DEBUG). Before Serf 0.9.3, as in Consul 1.7.3, two leaves "
+                + "of one member can do so forever (Serf's pull request 606): upgrade. Members that miss a leave list "
+                + "it as a failure.",
             For = [facts.Cite("The queue is above its limit, and messages are dropped.", IsDropped)],
         }, IsDropped)
         {

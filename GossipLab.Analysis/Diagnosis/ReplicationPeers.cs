@@ -40,6 +40,23 @@ internal static class ReplicationPeers
             && RefusingPrimaries.FindAddress(facts, member, own.At) == address;
     }
 
+    /// <summary>Names a replica whose last attempt to connect has no result; null if there is none.</summary>
+    /// <remarks>A connection that a firewall drops leaves no line until repl-timeout, by default a minute.</remarks>
+    public static string? DescribeOpenAttempt(LogFacts facts)
+    {
+        var attempts =
+            from member in facts.Authors
+            from request in facts.By(member).Where(found => found.Kind == LogEventKind.Following).TakeLast(1)
+            where !facts.Log.PrimaryReplies.Any(reply => reply.Author == member && reply.At >= request.At)
+            where !facts.By(member, request.At, facts.End).Any(found => OwnLines.IsStartOrStop(found)
+                || found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Reset)
+            select request;
+        return attempts.LastOrNull() is not { } open ? null
+            : $"{facts.NameOf(open.Author)} began to connect to its primary at {facts.TimeOf(open.At)}, and no known "
+                + "line shows an answer. Unless the logs were copied in that moment, check master_link_status there, "
+                + "and whether the port of the primary is open.";
+    }
+
     /// <summary>Returns whether a line can show the end of a member: it has no other reason or address.</summary>
     public static bool CanBeAbout(LogFacts facts, LogEvent line, int member)
     {

@@ -9,6 +9,7 @@ internal static class UnnamedLogs
     private const int MinWitnesses = 2;
     private const int MaxIds = 32;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Closing = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Returns ids with their logs. An id that several logs could have, or none, is left out.</summary>
     /// <param name="names">The names in the lines.</param>
@@ -67,31 +68,11 @@ internal static class UnnamedLogs
             && clues.IsOfReplica(last);
 
         List<FailedNode> NodesOf(IEnumerable<IGrouping<int, LogEvent>> nodes) =>
-            [.. nodes.Take(MaxIds).Select(lines => NodeOf(names[lines.Key], [.. lines]))];
-
-        // A node that wins an election is reached by a majority, so it is not the one that stays failed.
-        FailedNode NodeOf(string name, List<LogEvent> lines)
-        {
-            var node = new FailedNode(name, lines, logs);
-            var failedAt = node.LastFailedAt;
-            if (!lines.Exists(found => found.Kind == LogEventKind.Joined && found.At > failedAt))
-            {
-                var elected = events.Where(found => found.Kind == LogEventKind.Promoted && !found.IsForced)
-                    .Where(found => found.At > failedAt).Select(found => found.Author).ToHashSet();
-                node.Candidates.RemoveWhere(log => elected.Contains(log.Index));
-            }
-
-            // A primary that returns after a failover writes that it becomes a replica.
-            if (node.ReturnedAt < TimeSpan.MaxValue && WasReplaced(events, node.FailedAt, Moment))
-            {
-                node.Candidates.RemoveWhere(log => !log.HasTimes);
-            }
-
-            // No node can answer again after the shutdown with which its log ends.
-            var answeredAt = lines.LastOf(found => found.Kind == LogEventKind.Joined)?.At;
-            node.Candidates.RemoveWhere(log => answeredAt > log.Last + Moment / 2 && EndsWithShutdown(events, log));
-            return node;
-        }
+        [
+            .. from node in nodes.Take(MaxIds)
+               let lines = node.ToList()
+               select Narrow(new FailedNode(names[node.Key], lines, logs), lines, events),
+        ];
     }
 
     /// <summary>Says that an incident may be that of another node, if nothing tells their empty logs apart.</summary>
@@ -114,6 +95,34 @@ internal static class UnnamedLogs
         };
     }
 
+    // A node that wins an election is reached by a majority, so it is not the one that stays failed.
+    private static FailedNode Narrow(FailedNode node, List<LogEvent> lines, List<LogEvent> events)
+    {
+        var failedAt = node.LastFailedAt;
+        if (!lines.Exists(found => found.Kind == LogEventKind.Joined && found.At > failedAt))
+        {
+            var elected = events.Where(found => found.Kind == LogEventKind.Promoted && !found.IsForced)
+                .Where(found => found.At > failedAt).Select(found => found.Author).ToHashSet();
+            node.Candidates.RemoveWhere(log => elected.Contains(log.Index));
+        }
+
+        // A primary that returns after a failover writes that it becomes a replica.
+        if (node.ReturnedAt < TimeSpan.MaxValue && WasReplaced(events, node.FailedAt, Moment))
+        {
+            node.Candidates.RemoveWhere(log => !log.HasTimes);
+        }
+
+        // No node can answer again after the shutdown with which its log ends.
+        var answeredAt = lines.LastOf(found => found.Kind == LogEventKind.Joined)?.At;
+        node.Candidates.RemoveWhere(log => answeredAt > log.Last + Moment / 2 && EndsWithShutdown(events, log));
+        if (FindSucceeded(events, node.Candidates, failedAt) is { } owner)
+        {
+            node.Candidates.IntersectWith([owner]);
+        }
+
+        return node;
+    }
+
     // An election follows the verdict within moments. A replica that is behind waits longer.
     private static List<FailedNode> FindReplaced(List<LogEvent> events, List<FailedNode> nodes) =>
         nodes.FindAll(node => WasReplaced(events, node.FailedAt, Moment)) is [_, ..] prompt
@@ -121,6 +130,22 @@ internal static class UnnamedLogs
 
     private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt, TimeSpan within) => events
         .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + within);
+
+    // The replica that takes over after the verdict has lost its primary just as this log ends with a shutdown.
+    private static LogSource? FindSucceeded(List<LogEvent> events, HashSet<LogSource> logs, TimeSpan failedAt)
+    {
+        var elections = events.FindAll(
+            found => found.Kind == LogEventKind.Promoted && (found.At - failedAt).Duration() <= Moment);
+        if (elections is not [var won])
+        {
+            return null;
+        }
+
+        var lost = events.LastOf(
+            found => found.Kind == LogEventKind.PrimaryLost && found.Author == won.Author && found.At < won.At);
+        var ended = logs.Where(log => log.HasTimes && (lost?.At - log.Last)?.Duration() <= Closing).ToList();
+        return ended is [var only] && EndsWithShutdown(events, only) ? only : null;
+    }
 
     // A node that was removed does not report the failure either.
     private static void ExcludeRemovedReplicas(List<LogEvent> events, FailedNode node, Clues clues)

@@ -222,7 +222,7 @@ public sealed class PartialEvidenceTests
     [Fact]
     public void The_slots_of_a_lost_shard_are_not_served_although_nobody_refuses_commands() => Assert.Contains(
         "redis-1 was a primary that had lost a replica, and no known line shows a failover: its slots",
-        Of("redis-shard-lost-without-full-coverage").State?.Text);
+        Assert.Single(Of("redis-shard-lost-without-full-coverage").Interruptions).Text);
 
     [Fact]
     public void Two_crashes_are_not_called_again_and_again() =>
