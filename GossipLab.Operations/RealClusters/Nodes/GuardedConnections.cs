@@ -16,6 +16,9 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
 
     private readonly ConcurrentDictionary<IPEndPoint, bool> _open = new();
 
+    /// <summary>Returns connections to the same networks that do not count as open for these.</summary>
+    public GuardedConnections CreateSeparate() => new(networks);
+
     /// <summary>Creates an HTTP handler; the caller disposes it.</summary>
     public SocketsHttpHandler CreateHandler() => new()
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using GossipLab.Analysis.Programs;
@@ -19,6 +20,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private const int FirstAttempts = 3;
 
     private static readonly TimeSpan ReportEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ContactInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ReportLifetime = TimeSpan.FromSeconds(5);
 
     private readonly long _startedAt = time.GetTimestamp();
@@ -26,6 +28,9 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private readonly WatchRecorder _recorder = new();
     private readonly HashSet<int> _moved = []; // Members that have not answered at their new address yet.
     private readonly HashSet<string> _asking = []; // A member that has failed can have the address of a new one.
+    private readonly Dictionary<string, string> _unnamed = []; // Contacts that have never answered, with the reason.
+    private readonly ConcurrentQueue<(string Contact, PollAnswer Answer)> _contactAnswers = new();
+    private Instant _nextContactsAt;
     private MemberAssessor? _assessor;
     private LeaderPoller? _leaders;
     private string? _contact;
@@ -78,40 +83,82 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     /// <summary>
     /// Finds the members of a cluster by asking one of them. Members behind address translation announce addresses that
     /// cannot be reached, so each further contact is asked who it is, and later always at this address.
+    /// One that does not answer is asked again while the cluster is watched.
     /// </summary>
     /// <param name="contacts">The host and port of any member, or of all members.</param>
     /// <param name="cancel">Cancels the question.</param>
-    /// <returns>Null, or the reason why a contact did not answer, after its address.</returns>
+    /// <returns>Null, or the reason why the first contact did not answer if none did, after its address.</returns>
     public async Task<Refusal?> FindMembersAsync(IReadOnlyList<string> contacts, CancellationToken cancel)
     {
-        if (await FindMembersAsync(contacts[0], cancel) is { } refusal)
+        var answers = await Task.WhenAll(contacts.Distinct().Select(AskContactAsync));
+        var (first, firstAnswer) = answers.FirstOrDefault(one => one.Answer.Problem is null, answers[0]);
+        if (TakeMembers(firstAnswer) is { } refusal)
         {
-            return refusal with { Text = $"{contacts[0]}: {refusal.Text}" };
+            return refusal with { Text = $"{first}: {refusal.Text}" };
         }
 
-        foreach (var contact in contacts.Count > 1 ? contacts : [])
+        foreach (var (contact, answer) in answers.Length > 1 ? answers : [])
         {
-            var answer = await AskPatientlyAsync(contact, cancel);
-            if (answer.Problem is null)
+            if (answer is { Problem: null, Self: null })
             {
-                Add(answer.Members);
+                return new Refusal(RefusalKind.Failed, $"{contact}: the member does not tell its name");
             }
 
-            if (Cluster.Find(answer.Self) is not { } member)
-            {
-                var reason = answer.Problem?.Text ?? "the member does not tell its name";
-                return new Refusal(RefusalKind.Failed, $"{contact}: {reason}");
-            }
-
-            Cluster.FixAddress(member, contact);
+            TakeContact(contact, answer);
         }
 
         return null;
+
+        async Task<(string Contact, PollAnswer Answer)> AskContactAsync(string contact) =>
+            (contact, await AskPatientlyAsync(contact, cancel));
     }
 
-    private async Task<Refusal?> FindMembersAsync(string contact, CancellationToken cancel)
+    // Without an answer, only an announced address tells whose a contact is.
+    private void TakeContact(string contact, PollAnswer answer)
     {
-        var answer = await AskPatientlyAsync(contact, cancel);
+        Add(answer.Members);
+        var listed = Enumerable.Range(0, Cluster.Count).Select(Cluster.Member)
+            .FirstOrDefault(member => member.Address == contact);
+        if (Cluster.Find(answer.Self ?? listed?.Name) is not { } member)
+        {
+            _unnamed[contact] = answer.Problem?.Text ?? "the member does not tell its name";
+            return;
+        }
+
+        _unnamed.Remove(contact);
+        Cluster.FixAddress(member, contact);
+        _schedule.AskSoon(member, Now);
+    }
+
+    // A member that was down at the start tells its name when it is back.
+    private void AskUnnamedContacts(CancellationToken cancel)
+    {
+        while (_contactAnswers.TryDequeue(out var late))
+        {
+            _asking.Remove(late.Contact);
+            TakeContact(late.Contact, late.Answer);
+        }
+
+        if (Now < _nextContactsAt)
+        {
+            return;
+        }
+
+        _nextContactsAt = Now + ContactInterval;
+        foreach (var contact in _unnamed.Keys.Where(_asking.Add))
+        {
+            AskAsync(contact).Observe(error => _contactAnswers.Enqueue((contact, Unreadable(error))));
+        }
+
+        async Task AskAsync(string contact) =>
+            _contactAnswers.Enqueue((contact, await query.AskAsync(contact, cancel)));
+    }
+
+    private static PollAnswer Unreadable(Exception error) =>
+        PollAnswer.Failed($"its answer cannot be read ({PollText.Clean(error.Message)})");
+
+    private Refusal? TakeMembers(PollAnswer answer)
+    {
         Program = answer.Program;
         Preset = answer.Preset;
         ContactProblem = answer.Problem;
@@ -162,6 +209,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
                 yield return update;
             }
 
+            AskUnnamedContacts(cancel);
             if (!IsGossipOnly)
             {
                 Leaders.Poll(Now, cancel);
@@ -216,6 +264,12 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         _assessor ??= new MemberAssessor(Cluster) { Expected = expected, Contact = _contact };
         var (members, facts) = _assessor.Read(now);
         facts = facts with { IsGossipOnly = IsGossipOnly, Leaders = IsGossipOnly ? [] : Leaders.Read(members, now) };
+        if (_unnamed.FirstOrDefault() is ({ } contact, var reason))
+        {
+            var doubt = $"No member answers at {contact}, which you entered: {reason}.";
+            facts = facts with { Doubt = $"{facts.Doubt} {doubt}".TrimStart() };
+        }
+
         _report = Tuple.Create(_recorder.Record(members, facts, time.GetLocalNow()), now);
 
         // Others tell when a member returns. If nobody answers, a new member may have its address.
@@ -242,8 +296,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
         if (_asking.Add(member.Address))
         {
-            AskAsync().Observe(error => answers.TryWrite(
-                (number, member, PollAnswer.Failed($"its answer cannot be read ({PollText.Clean(error.Message)})"))));
+            AskAsync().Observe(error => answers.TryWrite((number, member, Unreadable(error))));
         }
         else
         {

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Numerics;
 using GossipLab.Analysis.Programs;
 using GossipLab.Analysis.Programs.Memberlist;
@@ -104,6 +105,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>The host and port to which clients are sent for this member; null if none is known.</summary>
     public string? ClientAddress { get; init; }
 
+    /// <summary>The IP address and port that this member announces; null if it does not tell.</summary>
+    public IPEndPoint? Announced { get; init; }
+
     /// <summary>Whether the member answers at <see cref="ClientAddress"/>; null without that address.</summary>
     public RedirectCheck? Redirect { get; init; }
 
@@ -115,6 +119,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
 
     /// <summary>Whether it knows no other node and serves nothing, as a new or wiped node of Redis.</summary>
     public bool IsInNoCluster { get; init; }
+
+    /// <summary>Whether it is a replica that is configured never to take over by itself.</summary>
+    public bool NeverTakesOver { get; init; }
 
     /// <summary>Whether it is a replica without a link to its primary.</summary>
     public bool IsLinkDown { get; init; }

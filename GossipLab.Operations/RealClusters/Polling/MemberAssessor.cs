@@ -55,11 +55,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         {
             Expected = Expected,
             MissingServers = Expected > 0 ? 0 : CountMissingServers(members),
-            LeftServers =
-            [
-                .. all.Where(member => _memories[member].Fate == Fate.Left)
-                    .Select(cluster.Member).Where(one => one.Servers is not null).Select(one => one.Name),
-            ],
+            LeftServers = FindLeftServers(all),
             FormerServers =
             [
                 .. observers.Where(member => _memories[member].WasServer && cluster.Member(member).Servers is null)
@@ -94,6 +90,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 ? [.. all.Where(member => IsStale(member, tallies)).Select(member => members[member].Name)]
                 : [],
             Unlinked = NamesOf(answer => answer.IsLinkDown),
+            Passive = NamesOf(answer => answer.NeverTakesOver),
             Unprotected = NamesOf(answer => answer.LacksReplica),
             Idle = NamesOf(answer => answer.IsIdle),
             Lone = witnesses.Length < observers.Length ? NamesOf(answer => answer.IsInNoCluster) : [],
@@ -127,17 +124,18 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
         var others = misses.Count == 1 ? ""
             : $" Nor does it reach {ClusterVerdict.Join([.. misses.Skip(1).Select(one => $"{one.Self}")])} at theirs.";
-        return $"Clients are sent to {first.Self} at {missed.Address}, where GossipLab does not reach it: "
-            + $"{missed.Reason}.{others} If clients do not either, requests fail: check the announced address. If only "
-            + "GossipLab is outside of their network, enter the addresses of all nodes.";
+        return $"{first.Self} gives clients {missed.Address} as its address, where GossipLab does not reach it: "
+            + $"{missed.Reason}.{others} If clients do not either, requests fail: check what it announces. Otherwise "
+            + "run GossipLab where the clients are, or, behind address translation, enter the addresses of all nodes.";
     }
 
     // The operator has entered every address, and the announced ones are all of another network.
     private bool IsBehindAddressTranslation(int[] observers)
     {
         var checks = observers.Select(member => cluster.AnswerOf(member)?.Redirect).OfType<RedirectCheck>().ToList();
-        return checks.Count > 0 && checks.TrueForAll(check => check is RedirectCheck.Missed)
-            && Array.TrueForAll(observers, cluster.HasFixedAddress);
+        return checks.Count > 0 && checks.TrueForAll(check => check is RedirectCheck.Missed { LeadsToOther: false })
+            && Array.TrueForAll(observers, member => cluster.HasFixedAddress(member)
+                && $"{cluster.AnswerOf(member)?.Announced}" != cluster.Member(member).Address);
     }
 
     // A node that has forgotten all others tells nothing about them.
@@ -343,6 +341,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         return new MemberReading(_memories[member].Name, condition)
         {
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
+            Refusal = cluster.IsRefusing(member) ? cluster.ProblemOf(member) : null,
             AnswerAge = now - cluster.AnsweredAt(member),
             IsPending = (!tally.Answers || isUnfinished) && condition != MemberCondition.Gone
                 && cluster.ProblemOf(member) is null,
@@ -378,6 +377,12 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         MemberCondition.Gone or MemberCondition.Down when tally.Alive + tally.Suspect == 0 => Vacancy.IfFull,
         _ => Vacancy.None,
     };
+
+    private List<string> FindLeftServers(int[] all) =>
+    [
+        .. all.Where(member => _memories[member].Fate == Fate.Left)
+            .Select(cluster.Member).Where(one => one.Servers is not null).Select(one => one.Name),
+    ];
 
     private int CountMissingServers(MemberReading[] members) => members.Index()
         .Where(one => one.Item.Condition != MemberCondition.Gone).Select(one => cluster.Member(one.Index).Servers)

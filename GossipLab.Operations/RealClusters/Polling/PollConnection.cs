@@ -73,7 +73,8 @@ internal static class PollConnection
         }
         catch (IOException failed) when (question.Encrypt is not null && failed is not AddressRefusedException)
         {
-            return PollReply.Failed("TLS failed: the node does not use it, or wants a client certificate");
+            return PollReply.Failed(
+                "TLS failed: the node does not use it, or wants a client certificate that is trusted and not expired");
         }
         catch (IOException broken)
         {

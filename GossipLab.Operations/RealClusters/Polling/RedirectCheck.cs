@@ -13,5 +13,9 @@ internal abstract record RedirectCheck(string Address)
     /// <summary>The member does not answer there.</summary>
     /// <param name="Address">The host and port in redirects.</param>
     /// <param name="Reason">What happened instead, as a part of a sentence.</param>
-    public sealed record Missed(string Address, string Reason) : RedirectCheck(Address);
+    public sealed record Missed(string Address, string Reason) : RedirectCheck(Address)
+    {
+        /// <summary>Whether another member answers there, so that the address is one of this network.</summary>
+        public bool LeadsToOther { get; init; }
+    }
 }

@@ -160,6 +160,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
     [
+        SilenceNote(members),
         RivalNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         facts.Doubt,
@@ -181,6 +182,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
         Sentence("Primaries without slots:", WithAddresses(facts.AreAllSlotsServed ? facts.Idle : [])),
         Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
+        Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):", WithAddresses(facts.Passive)),
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
     ];
 
@@ -241,6 +243,11 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string Share(int count, int all, string singular, string plural) =>
         $"{count:N0} of {all:N0} members {(count == 1 ? singular : plural)}";
+
+    // They can also have refused the question, or may not be asked.
+    private static string? SilenceNote(IReadOnlyList<MemberReading> members) => members
+        .Where(member => member.Condition == MemberCondition.Silent).Select(member => member.Refusal).Distinct()
+        .ToList() is [{ } problem] ? $"The reason: {problem}." : null;
 
     // Answers are of different moments, so a slot that moves in a healthy cluster can count twice.
     private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch

@@ -30,6 +30,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Its address if its name is only an id; otherwise null.</summary>
     internal string? Address { get; init; }
 
+    /// <summary>Why its last question has failed, as a part of a sentence; null after an answer or a timeout.</summary>
+    internal string? Refusal { get; init; }
+
     /// <summary>Time since its last answer; null if there was none.</summary>
     public TimeSpan? AnswerAge { get; init; }
 
@@ -134,6 +137,9 @@ public sealed record ClusterFacts
 
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
+
+    /// <summary>The names of the replicas that are configured never to take over by themselves.</summary>
+    public IReadOnlyList<string> Passive { get; init; } = [];
 
     /// <summary>The ids that Redis still lists as failed, although it no longer has an address for them.</summary>
     public IReadOnlyList<string> StaleIds { get; init; } = [];

@@ -59,15 +59,26 @@ internal sealed class RedisAccess(string user = "", string password = "")
     public async Task<Stream> EncryptAsync(Stream stream, CancellationToken cancel)
     {
         var secure = new SslStream(stream);
+        var isOutdated = false;
         try
         {
             await secure.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
             {
                 TargetHost = "",
                 LocalCertificateSelectionCallback = _client is null ? null : (_, _, _, _, _) => _client,
-                RemoteCertificateValidationCallback = (_, certificate, _, errors) => IsTrusted(certificate, errors),
+                RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
+                {
+                    isOutdated = chain?.ChainStatus.Any(one => one.Status == X509ChainStatusFlags.NotTimeValid) == true;
+                    return IsTrusted(certificate, errors);
+                },
             }, cancel);
             return secure;
+        }
+        catch (AuthenticationException) when (isOutdated)
+        {
+            await secure.DisposeAsync();
+            var reason = new CryptographicException("its certificate has expired, or is not valid yet");
+            throw new AuthenticationException(reason.Message, reason);
         }
         catch
         {

@@ -112,6 +112,8 @@ internal sealed class RedisNodeList(string address)
                 || (failedSave is not null && self.Slots > 0 && IsMisconfigured is null),
             LacksReplica = self.Slots > 0 && nodes.Exists(node => !node.IsPrimary) && !HasReplica(nodes, self),
             ClientAddress = self is { IsPrimary: true, Slots: 0 } ? null : ClientAddressOf(self),
+            Announced = self.Announced,
+            NeverTakesOver = !self.IsPrimary && self.Flags.Contains("nofailover"),
             OwnShare = (double)self.Slots / Slots,
             OwnSlots = BitsOf(self.Ranges),
         };
@@ -271,8 +273,8 @@ internal sealed class RedisNodeList(string address)
         var limits = new List<string>();
         if (Fact("maxmemory") is null)
         {
-            limits.Add("Not checked: whether a primary refuses writes for lack of memory, disk space or replicas. That "
-                + "needs the permission +info.");
+            limits.Add("Not checked: whether a primary refuses writes for lack of memory, disk space or replicas, and "
+                + "whether replicas have their link. That needs the permission +info.");
         }
 
         if (MinReplicas is null && Fact("min_slaves_good_slaves") is not null)
@@ -332,6 +334,8 @@ internal sealed class RedisNodeList(string address)
             _ when IsLinkDown(node) => $"replica of {node.Primary} (link down)",
             { IsPrimary: false } => $"replica of {node.Primary}",
             { Slots: 0 } => "primary without slots",
+            { IsSelf: true } when DescribeRefusedWrites(node) is not null =>
+                $"primary of {node.Slots:N0} slots in epoch {node.Epoch} (refuses writes)",
             _ => $"primary of {node.Slots:N0} slots in epoch {node.Epoch}",
         };
         return node.Host.Length > 0 ? $"{role} on {node.Host}" : role;

@@ -28,6 +28,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     public const int DefaultPort = 6379;
 
     private const int MaxBytes = 1 << 20;
+    private const string Closed = "the connection was closed without an answer: the node is down behind a proxy";
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
     private const string MinReplicasCommand = "CONFIG GET min-replicas-to-write";
@@ -65,6 +66,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // Garnet gets no test of writes, so the first question has none.
     private volatile bool _testsWrites;
 
+    // A wrong redirect can lead to another node, whose own questions must go on.
+    private readonly GuardedConnections _followers = connections.CreateSeparate();
     private RedisRedirects? _redirects;
 
     public ProgramQuery Rules => RedisProgram.Query;
@@ -93,6 +96,12 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         {
             _trends.TryRemove(address, out _); // Errors during an outage tell nothing about the time after it.
             return PollAnswer.Failed(reply.Problem ?? ReachProblem.Other("the answer is too large"));
+        }
+
+        if (reply.Length == 0)
+        {
+            _trends.TryRemove(address, out _);
+            return PollAnswer.Failed(access.UsesTls ? Closed : $"{Closed}, or it accepts only TLS");
         }
 
         var replies = RepliesOf(reply.Bytes);
@@ -250,7 +259,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         {
             Encrypt = access.UsesTls ? access.EncryptAsync : null,
         };
-        var reply = await PollConnection.AskAsync(connections, address, question, cancel);
+        var reply = await PollConnection.AskAsync(_followers, address, question, cancel);
         return reply.Problem is { } problem
             ? PollAnswer.Failed(problem) : Read(RepliesOf(reply.Bytes), address, [], access);
     }

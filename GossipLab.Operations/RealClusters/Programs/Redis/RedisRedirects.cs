@@ -78,12 +78,13 @@ internal sealed class RedisRedirects(Func<string, CancellationToken, Task<PollAn
         return await identify(target, cancel) switch
         {
             { Problem: { } problem } => new RedirectCheck.Missed(target, problem.Text),
-            { Self: var other } when other != name => new RedirectCheck.Missed(target, $"{other} answers there"),
+            { Self: var other } when other != name =>
+                new RedirectCheck.Missed(target, $"{other} answers there") { LeadsToOther = true },
             _ => new RedirectCheck.Reached(target),
         };
     }
 
-    // That needs no connection, which could keep the next question to the same endpoint from being asked.
+    // Usually a name has the address that has answered, which needs no further connection.
     private static async Task<bool> LeadsToAsync(string target, IPEndPoint? endpoint, CancellationToken cancel)
     {
         var colon = target.LastIndexOf(':');

@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters.Nodes;
@@ -17,6 +18,8 @@ internal sealed class PollRig(IMemberQuery query) : IAsyncDisposable
     public PolledCluster Cluster => _poller.Cluster;
 
     public string Program => _poller.Program;
+
+    public Instant Now => _poller.Now;
 
     public ClusterVerdict Verdict => _poller.Report.Verdict;
 

@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Programs.Redis;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
 
@@ -39,6 +40,22 @@ public sealed class RedisNodeListTests
         var facts = new MemberAssessor(cluster).Read(Instant.Zero).Facts;
 
         Assert.Equal((isTakeover, false), (facts.HasReplacedPrimary, facts.HasRivalPrimaries));
+    }
+
+    [Fact]
+    public void A_replica_that_may_not_take_over_is_named()
+    {
+        var cluster = new PolledCluster();
+        var answer = new RedisNodeList("10.0.0.1:6379").Read($"""
+            {new string('1', 40)} 10.0.0.1:6379@1 myself,slave,nofailover {new string('2', 40)} 0 0 1 connected
+            {new string('2', 40)} 10.0.0.2:6379@1 master - 0 0 2 connected 0-16383
+            """);
+        cluster.Add(answer.Members);
+        cluster.OnAnswered(0, answer, Instant.Zero);
+
+        var (members, facts) = new MemberAssessor(cluster).Read(Instant.Zero);
+
+        Assert.Contains("only by CLUSTER FAILOVER (nofailover): 11111111", ClusterVerdict.Of(members, facts).Text);
     }
 
     [Fact]

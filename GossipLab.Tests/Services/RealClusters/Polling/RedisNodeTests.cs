@@ -120,7 +120,7 @@ public sealed class RedisNodeTests
         await nodes.RunAsync(1, "CONFIG", "SET", "cluster-announce-hostname", "redis.invalid");
 
         await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Unknown
-            && watch.Verdict.Text.Contains("at redis.invalid:", StringComparison.Ordinal));
+            && watch.Verdict.Text.Contains("gives clients redis.invalid:", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -132,7 +132,7 @@ public sealed class RedisNodeTests
         await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
 
         await nodes.RunAsync(0, "CONFIG", "SET", "cluster-announce-port", "1");
-        await watch.UntilAsync(() => watch.Verdict.Text.Contains("at 127.0.0.1:1, where", StringComparison.Ordinal));
+        await watch.UntilAsync(() => watch.Verdict.Text.Contains("127.0.0.1:1 as its", StringComparison.Ordinal));
         var broken = watch.Verdict;
         await nodes.RunAsync(0, "CONFIG", "SET", "cluster-announce-port", "0");
         await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
@@ -154,6 +154,46 @@ public sealed class RedisNodeTests
         await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
 
         Assert.EndsWith("as behind address translation.", watch.Verdict.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Unknown_host_names_are_no_address_translation_if_the_announced_addresses_answer()
+    {
+        using var nodes = await RedisNodes.StartAsync(
+            3, "--cluster-preferred-endpoint-type", "hostname", "--cluster-announce-hostname", "redis.invalid");
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0), nodes.AddressOf(1), nodes.AddressOf(2));
+
+        await watch.UntilAsync(() => Enumerable.Range(0, 3)
+            .All(member => watch.Cluster.AnswerOf(member) is { Redirect: RedirectCheck.Missed, Outage: null }));
+        var facts = new MemberAssessor(watch.Cluster).Read(watch.Now).Facts;
+
+        Assert.Contains("gives clients redis.invalid:", facts.Doubt);
+    }
+
+    [Fact]
+    public async Task A_watch_begins_while_an_entered_node_does_not_answer_and_finds_it_later()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        await nodes.RunAsync(0, "ACL", "SETUSER", "default", "-cluster|nodes");
+        var hidden = nodes.AddressOf(0).Replace("127.0.0.1", "localhost", StringComparison.Ordinal);
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(hidden, nodes.AddressOf(1), nodes.AddressOf(2));
+
+        await watch.UntilAsync(() => watch.Verdict.Text.Contains($"No member answers at {hidden}, which you entered")
+            && watch.Verdict.Text.Contains("The reason: the user needs the permission", StringComparison.Ordinal));
+        await nodes.RunAsync(0, "ACL", "SETUSER", "default", "+@all");
+
+        await watch.UntilAsync(() => watch.Verdict.Text == "All 3 members answer and agree.");
+    }
+
+    [Fact]
+    public async Task An_expired_certificate_is_not_blamed_on_its_authority()
+    {
+        var (certificate, key) = CreateCertificate(until: DateTimeOffset.UnixEpoch.AddYears(1));
+        using var nodes = await RedisNodes.StartSecureAsync(certificate + key);
+
+        Assert.Contains("has expired", await AskAsync(nodes, new RedisAccess().OverTls(certificate + key)));
     }
 
     [Fact]
@@ -228,11 +268,11 @@ public sealed class RedisNodeTests
     private static async Task<string?> AskAsync(RedisNodes nodes, RedisAccess access) =>
         (await Query(access).AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken)).Problem?.Text;
 
-    private static (string Certificate, string Key) CreateCertificate()
+    private static (string Certificate, string Key) CreateCertificate(DateTimeOffset? until = null)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=node", key, HashAlgorithmName.SHA256);
-        using var certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue);
+        using var certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, until ?? DateTimeOffset.MaxValue);
         return (certificate.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
     }
 }

@@ -17,7 +17,8 @@ public sealed class WriteVerdictTests
     [InlineData("maxmemory:0", null, "Healthy: The only member answers. Writes were not checked. Not checked: whether "
         + "a primary holds back writes after CLIENT PAUSE. That needs the permissions +multi and +evalsha.")]
     [InlineData("", false, "Healthy: The only member answers. Writes were not checked. Not checked: whether a primary "
-        + "refuses writes for lack of memory, disk space or replicas. That needs the permission +info.")]
+        + "refuses writes for lack of memory, disk space or replicas, and whether replicas have their link. That "
+        + "needs the permission +info.")]
     [InlineData("maxmemory:0 min_slaves_good_slaves:1", false, "Healthy: The only member answers. Writes were not "
         + "checked. Not checked: whether a primary has as many replicas as its min-replicas-to-write demands. That "
         + "needs the permission +config|get.")]
