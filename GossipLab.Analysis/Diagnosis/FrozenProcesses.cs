@@ -80,9 +80,15 @@ internal static class FrozenProcesses
     private static bool IsOf(LogFacts facts, LogEvent found, LogOutage outage) => found.Kind != LogEventKind.Started
         && found.Concerns(outage.Member) && found.At >= outage.From - Settling
         && (found.At >= outage.From || (found.Subject == outage.Member && found.Kind != LogEventKind.OnlyTcpAnswered))
-        && (outage.IsOpen || found.At <= outage.End + Settling)
+        && (outage.IsOpen || (found.At <= outage.End + Settling && !IsOfNextFailure(facts, found, outage)))
         && (found.Subject == outage.Member || !facts.About(found.Subject, found.At - Settling, found.At + Settling)
             .Any(other => other.Kind == LogEventKind.Suspicion && other.Author != outage.Member));
+
+    // A member can wake up behind a cut, or freeze again at once.
+    private static bool IsOfNextFailure(LogFacts facts, LogEvent found, LogOutage freeze) =>
+        found.Subject == freeze.Member && !found.IsSecondPool && facts.OutagesOf(freeze.Member)
+            .Any(next => next is { IsOpen: true, First.IsSecondPool: false } && next.From > freeze.End
+                && next.Contains(found.At));
 
     // On a lossy network a connection can stay silent once by chance.
     private static bool IsStated(LogFacts facts, LogOutage outage) => outage.IsListening

@@ -78,7 +78,7 @@ internal static class MemberReturns
     // A member that wakes up behind a cut is found again by its own side. No join crosses the cut then.
     private static bool IsSeenOnlyByItsSide(LogFacts facts, LikelyCause cause, LogOutage back)
     {
-        if (cause is not { Kind: FaultKind.Partition, Period.Until: null } || !facts.Log.Program.ReportsProbes)
+        if (cause is not { Kind: FaultKind.Partition, Period.Until: null })
         {
             return false;
         }

@@ -40,7 +40,7 @@ internal static class MissedMembers
         var isLate = noticedAt - first.From > MaxDelay;
         var names = facts.NamesOf(members);
         var late = $"{names} ran cut off from the majority at {facts.TimeOf(noticedAt)}, but had been missed "
-            + $"{LogFacts.Duration(noticedAt - first.From)} before. Either it noticed that late, or a freeze or "
+            + $"{LogFacts.Duration(noticedAt - first.From)} before. Either that was noticed late, or a freeze or "
             + "another fault came first, or the clocks differ.";
         var majority = 2 * members.Length > facts.MemberCount ? "majority of the primaries" : "majority";
         var ran = members.Length == 1 ? "was running when it was" : "were running when they were";

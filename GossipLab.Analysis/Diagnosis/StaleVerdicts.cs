@@ -18,10 +18,20 @@ internal static class StaleVerdicts
     {
         return outage is { IsOpen: true, First.IsSecondPool: false } && causes.Any(cause =>
             cause.Kind == FaultKind.Partition && cause.From <= outage.To && !cause.Members.Contains(outage.Member)
-            && (cause.Period.Until is null ? outage.Listers.All(cause.Affected.Contains) : HaveEndedIn(cause)));
+            && (cause.Period.Until is null
+                ? FindHolders(facts, outage).All(cause.Affected.Contains) : HaveEndedIn(cause)));
 
         bool HaveEndedIn(LikelyCause cut) => outage.Listers.All(lister => cut.Members.Contains(lister)
             && OwnLines.FindFinalShutdown(facts, lister)?.At <= cut.Period.Until);
+    }
+
+    // The verdict of a member behind a cut can come just after the others have taken theirs back.
+    private static IEnumerable<int> FindHolders(LogFacts facts, LogOutage outage)
+    {
+        var holders = facts.About(outage.Member, outage.From, facts.End).LatestFirst()
+            .Where(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined))
+            .DistinctBy(found => found.Author).Where(found => found.IsFailure).Select(found => found.Author).ToList();
+        return holders.Count > 0 ? holders : outage.Listers;
     }
 
     /// <summary>Says of which members the state at the end is not known for that reason.</summary>

@@ -118,7 +118,7 @@ public sealed class ConsistencyTests
         Of("redis-frozen-then-cut-off").Incidents.Select(one => one.Kind));
 
     [Theory]
-    [InlineData("redis-wakes-up-cut-off", "had been missed 5.7 s before. Either it noticed that late, or a freeze")]
+    [InlineData("redis-wakes-up-cut-off", "had been missed 5.7 s before. Either that was noticed late, or a freeze")]
     [InlineData("consul-frozen-then-killed", "n2 was frozen or hung, and had ended by 10:18:4")]
     [InlineData("consul-leave-missed-by-one", "Others saw it leave; n4 took that for a failure.")]
     public void A_title_claims_only_what_the_lines_show(string log, string title) =>

@@ -1,0 +1,28 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A member of Consul 1.7.3 or Valkey 9.1.0 wakes up or restarts while the network is cut.</summary>
+public sealed class ReturnBesideCutTests
+{
+    [Fact]
+    public void A_freeze_is_over_although_its_member_wakes_up_behind_a_cut()
+    {
+        var diagnosis = Of("consul-wakes-behind-a-one-way-cut");
+
+        var freeze = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.FrozenProcess);
+        Assert.Equal(IncidentStatus.Over, freeze.Period.Status);
+        Assert.Contains("n1 runs, but is not reached", diagnosis.State?.Text);
+    }
+
+    // n4 is back for all others when n2, which is cut off, declares it failed.
+    [Fact]
+    public void A_restarted_member_is_not_failed_because_one_behind_a_cut_says_so() => Assert.Equal(
+        "At the end of the logs, 07:32:23, n2 runs, but is not reached (noticed at 07:31:40).",
+        Of("consul-late-verdict-from-behind-a-cut").State?.Headline);
+
+    [Fact]
+    public void A_flag_that_only_the_smaller_side_clears_shows_no_repair() =>
+        Assert.DoesNotContain("reached again", Of("valkey-wakes-on-the-smaller-side").Summary);
+}
