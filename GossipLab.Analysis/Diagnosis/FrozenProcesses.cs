@@ -128,8 +128,14 @@ internal static class FrozenProcesses
         }
 
         return outage.IsListening || (!outage.IsUnreachable && silence.To <= outage.End + Settling
-            && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking));
+            && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking)
+            && !HadLostAccuser(facts, outage, silence));
     }
+
+    // A member that has given up the other side of a cut is silent too, until it tries that side again.
+    private static bool HadLostAccuser(LogFacts facts, LogOutage outage, LogSilence silence) => facts
+        .By(outage.Member, silence.To, silence.To + Moment).TakeWhile(found => !found.IsFailure)
+        .Any(found => found.Kind == LogEventKind.Reconnecting && outage.Accusers.Contains(found.Subject));
 
     private static bool IsWaking(LogEvent found) =>
         found.Kind is LogEventKind.Refutation or LogEventKind.LateWrite or LogEventKind.FailedPing;

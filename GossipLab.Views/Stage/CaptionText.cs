@@ -12,7 +12,7 @@ internal static class CaptionText
     // The data of a user node can change unseen.
     public const string UserNodeQuiet = "Nothing to report right now.";
 
-    public const string AttachQuiet = "No changes yet. What the nodes report appears here.";
+    public const string AttachQuiet = "No belief has changed yet. Changes appear here.";
 
     public const string RealQuiet = "Set a value or kill a node, and watch how the other nodes react.";
     public const string RealNothingHeard = "No reports received yet.";

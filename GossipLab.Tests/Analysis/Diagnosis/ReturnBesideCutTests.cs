@@ -22,6 +22,11 @@ public sealed class ReturnBesideCutTests
         "At the end of the logs, 07:32:23, n2 runs, but is not reached (noticed at 07:31:40).",
         Of("consul-late-verdict-from-behind-a-cut").State?.Headline);
 
+    // The logs begin 20 s after n4 and n5 were cut off.
+    [Fact]
+    public void A_silent_member_that_then_reconnects_to_its_accusers_was_not_frozen() => Assert.DoesNotContain(
+        Of("consul-silent-until-it-reconnects").Incidents, incident => incident.Kind == FaultKind.FrozenProcess);
+
     [Fact]
     public void A_flag_that_only_the_smaller_side_clears_shows_no_repair() =>
         Assert.DoesNotContain("reached again", Of("valkey-wakes-on-the-smaller-side").Summary);
