@@ -294,7 +294,7 @@ internal static class Onsets
         }
 
         // So do all that come long before the other side first misses one of those that are cut off.
-        if (FindLateLoss(facts, cause, own) is { } late && late > from)
+        if ((FindLateLoss(facts, cause, own) ?? FindLateSuspicion(facts, cause, from)) is { } late && late > from)
         {
             from = late;
         }
@@ -322,6 +322,21 @@ internal static class Onsets
         var outage = own.Find(one => one.Member == last.Subject && one.Contains(last.At));
         var wasWatched = outage?.Listers.Any(lister => facts.Log.Members[lister].First <= verdicts[0].At) == true;
         return wasWatched && outage?.From > verdicts[0].At + Noticing ? outage.From : null;
+    }
+
+    // One member can have been missed for a fault of its own, such as a freeze or a restart, before the cut took it and
+    // others. It then misses nobody itself until that time.
+    private static TimeSpan? FindLateSuspicion(LogFacts facts, LikelyCause cut, TimeSpan from)
+    {
+        var suspicions = cut.Problems.Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
+            .Where(found => found.At >= from).ToList();
+        if (suspicions is not [{ Subject: var first }, ..] || cut.Members.Count < 2)
+        {
+            return null;
+        }
+
+        var next = suspicions.FirstOf(found => found.Subject != first)?.At;
+        return next > from + ProbesOfPause * facts.ProbeInterval ? next : null;
     }
 
     private static bool IsOfThirdMember(LogFacts facts, LikelyCause cut, LogEvent found) =>

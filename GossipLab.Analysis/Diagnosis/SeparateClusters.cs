@@ -31,7 +31,7 @@ internal static class SeparateClusters
 
         var isShared = paths.DistinctBy(one => one.Path).Count() < paths.Count;
         var names = programs.Select(same => isShared ? same.Key : $"{same.Key} ({ListOf(same)})");
-        var remedy = isShared ? " A journal or a collector can select by service, as with journalctl -u." : "";
+        var remedy = isShared ? " A journal or a collector can select the lines of one service." : "";
         return $"These logs are of several programs, each with a cluster of its own: {LogFacts.List([.. names])}. "
             + $"Give the logs of one program at a time.{remedy}";
     }

@@ -27,6 +27,16 @@ public sealed class ReturnBesideCutTests
     public void A_silent_member_that_then_reconnects_to_its_accusers_was_not_frozen() => Assert.DoesNotContain(
         Of("consul-silent-until-it-reconnects").Incidents, incident => incident.Kind == FaultKind.FrozenProcess);
 
+    // n3 is down from 07:49:11 to 07:49:20, and is cut off together with n4 at 07:49:27.
+    [Fact]
+    public void A_cut_does_not_begin_with_the_earlier_restart_of_one_of_its_members()
+    {
+        var diagnosis = Of("consul-tails-of-a-restart-before-a-cut");
+
+        var cut = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
+        Assert.StartsWith("noticed at 07:49:28", diagnosis.Describe(cut));
+    }
+
     [Fact]
     public void A_flag_that_only_the_smaller_side_clears_shows_no_repair() =>
         Assert.DoesNotContain("reached again", Of("valkey-wakes-on-the-smaller-side").Summary);
