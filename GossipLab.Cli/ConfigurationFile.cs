@@ -18,6 +18,11 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
             throw new FormatException(Describe(error));
         }
 
+        if (configuration.FindNameError(path) is { } misnamed)
+        {
+            throw new FormatException(misnamed);
+        }
+
         if (configuration is { Pool: GossipPool.Wan, Program.HasPools: false })
         {
             throw new FormatException($"--wan: {path} is for {configuration.Program.Title}, which has only one pool");

@@ -190,6 +190,12 @@ public sealed class GossipConfiguration
     public string? FindUnwritable(MembershipOptions options) =>
         ConfigurationWriter.FindUnwritable(_members, options)?.Found.Label;
 
+    /// <summary>Says why the program does not start with the text as a file with some name; null if it does.</summary>
+    /// <param name="name">The name or the path of the file.</param>
+    public string? FindNameError(string name) =>
+        _reading?.Found is { Text.IsWhole: true, Root.Entries.Count: > 0 } found
+            ? found.Format.Files.FindError(name, found.Syntax, []) : null;
+
     /// <summary>Says why a timeout of the text can keep messages from arriving; null if none does.</summary>
     /// <param name="roundTrip">The longest round trip between two members.</param>
     internal string? FindShortTimeout(TimeSpan roundTrip) => _reading?.Rules.TimeoutsIn(EmbeddedText.Of(Text))
@@ -205,7 +211,7 @@ public sealed class GossipConfiguration
                 return new GossipConfiguration(text, pool, [], [error]);
             }
 
-            return Unreadable(text, pool, text.AsSpan().Trim().Length == 0 ? Empty : Unrecognized);
+            return Unreadable(text, pool, text.AsSpan().Trim().Length == 0 ? Empty : FindHint(text) ?? Unrecognized);
         }
 
         var members = MemberSelection.Of(all);
@@ -217,6 +223,13 @@ public sealed class GossipConfiguration
         var groups = all[0].Format is TimeoutFormat ? ReadTimeouts(members, pool) : ReadGossip(all, pool);
         groups.ForEach(group => group.Groups = groups);
         return groups[0];
+    }
+
+    private static string? FindHint(string text)
+    {
+        var plain = CommentMask.Apply(text);
+        return ProgramCatalog.Formats.OfType<GossipFormat>().Select(format => format.FindHint(plain))
+            .FirstOrDefault(hint => hint is not null);
     }
 
     private static List<GossipConfiguration> ReadTimeouts(List<FoundConfiguration> members, GossipPool pool) =>
@@ -250,6 +263,7 @@ public sealed class GossipConfiguration
         List<ConfigurationNote> notes =
         [
             .. members.SelectMany(member => member.Notes), .. risks.Select(risk => risk.Note), .. unread,
+            .. members[0].Rules.FindErrors(members),
             .. others.Select(other => Warning($"the configuration at line {other.Found.Line} has no gossip settings "
                 + "and stays unchanged. If it is for other members, change it in the same way")),
             .. use.Unused.Select(unused => Warning($"no member reads the file at line {unused.Line}, so it is "
@@ -267,7 +281,7 @@ public sealed class GossipConfiguration
         }
 
         notes = [.. notes.Distinct().OrderBy(note => (note.Line, note.Column))];
-        var search = new ProofSearch(members.ConvertAll(member => member.Found), pool,
+        var search = new ProofSearch(members.ConvertAll(member => member.Found), pool, groups.Count,
             other => other.IsValid && groups.Exists(group => group.Key == other.Options));
         return groups.ConvertAll(group => new GossipConfiguration(text, pool, [.. group], notes)
         {

@@ -13,9 +13,10 @@ namespace GossipLab.Analysis.Configuration;
 /// </summary>
 /// <param name="members">The configurations that are judged; at least one.</param>
 /// <param name="pool">The gossip pool, if the program has two.</param>
+/// <param name="groups">The number of different sets of settings among them. Each gets an answer.</param>
 /// <param name="isJudged">Says whether the settings of another text are among those that are judged.</param>
 internal sealed partial class ProofSearch(
-    List<FoundConfiguration> members, GossipPool pool, Func<GossipConfiguration, bool> isJudged)
+    List<FoundConfiguration> members, GossipPool pool, int groups, Func<GossipConfiguration, bool> isJudged)
 {
     private const int MaxCalls = 200;
 
@@ -61,7 +62,7 @@ internal sealed partial class ProofSearch(
                 ? GossipConfiguration.Read(resolved, pool, _first.Choice).Proof : SettingsProof.Unevaluated;
         }
 
-        if (ContainerProof.Find(members, StartsWithJudged) is { } containers)
+        if (ContainerProof.Find(members, groups, StartsWithJudged) is { } containers)
         {
             return containers;
         }

@@ -8,6 +8,9 @@ public sealed record SettingsProof(bool IsGiven, string Text)
     /// <summary>The sentence that begins an answer without a proof.</summary>
     public const string Headline = "The text does not prove that the members get these settings.";
 
+    /// <summary>The sentences that end an answer with a proof: what it covers, and what it does not.</summary>
+    public string Scope => $"{Text} Keys other than the gossip settings were not validated.";
+
     /// <summary>The proof for a file of the program itself.</summary>
     internal static SettingsProof OwnFile { get; } = new(IsGiven: true,
         "This is about the text as the program's own file: flags, variables and further files can override it.");

@@ -90,7 +90,7 @@ internal static partial class UnreadSettings
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
-            .. workloads.Take(1), .. rules.FindUnconfigured(members),
+            .. workloads.Take(1), .. FindUnconfigured(members),
             .. difference is { IsCertain: true } ? [Warn(difference)] : Array.Empty<ConfigurationNote>(),
         ];
     }
@@ -120,6 +120,19 @@ internal static partial class UnreadSettings
 
     /// <summary>Returns the warning for a doubt.</summary>
     public static ConfigurationNote Warn(Doubt doubt) => Warn(doubt.Line, "", doubt.Warning);
+
+    // The rules of a program can name the cause more exactly.
+    private static List<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
+    {
+        var notes = members[0].Rules.FindUnconfigured(members).ToList();
+        if (notes is [] && ChartValues.FindDisabled(members.ConvertAll(one => one.Found)) is { } disabled)
+        {
+            notes.Add(Warn(disabled, "enabled", "is false, so the chart deploys no member with these settings. Give "
+                + "the configuration of the members that run"));
+        }
+
+        return notes;
+    }
 
     // The text that the program gets can differ from the one that is read.
     private static IEnumerable<ConfigurationNote> FindUnrendered(

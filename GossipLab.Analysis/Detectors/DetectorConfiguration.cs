@@ -224,7 +224,7 @@ public sealed partial class DetectorConfiguration
         }
 
         use = OtherPrograms.AddTo(use, found);
-        var search = new ProofSearch(members, GossipPool.Lan,
+        var search = new ProofSearch(members, GossipPool.Lan, all.DistinctBy(member => member.Node).Count(),
             other => other.Detector is { Error: null } read && all.Exists(member => member.Node == read.Node));
         return
         [
@@ -423,7 +423,7 @@ public sealed partial class DetectorConfiguration
             node = changed ?? node;
         }
 
-        return new Member(found, node, Find(format.Key), error);
+        return new Member(found, node, Find(format.Key), error ?? format.FindSyntaxError(found));
 
         ConfigurationEntry? Find(string key) => found.Root.Named(key).LastOrDefault(one => !IsOptional(one));
     }

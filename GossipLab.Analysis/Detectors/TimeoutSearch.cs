@@ -98,10 +98,10 @@ public sealed class TimeoutSearch
         _ => TuningVerdict.Open,
     };
 
-    /// <summary>The advice, after any doubt that can make it false; null until the search is complete.</summary>
+    /// <summary>The advice, or the first doubt that can make it false; null until the search is complete.</summary>
     public string? Headline { get; private set; }
 
-    /// <summary>The reasons and the cost of the advice; null until the search is complete.</summary>
+    /// <summary>The rest of the answer, with reasons and cost; null until the search is complete.</summary>
     public string? Details { get; private set; }
 
     /// <summary>The headline and the details as one text; null until the search is complete.</summary>
@@ -313,17 +313,17 @@ public sealed class TimeoutSearch
             _ => ($"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death.", "Shorten the pauses. "),
         };
-        var sentences = Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
-        var caveats = string.Concat(sentences.Select(caveat => $"{caveat} "));
+        var caveats = Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
         var details = $"{reason}{size}".TrimEnd();
-        return Configuration switch
+        string[] parts = Configuration switch
         {
             { IsComplete: false } =>
-                ($"The timeout in effect is unknown. {caveats}Only if it is {given}: {advice}", details),
+                ["The timeout in effect is unknown.", .. caveats, $"Only if it is {given}: {advice}", details],
             { Proof: { IsGiven: false } proof } =>
-                ($"{caveats}{SettingsProof.Headline} {proof.Text} Only if they do: {advice}", details),
-            _ => ($"{caveats}{advice}", $"{details} {Configuration.Proof.Text}"),
+                [.. caveats, SettingsProof.Headline, proof.Text, $"Only if they do: {advice}", details],
+            _ => [.. caveats, advice, details, Configuration.Proof.Scope],
         };
+        return (parts[0], string.Join(' ', parts[1..]));
     }
 
     private string DescribeMargin() => IsDuration ? "For a margin, the value is above the pause."

@@ -61,7 +61,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         }
         else if (change.Proof is { } proof)
         {
-            advice = advice with { Reason = $"{advice.Reason} {proof.Text}" };
+            advice = advice with { Reason = $"{advice.Reason} {proof.Scope}" };
         }
 
         if (picture.Plan.OtherTraffic is { } other)

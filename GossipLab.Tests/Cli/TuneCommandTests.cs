@@ -132,8 +132,8 @@ public sealed class TuneCommandTests : IDisposable
     [Fact]
     public async Task Each_timeout_of_a_file_is_judged_and_all_that_are_too_short_are_written()
     {
-        const string Nodes = "redis-server --cluster-node-timeout 5000\nredis-server --cluster-node-timeout 5000\n"
-            + "redis-server --cluster-node-timeout 20000\n";
+        const string Node = "redis-server --cluster-enabled yes --cluster-node-timeout";
+        const string Nodes = $"{Node} 5000\n{Node} 5000\n{Node} 20000\n";
         await File.WriteAllTextAsync(_file, Nodes, TestContext.Current.CancellationToken);
 
         var check = await RunAsync("--nodes", "3", "--pause", "9", "--check", "--json");

@@ -78,6 +78,15 @@ internal abstract class ConfigurationFormat
         [{ Text.IsWhole: true, Syntax: ConfigurationSyntax.Json or ConfigurationSyntax.Hcl or ConfigurationSyntax.Ini }]
         ? SettingsProof.OwnFile : null;
 
+    /// <summary>Says what to give in place of a text that starts the program but has no settings; or null.</summary>
+    /// <param name="plain">A text without comments, in which no configuration was found.</param>
+    public virtual string? FindHint(string plain)
+    {
+        var image = Files.Images.FirstOrDefault(name => plain.Contains($"image: {name}:", StringComparison.Ordinal));
+        return image is null ? null
+            : $"the text starts the image {image}, but has no gossip settings. Give the file that its members read";
+    }
+
     /// <summary>Returns whether the program reads what was recognized as the configuration of another.</summary>
     public virtual bool Reads(ConfigurationFormat other) => other == this;
 

@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Configuration.Syntax;
+
 namespace GossipLab.Analysis.Configuration.Formats;
 
 /// <summary>How a program finds its files in the images that are known.</summary>
@@ -52,6 +54,12 @@ internal abstract class FileRules
 
     /// <summary>Returns each path that makes the program read a file.</summary>
     public virtual IEnumerable<string> PathsTo(string file, List<string> arguments) => [file];
+
+    /// <summary>Says why the program does not start with a configuration at a path; null if it does.</summary>
+    /// <param name="file">The path of a file that it reads.</param>
+    /// <param name="syntax">The language of that file.</param>
+    /// <param name="arguments">The arguments of the program.</param>
+    public virtual string? FindError(string file, ConfigurationSyntax syntax, List<string> arguments) => null;
 
     /// <summary>Returns the paths that an image reads by itself. It has no gossip settings there.</summary>
     public virtual List<string> DefaultsOf(string image) => [];

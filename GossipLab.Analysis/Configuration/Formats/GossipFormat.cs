@@ -46,6 +46,9 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Returns a warning for each sign of members with other configurations than these.</summary>
     public virtual IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) => [];
 
+    /// <summary>Returns the errors that only several parts of the whole text show together.</summary>
+    public virtual IEnumerable<ConfigurationNote> FindErrors(List<SettingReading> members) => [];
+
     /// <summary>Returns the names and defaults of the settings.</summary>
     /// <param name="names">The language of the configuration: flags have other names than keys of a file.</param>
     /// <param name="pool">The gossip pool, if the program has two.</param>

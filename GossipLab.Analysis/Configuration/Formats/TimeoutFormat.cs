@@ -72,6 +72,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>Says that a text has another failure detector than the simulated one; otherwise null.</summary>
     public virtual string? FindUnsimulated(FoundConfiguration found) => null;
 
+    /// <summary>Says how a judged setting is miswritten, so that the program does not start; or null.</summary>
+    public virtual string? FindSyntaxError(FoundConfiguration found) => null;
+
     /// <summary>Says why members may have another timeout than was read; null if nothing suggests that.</summary>
     /// <param name="members">The configurations of one text; at least one.</param>
     public virtual string? FindDoubt(IReadOnlyList<FoundConfiguration> members) => null;

@@ -34,6 +34,40 @@ internal static class ChartValues
     public static bool IsUsualKey(string key) => key.Any(char.IsAsciiLetterUpper) || key is "image" or "global"
         or "config" or "replicas" or "resources" or "persistence" or "ingress" or "service" or "enabled";
 
+    /// <summary>Returns the line that turns off a block around all configurations; null if one is deployed.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static int? FindDisabled(List<FoundConfiguration> members)
+    {
+        var whole = members[0].Text.Whole;
+        if (!whole.Contains("enabled", StringComparison.Ordinal) || RootOf(members[0]) is not { } root)
+        {
+            return null;
+        }
+
+        var switches = members.ConvertAll(member => FindSwitch(root, member));
+        return switches is [{ } first, ..] && !switches.Contains(null)
+            ? EmbeddedText.Of(whole).PlaceOf(first.KeyAt).Line : null;
+    }
+
+    /// <summary>Returns whether a value is false for Helm, which reads YAML 1.1.</summary>
+    public static bool IsFalse(string? value) => value?.ToUpperInvariant() is "FALSE" or "NO" or "OFF";
+
+    private static ConfigurationEntry? FindSwitch(ConfigurationEntry root, FoundConfiguration found)
+    {
+        var isTop = found is { Text.IsWhole: true, Root.Key: "" };
+        var block = root;
+        foreach (var key in isTop ? [] : root.PathTo(found.Place))
+        {
+            block = block.Named(key).Last(entry => entry.KeyAt <= found.Place);
+            if (block.Named("enabled").LastOrDefault() is { } enabled && IsFalse(enabled.Value))
+            {
+                return enabled;
+            }
+        }
+
+        return null;
+    }
+
     private static bool IsSet(ConfigurationEntry entry) =>
         entry.Entries.Count > 0 || entry.Value is not ("" or "null" or "[]" or "{}");
 }

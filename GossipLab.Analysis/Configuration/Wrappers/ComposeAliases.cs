@@ -60,7 +60,7 @@ internal sealed partial class ComposeAliases
 
         var cause = ProgramArguments.FindLost(resolved, first.Format) is { } lost
             ? new Doubt(lost.Line, lost.Warning) : other.FileDoubt;
-        return cause is { IsCertain: true } ? InServices(cause) : difference;
+        return InServices(cause is { IsCertain: true } ? cause : FindCause(other)) ?? difference;
 
         // The resolved text has other line numbers.
         Doubt? InServices(Doubt? doubt) => doubt is null ? null : doubt with
@@ -84,6 +84,21 @@ internal sealed partial class ComposeAliases
     /// <summary>Returns whether a text has aliases, and <see cref="FindDifference"/> reads it without them.</summary>
     public static bool AreResolved(string whole) =>
         CommentMask.Apply(whole) is var plain && Services().IsMatch(plain) && AreIn(plain);
+
+    // Returns what is wrong with the resolved text itself. The numbers of its lines mean nothing to the user.
+    private static Doubt? FindCause(GossipConfiguration resolved)
+    {
+        var cause = resolved switch
+        {
+            { CanBeChecked: false, Unread: [var note, ..] } => $"{note.Key} {note.Text}".TrimStart(),
+            { CanBeChecked: false, Detector: { } detector } => AsClause(detector.Caveats.First()),
+            { Groups.Count: > 1 } => "the settings differ from those of the others. Give all members the same ones",
+            _ => null,
+        };
+        return cause is null || LineNumber().IsMatch(cause) ? null : new Doubt(Line: 0, cause);
+
+        static string AsClause(string sentence) => $"{char.ToLowerInvariant(sentence[0])}{sentence[1..].TrimEnd('.')}";
+    }
 
     // Settings can also stand in an extension that no service uses.
     private static int? FindFirst(string plain) =>
@@ -198,6 +213,9 @@ internal sealed partial class ComposeAliases
 
     [GeneratedRegex("^services:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Services();
+
+    [GeneratedRegex(@"\bline [0-9]", RegexOptions.NonBacktracking)]
+    private static partial Regex LineNumber();
 
     [GeneratedRegex("^x-", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Extension();

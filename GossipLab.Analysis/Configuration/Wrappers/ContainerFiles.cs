@@ -76,6 +76,13 @@ internal sealed class ContainerFiles
         where mount is { IsShown: false }
         select (mount.Source + file.Key[mount.Path.Length..], file.Value);
 
+    /// <summary>The language of each configuration with a key, and the path of its file.</summary>
+    public IEnumerable<(string Path, ConfigurationSyntax Syntax)> Languages =>
+        from file in _files
+        from member in file.Value.SelectMany(part => part.Members)
+        where member.Root.Entries.Count > 0
+        select (file.Key, member.Syntax);
+
     /// <summary>Counts a step that takes time, and returns whether it is within the limits.</summary>
     public bool TakeStep()
     {

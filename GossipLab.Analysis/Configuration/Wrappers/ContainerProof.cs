@@ -28,9 +28,10 @@ internal sealed partial class ContainerProof(
 
     /// <summary>Returns the proof, or why it is missing; null if the text has no containers.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
+    /// <param name="groups">The number of different sets of settings among them. Each gets an answer.</param>
     /// <param name="isJudged">Says whether arguments alone give the program settings that are judged.</param>
     public static SettingsProof? Find(
-        List<FoundConfiguration> members, Func<CommandSyntax, List<string>, bool> isJudged)
+        List<FoundConfiguration> members, int groups, Func<CommandSyntax, List<string>, bool> isJudged)
     {
         var whole = members[0].Text.Whole;
         var files = members.FindAll(ProgramFiles.IsFile);
@@ -54,7 +55,7 @@ internal sealed partial class ContainerProof(
         }
 
         var computation = new ProgramFiles(members[0], files);
-        return new ContainerProof(members, syntax, isJudged).Prove(pods.ConvertAll(computation.RunAll));
+        return new ContainerProof(members, syntax, isJudged).Prove(pods.ConvertAll(computation.RunAll), groups);
     }
 
     // The name of an image without its registry and its maker.
@@ -76,7 +77,7 @@ internal sealed partial class ContainerProof(
         return other != run && other.Mounts.Mounts.Exists(mount => volumes.Contains(mount.Volume));
     }
 
-    private SettingsProof Prove(List<(List<ContainerRun> Init, List<ContainerRun> Main)> pods)
+    private SettingsProof Prove(List<(List<ContainerRun> Init, List<ContainerRun> Main)> pods, int groups)
     {
         var runs = pods.SelectMany(pod => pod.Main).ToList();
         var images = runs.Where(ShowsProgram).Select(ShortImageOf).Where(image => image.Length > 0).ToHashSet();
@@ -119,7 +120,8 @@ internal sealed partial class ContainerProof(
 
         var more = proven.Count > MaxNamed ? $" and {proven.Count - MaxNamed} more" : "";
         var names = string.Join(", ", proven.Take(MaxNamed));
-        return new(IsGiven: true, $"This is about {names}{more}, as written here, and about no other container.");
+        var subject = groups > 1 ? $"The {groups} answers together are" : "This is";
+        return new(IsGiven: true, $"{subject} about {names}{more}, as written here, and about no other container.");
     }
 
     // A service has a name. The item of a list has none.

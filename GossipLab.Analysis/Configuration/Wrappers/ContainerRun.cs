@@ -158,11 +158,20 @@ internal sealed partial class ContainerRun(
             IsOutside = rules.IsOutside(
                 Image, arguments, isKnown ? [.. read.Select(part => part.Text).Distinct(), .. Variables] : null),
             IsOnOtherVolume = paths.Take(ContainerFiles.MaxPaths).Any(files.IsOnOtherVolume),
+            Error = FindError(paths, arguments),
             MayGetFlags = rules.MayGetFlags(Image, arguments, HasUnseenVariables),
             HasUnseen = merged.Contains(TextFile.Unseen),
             HasLaterUnseen = rules.MergesFiles
                 ? merged.SkipWhile(part => part.Members is []).Contains(TextFile.Unseen) : IncludesUnseen(read),
         };
+    }
+
+    private string? FindError(List<string> paths, List<string> arguments)
+    {
+        var located = paths.Select(files.Locate).ToHashSet();
+        return files.Languages.Distinct().Where(file => located.Overlaps(rules.PathsTo(file.Path, arguments)))
+            .Select(file => rules.FindError(file.Path, file.Syntax, arguments))
+            .FirstOrDefault(error => error is not null);
     }
 
     private bool IncludesUnseen(List<TextFile> read) => rules.CanInclude
@@ -209,6 +218,9 @@ internal sealed record ProgramStart(List<string>? Paths, List<TextFile> Read)
 {
     /// <summary>The words after the executable and the subcommand.</summary>
     public List<string> Arguments { get; init; } = [];
+
+    /// <summary>Why it fails with a file that it reads; null if nothing shows that.</summary>
+    public string? Error { get; init; }
 
     /// <summary>Whether it can read a file that the text does not have.</summary>
     public bool HasUnseen { get; init; }

@@ -226,6 +226,7 @@ internal sealed partial class ProgramFiles
         {
             return start switch
             {
+                { Error: { } error } => new Doubt(_whole.PlaceOf(run.Place).Line, error),
                 { HasLaterUnseen: true } => Overridable("the program reads lines that the text does not have"),
                 { MayGetFlags: true } => Overridable("a variable can add flags that the text does not have"),
                 _ => null,

@@ -13,6 +13,8 @@ namespace GossipLab.Analysis.Programs.Cassandra;
 /// <summary>The setting of the failure detector in a <c>cassandra.yaml</c>.</summary>
 internal sealed partial class CassandraFormat : TimeoutFormat
 {
+    private const int MaxTypos = 2;
+
     public static CassandraFormat Instance { get; } = new();
 
     public override FileRules Files => new NamedFiles("cassandra", "/etc/cassandra/cassandra.yaml");
@@ -37,6 +39,23 @@ internal sealed partial class CassandraFormat : TimeoutFormat
         ? "This is for ScyllaDB, which is not simulated. Since 2021, its timeout is failure_detector_timeout_in_ms."
         : null;
 
+    // Cassandra refuses a key that it does not know.
+    public override string? FindSyntaxError(FoundConfiguration found)
+    {
+        foreach (Match line in TopLine().Matches(CommentMask.Apply(found.Text.Text)))
+        {
+            var name = line.Groups["name"].Value;
+            var isMeant = MemberlistKeys.Distance(Key, name.ToLowerInvariant()) <= MaxTypos;
+            if (isMeant && (name != Key || !OneValue().IsMatch(line.Groups["rest"].Value)))
+            {
+                return $"Cassandra does not start with line {found.Text.PlaceOf(line.Index).Line}. Write it as "
+                    + $"\"{Key}: <value>\", with a space after the colon and one value.";
+            }
+        }
+
+        return null;
+    }
+
     public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml) =>
         Mark().IsMatch(text.Text) ? Found(text, ConfigurationSyntax.Lines, Match(Setting(), text.Text)) : null;
 
@@ -53,6 +72,12 @@ internal sealed partial class CassandraFormat : TimeoutFormat
 
     [GeneratedRegex(@"^(?:[\s-]|\w+:)", RegexOptions.NonBacktracking)]
     private static partial Regex YamlLine();
+
+    [GeneratedRegex(@"^(?<name>[\w-]+):(?<rest>.*)", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex TopLine();
+
+    [GeneratedRegex(@"^(?:[ \t]+\S+)?\s*$", RegexOptions.NonBacktracking)]
+    private static partial Regex OneValue();
 
     [GeneratedRegex(@"^(?<key>phi_convict_threshold):[ \t]*(?<value>\S+)",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]

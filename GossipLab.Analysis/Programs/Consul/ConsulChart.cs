@@ -14,6 +14,9 @@ internal static class ConsulChart
 
     private static readonly string[] Groups = ["server", "client"];
 
+    // Other charts have a block "server" with replicas too.
+    private static readonly string[] Marks = ["name: consul", "hashicorp/consul", "bootstrapExpect", "connectInject"];
+
     /// <summary>Returns a warning for each sign that the settings that were read do not reach all members.</summary>
     public static IEnumerable<ConfigurationNote> FindUndeployed(
         IReadOnlyList<FoundConfiguration> members, GossipPool pool)
@@ -31,9 +34,17 @@ internal static class ConsulChart
                 + $"client.{Extra}. Put them there")];
         }
 
+        var deployed = Groups.Where(name => IsDeployed(values, name) && (pool == GossipPool.Lan || name == "server"))
+            .ToList();
+        if (deployed is [])
+        {
+            return [Warn(members[0].Line, "", "these values deploy no agent of this pool, so no member gets the "
+                + "settings. Give the configuration of the agents that run")];
+        }
+
         return
-            from name in Groups
-            where IsDeployed(values, name) && !byGroup.Contains(name) && (pool == GossipPool.Lan || name == "server")
+            from name in deployed
+            where !byGroup.Contains(name)
             let at = (values.Named(name).FirstOrDefault() ?? values).KeyAt
             select Warn(whole.PlaceOf(at).Line, name, "would keep the default gossip settings. Give servers and "
                 + $"clients the same ones, each in its {Extra}");
@@ -51,6 +62,21 @@ internal static class ConsulChart
         return isDeployed ? ChartValues.Of(root, "consul") : ChartValues.Unknown;
     }
 
+    /// <summary>Says where values without a configuration take one; null if they are not for this chart.</summary>
+    public static string? FindHint(string text)
+    {
+        var values = ConfigurationFinder.ReadYaml(TemplateMask.Apply(text))?.FindParent(IsOfChart);
+        if (values is null || !Marks.Any(mark => text.Contains(mark, StringComparison.Ordinal)))
+        {
+            return null;
+        }
+
+        var groups = Groups.Where(name => IsDeployed(values, name)).ToList();
+        return groups is [] ? "these values for Consul's chart deploy no agent. Give the file of those that run"
+            : "no gossip settings were found in these values for Consul's chart. To start from the defaults, add "
+                + $"\"{Extra}: |\" under {string.Join(" and ", groups)}, with {{}} indented on the next line";
+    }
+
     private static ConfigurationNote Warn(int line, string key, string text) =>
         new(line, 1, ConfigurationNoteKind.Warning, key, text);
 
@@ -59,14 +85,14 @@ internal static class ConsulChart
             or "gossip_lan" or "gossip_wan" || entry is { Key: "name", Value: "consul" });
 
     private static string? GroupOf(ConfigurationEntry values, FoundConfiguration found) =>
-        found.Syntax != ConfigurationSyntax.Yaml
+        found.Syntax is not (ConfigurationSyntax.Yaml or ConfigurationSyntax.Hcl)
         && values.PathTo(found.Place) is [("server" or "client") and var group, Extra] ? group : null;
 
     // Clients are off by default. The value "-" stands for that of global.
     private static bool IsDeployed(ConfigurationEntry values, string group)
     {
         var enabled = EnabledOf(group) ?? (group == "server" ? "-" : "false");
-        return (enabled == "-" ? EnabledOf("global") : enabled) != "false";
+        return !ChartValues.IsFalse(enabled == "-" ? EnabledOf("global") : enabled);
 
         string? EnabledOf(string key) => values.Named(key).LastOrDefault()?.Named("enabled").LastOrDefault()?.Value;
     }

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
 
 namespace GossipLab.Analysis.Programs.Consul;
 
@@ -34,6 +35,15 @@ internal sealed class ConsulFiles : FileRules
     // An agent does not look into subfolders.
     public override IEnumerable<string> PathsTo(string file, List<string> arguments) =>
         ConsulFolder.IsRead(file) || arguments.Exists(IsFormat) ? [file, FolderOf(file)] : [];
+
+    // The parser for HCL reads JSON too.
+    public override string? FindError(string file, ConfigurationSyntax syntax, List<string> arguments)
+    {
+        var format = ConsulFormat.Instance.CommandLine.ValuesOf(arguments, "config-format")?.LastOrDefault();
+        var needsJson = format is null ? file.EndsWith(".json", StringComparison.Ordinal) : format == "json";
+        return needsJson && syntax == ConfigurationSyntax.Hcl
+            ? $"{file} has HCL but is read as JSON, so the agent does not start. Write JSON, or name it .hcl" : null;
+    }
 
     public override List<string> DefaultsOf(string image) => [Folder];
 

@@ -50,10 +50,11 @@ public static class ConsulFolder
 
     private static string? FindError((string Name, string Text) file)
     {
-        var note = GossipConfiguration.Read(file.Text, GossipPool.Lan,
-            new ProgramChoice(ConsulFormat.Instance, IsOwnFile: true))
-            .Notes.FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error);
-        return note is null ? null : $"{file.Name}, line {note.Line}: {$"{note.Key} {note.Text}".Trim()}";
+        var choice = new ProgramChoice(ConsulFormat.Instance, IsOwnFile: true);
+        var read = GossipConfiguration.Read(file.Text, GossipPool.Lan, choice);
+        var note = read.Notes.FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error);
+        return note is null ? read.FindNameError(file.Name)
+            : $"{file.Name}, line {note.Line}: {$"{note.Key} {note.Text}".Trim()}";
     }
 
     private static void Take(string text, SortedDictionary<(string Block, string Key), string> settings)

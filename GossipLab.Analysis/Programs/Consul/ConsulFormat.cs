@@ -77,6 +77,8 @@ internal sealed partial class ConsulFormat : GossipFormat
     public override SettingsProof? FindProof(List<FoundConfiguration> members) =>
         base.FindProof(members) ?? ConsulChart.FindProof(members);
 
+    public override string? FindHint(string plain) => ConsulChart.FindHint(plain) ?? base.FindHint(plain);
+
     // Consul's WAN pool has the WAN profile's times, but the number of gossip targets of the LAN pool.
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new()
     {

@@ -25,9 +25,18 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
     private bool IsLokiChart => HasMode || (_main?.Key == "loki"
         && !values.Entries.Any(entry => entry.Key is "ingester" or "distributor" or "querier"));
 
-    private string Remedy => _main is not null || isTempo
-        ? $"Put them into {_main?.Key ?? "tempo"}.structuredConfig.memberlist"
-        : "Give the output of helm template, or name the program if it is Tempo";
+    // In a chart such as loki-stack, the main block has the values of another chart, which lacks the usual places.
+    private bool IsStack => _main is not null && !HasMode && !values.Entries.Any(IsComponent)
+        && (_main.Entries.Any(entry => entry.Key is "enabled" or "isDefault")
+            || values.Entries.Any(entry => entry.Key is "promtail" or "fluent-bit" or "filebeat" or "grafana"));
+
+    private string Remedy => _main switch
+    {
+        { Key: "loki" } when IsStack => "For loki-stack, put them into loki.config.memberlist",
+        _ when IsStack => "Give the output of helm template",
+        null when !isTempo => "Give the output of helm template, or name the program if it is Tempo",
+        _ => $"Put them into {_main?.Key ?? "tempo"}.structuredConfig.memberlist",
+    };
 
     /// <summary>Returns a warning for each sign that the settings that were read do not reach all members.</summary>
     public static IEnumerable<ConfigurationNote> FindUndeployed(List<SettingReading> members)
@@ -112,6 +121,12 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
     /// <summary>Returns whether an entry is the block of a chart that is common to all components.</summary>
     public static bool IsMain(ConfigurationEntry entry) => entry.Key is "loki" or "mimir" or "tempo";
 
+    /// <summary>Returns that block in the text around a configuration; null if the text is not such values.</summary>
+    public static ConfigurationEntry? FindMain(FoundConfiguration found) =>
+        FindValues(ChartValues.RootOf(found))?.Entries.FirstOrDefault(IsMain);
+
+    private static bool IsComponent(ConfigurationEntry entry) => Component().IsMatch(entry.Key);
+
     // The values can stand in a release, or under the name of the chart in those of a larger one.
     private static ConfigurationEntry? FindValues(ConfigurationEntry? root)
     {
@@ -121,13 +136,18 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
 
     // The programs' own keys have no capital letters.
     private static bool IsOfChart(ConfigurationEntry entry) => entry.Key is "deploymentMode" or "memcachedChunks"
-        || ((IsMain(entry) || Component().IsMatch(entry.Key)) && entry.Entries.Any(inner =>
+        || ((IsMain(entry) || IsComponent(entry)) && entry.Entries.Any(inner =>
             inner.Key is "replicas" or "resources" or "persistence" or "memberlist"
             || inner.Key.Any(char.IsAsciiLetterUpper)));
 
     // Returns the charts that take settings from the place of a configuration; null if the values show none.
     private string? FindName(FoundConfiguration found)
     {
+        if (IsStack)
+        {
+            return null;
+        }
+
         if (found.Names == ConfigurationSyntax.Flags)
         {
             var flags = Flag().Matches(CommentMask.Apply(found.Text.Whole)).Take(MaxFlags + 1).ToList();
@@ -171,7 +191,7 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         if (found.Section is { } section)
         {
             var file = _main?.Named("config").LastOrDefault();
-            return !IsLokiChart || (file is not null
+            return !IsLokiChart || IsStack || (file is not null
                 && !found.Text.Whole.AsSpan(file.Start, file.Length).Contains(section, StringComparison.Ordinal));
         }
 
@@ -180,7 +200,7 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         return path switch
         {
             [] => !isTempo,
-            ["loki" or "mimir" or "tempo", "structuredConfig" or "overrideConfiguration"] => false,
+            ["loki" or "mimir" or "tempo", "structuredConfig" or "overrideConfiguration"] => IsStack,
             ["config"] => _main is not null || isTempo, // Cortex's chart has the file there.
             ["loki", "config"] => HasMode, // So has the older loki-stack.
             _ => true,

@@ -92,9 +92,11 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
                 "is not simulated: in the runs, every member gossips with the members of all zones");
         }
 
-        DskitRing.CheckTimeouts(reading);
         DskitTransport.CheckUnits(reading);
     }
+
+    public override IEnumerable<ConfigurationNote> FindErrors(List<SettingReading> members) =>
+        DskitRing.FindShortTimeouts(members);
 
     public override SettingsProof? FindProof(List<FoundConfiguration> members) => DskitChart.FindProof(members);
 
@@ -115,11 +117,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             yield return new(whole.PlaceOf(store.Index).Line, 1, ConfigurationNoteKind.Warning, store.Value,
                 "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
         }
-        else if (DskitRing.FindOtherStore(members[0].Root) is { } other)
+        else if (DskitRing.FindOtherStore(members) is { } other)
         {
-            yield return new(members[0].Found.Text.PlaceOf(other.KeyAt).Line, 1, ConfigurationNoteKind.Warning,
-                $"store: {other.Value}", "keeps the ring of the ingesters without gossip, so these settings do not "
-                + "affect it");
+            yield return other;
         }
 
         foreach (var note in DskitChart.FindUndeployed(members))

@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
 
 namespace GossipLab.Analysis.Programs.Dskit;
 
@@ -15,37 +16,110 @@ internal static class DskitRing
         + "gossiped adds far more: about 13 kB/s per node with 12 members (computed from dskit's source). The ring and "
         + "zone_aware_routing are not simulated.";
 
-    // The block "common" is the default of all rings in Loki. Some programs have the ring within a lifecycler.
-    private static readonly string[] Owners = ["common", "ingester"];
+    private const string Common = "common";
+    private const string Ingester = "ingester";
+    private const string Store = "store";
+    private const string Period = "heartbeat_period";
+    private const string Timeout = "heartbeat_timeout";
 
-    /// <summary>Adds an error for each ring whose heartbeats expire before the next one is sent.</summary>
-    public static void CheckTimeouts(SettingReading reading)
+    // No ring has a shorter default period. Loki's block "common" has its own, and gives it to all rings.
+    private static readonly TimeSpan MinDefaultPeriod = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CommonPeriod = TimeSpan.FromSeconds(15);
+
+    // Mimir has other names for the ring of the ingesters than Loki and Cortex.
+    private static readonly Dictionary<string, (string Ring, string Key)> Flags = new()
     {
-        foreach (var ring in reading.Root.Entries.SelectMany(RingsOf))
+        ["common.storage.ring.store"] = (Common, Store),
+        ["common.storage.ring.heartbeat-period"] = (Common, Period),
+        ["common.storage.ring.heartbeat-timeout"] = (Common, Timeout),
+        ["ring.store"] = (Ingester, Store),
+        ["ring.heartbeat-timeout"] = (Ingester, Timeout),
+        ["ingester.heartbeat-period"] = (Ingester, Period),
+        ["ingester.ring.store"] = (Ingester, Store),
+        ["ingester.ring.heartbeat-period"] = (Ingester, Period),
+        ["ingester.ring.heartbeat-timeout"] = (Ingester, Timeout),
+    };
+
+    /// <summary>Returns an error for each ring whose heartbeats expire before the next one is sent.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static IEnumerable<ConfigurationNote> FindShortTimeouts(List<SettingReading> members) =>
+        from settings in VariantsOf(members)
+        from ring in settings.Select(setting => setting.Key.Ring).Distinct()
+        let timeout = Find(settings, ring, Timeout)
+        let limit = DurationOf(timeout)
+        let period = PeriodOf(settings, ring)
+        where limit > TimeSpan.Zero && limit <= period // The duration 0 turns either off.
+        select new ConfigurationNote(timeout.Line, timeout.Column, ConfigurationNoteKind.Error, Timeout,
+            $"must be longer than {Period}: now healthy instances count as unhealthy in the ring, with any gossip "
+            + "settings. Raise it first");
+
+    /// <summary>Returns a warning if the ring of the ingesters is kept outside of the gossip; otherwise null.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static ConfigurationNote? FindOtherStore(List<SettingReading> members)
+    {
+        var stores = VariantsOf(members).Select(settings => Find(settings, Ingester, Store));
+        var other = stores.FirstOrDefault(store => store is { Value: "consul" or "etcd" or "inmemory" });
+        return other is null ? null : new(other.Line, 1, ConfigurationNoteKind.Warning, $"{Store}: {other.Value}",
+            "keeps the ring of the ingesters without gossip, so these settings do not affect it");
+    }
+
+    // A flag can be given to only some members, so the settings of each file count with the flags and without them.
+    private static IEnumerable<ILookup<(string Ring, string Key), Setting>> VariantsOf(List<SettingReading> members)
+    {
+        var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
+        var chart = DskitChart.FindMain(members[0].Found);
+        var fromValues = SettingsIn(whole, chart).ToList();
+        var merged = SettingsIn(whole, chart?.Named("structuredConfig").LastOrDefault()).ToList();
+        var flags = FlagsIn(whole).ToList();
+        foreach (var member in members)
         {
-            // The duration 0 turns either off.
-            if (ring.Named("heartbeat_timeout").LastOrDefault() is { } timeout && DurationOf(timeout) is { } limit
-                && limit > TimeSpan.Zero && limit <= DurationOf(ring.Named("heartbeat_period").LastOrDefault()))
-            {
-                reading.AddNote(timeout, ConfigurationNoteKind.Error, "must be longer than heartbeat_period: now "
-                    + "healthy instances count as unhealthy in the ring, with any gossip settings. Raise it first");
-            }
+            List<Setting> file = [.. fromValues, .. SettingsIn(member.Found.Text, member.Root), .. merged];
+            yield return file.ToLookup(setting => (setting.Ring, setting.Key));
+            yield return file.Concat(flags).ToLookup(setting => (setting.Ring, setting.Key));
         }
     }
 
-    /// <summary>Returns the entry that keeps the ring of the ingesters outside of the gossip; null for none.</summary>
-    /// <param name="root">The block with the top-level keys of the program.</param>
-    public static ConfigurationEntry? FindOtherStore(ConfigurationEntry root)
+    private static IEnumerable<Setting> FlagsIn(EmbeddedText whole) =>
+        from flag in FlagReader.Read(CommentMask.Apply(whole.Text)).Entries
+        where Flags.ContainsKey(flag.Key)
+        let place = whole.PlaceOf(flag.KeyAt)
+        select new Setting(Flags[flag.Key].Ring, Flags[flag.Key].Key, flag.Value, place.Line, place.Column);
+
+    // Loki's chart renders commonConfig as the block "common".
+    private static IEnumerable<Setting> SettingsIn(EmbeddedText text, ConfigurationEntry? root) =>
+        from component in root?.Entries ?? []
+        from entry in EntriesOf(component)
+        where entry.Key is Store or Period or Timeout
+        let ring = component.Key == "commonConfig" ? Common : component.Key
+        let place = text.PlaceOf(entry.KeyAt)
+        select new Setting(ring, entry.Key, entry.Value, place.Line, place.Column);
+
+    // A lifecycler has the period itself, and the timeout in its ring.
+    private static IEnumerable<ConfigurationEntry> EntriesOf(ConfigurationEntry component)
     {
-        var store = Owners.SelectMany(root.Named).SelectMany(RingsOf).SelectMany(ring => ring.Named("kvstore"))
-            .SelectMany(kvstore => kvstore.Named("store")).LastOrDefault();
-        return store is { Value: "consul" or "etcd" or "inmemory" } ? store : null;
+        var lifecyclers = component.Named("lifecycler").ToList();
+        var rings = lifecyclers.Append(component).SelectMany(parent => parent.Entries)
+            .Where(entry => entry.Key is "ring" or "sharding_ring").ToList();
+        var stores = rings.SelectMany(ring => ring.Named("kvstore"));
+        return lifecyclers.Concat(rings).Concat(stores).SelectMany(block => block.Entries);
     }
 
-    private static IEnumerable<ConfigurationEntry> RingsOf(ConfigurationEntry component) =>
-        component.Named("lifecycler").Append(component).SelectMany(parent => parent.Entries)
-            .Where(entry => entry.Key is "ring" or "sharding_ring");
+    private static Setting? Find(ILookup<(string Ring, string Key), Setting> settings, string ring, string key) =>
+        settings[(ring, key)].LastOrDefault() ?? settings[(Common, key)].LastOrDefault();
 
-    private static TimeSpan? DurationOf(ConfigurationEntry? entry) =>
-        entry is not null && GoDuration.TryParse(entry.Value, out var span) ? span : null;
+    private static TimeSpan? PeriodOf(ILookup<(string Ring, string Key), Setting> settings, string ring)
+    {
+        if (Find(settings, ring, Period) is { } period)
+        {
+            return DurationOf(period);
+        }
+
+        var hasCommon = settings.Contains((Common, Store)) || settings.Contains((Common, Timeout));
+        return hasCommon ? CommonPeriod : MinDefaultPeriod;
+    }
+
+    private static TimeSpan? DurationOf(Setting? setting) =>
+        setting is not null && GoDuration.TryParse(setting.Value, out var span) ? span : null;
+
+    private sealed record Setting(string Ring, string Key, string Value, int Line, int Column);
 }

@@ -69,14 +69,20 @@ internal sealed partial class RedisFormat : TimeoutFormat
         : $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
             + "the value too.";
 
-    // The last line of a file wins.
-    public override bool IsTurnedOff(string text) => (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
-        || ClusterLine().Matches(text).LastOrDefault()?.Groups["off"].Success == true;
+    public override bool IsTurnedOff(string text) => RedisTopology.IsTurnedOff(text);
 
-    public override bool LacksReplicas(string text) => NoReplicas().IsMatch(text);
+    public override bool LacksReplicas(string text) => RedisTopology.LacksReplicas(text);
+
+    public override string? FindSyntaxError(FoundConfiguration found) => RedisSyntax.FindError(found);
 
     public override string? FindFailoverObstacle(string text)
     {
+        if (RedisTopology.IsReplication(text))
+        {
+            return "This is replication without a cluster, so this answer does not hold. Only Sentinel replaces such a "
+                + "primary, after its down-after-milliseconds, which is not simulated.";
+        }
+
         if (IsTurnedOff(text))
         {
             return "This file does not turn on cluster-enabled. Unless that is done elsewhere, the timeout has no "
@@ -378,11 +384,6 @@ internal sealed partial class RedisFormat : TimeoutFormat
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex Directive();
 
-    // The flag of redis-cli, the variable of Bitnami's image, or the value of its chart.
-    [GeneratedRegex(@"cluster[-_]replicas[\s""',:=]+0\b|^cluster: *\r?\n(( .*|\r?)\n)*  replicas: +0\b",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
-    private static partial Regex NoReplicas();
-
     [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?:library/)?redis[:\s"']""", RegexOptions.NonBacktracking)]
     private static partial Regex OfficialImage();
 
@@ -456,19 +457,6 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"cluster-(replica|slave)-no-failover[\s""',\\-]+yes",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex NoFailover();
-
-    // A text with a port or a primary is a whole configuration, and not only some of its lines.
-    [GeneratedRegex(@"^[ \t]*(port|replicaof|slaveof)[ \t]+\w|cluster-enabled[\s""',\\-]+no\b",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
-    private static partial Regex ClusterOff();
-
-    [GeneratedRegex(@"^cluster-enabled[ \t]+(yes|(?<off>no))\b",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
-    private static partial Regex ClusterLine();
-
-    [GeneratedRegex(@"cluster-enabled[\s""',\\-]+yes",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
-    private static partial Regex ClusterOn();
 
     [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]

@@ -23,6 +23,7 @@ public sealed class ChartValuesTests
     [InlineData($"{Ingesters}traces:\n  otlp: true\n{Block}\n")]
     [InlineData($"{Ingesters}config:\n  {Block}\n")]
     [InlineData($"server:\n  {Json}")]
+    [InlineData($"server:\n  enabled: false\n  {Json}client:\n  enabled: true\n  {Json}")]
     [InlineData($"global:\n  enabled: false\nclient:\n  enabled: true\n  {Json}")]
     public void Settings_count_in_a_place_that_the_chart_deploys(string values)
     {
@@ -43,6 +44,13 @@ public sealed class ChartValuesTests
     [InlineData($"{Ingesters}distributor:\n  replicas: 2\n")]
     [InlineData($"client:\n  {Json}")]
     [InlineData($"global:\n  {Json}")]
+    [InlineData($"server:\n  enabled: false\n  {Json}")]
+    [InlineData($"global:\n  enabled: False\nserver:\n  {Json}")]
+    [InlineData("server:\n  enabled: false\n  extraConfig: |\n    {\"log_level\": \"INFO\"}\n")]
+    [InlineData("server:\n  extraConfig: |\n    gossip_lan { gossip_nodes = 7 }\n")]
+    [InlineData($"{Mode}loki:\n  enabled: false\n  {Extra}\n")]
+    [InlineData($"loki:\n  isDefault: true\n  structuredConfig:\n    {Block}\n")]
+    [InlineData($"loki:\n  {Extra}\npromtail:\n  enabled: true\n")]
     public void Settings_in_any_other_place_prove_nothing_and_are_not_written(string values)
     {
         var read = GossipConfiguration.Read(values);
@@ -61,4 +69,21 @@ public sealed class ChartValuesTests
     [InlineData($"loki:\n  structuredConfig:\n    {Block}\n", false)]
     public void A_text_that_does_not_show_its_chart_has_no_proof(string text, bool lacksProof) =>
         Assert.Equal(lacksProof, !GossipConfiguration.Read(text).Proof.IsGiven);
+
+    [Theory]
+    [InlineData("false", false)]
+    [InlineData("true", true)]
+    public void A_component_that_is_turned_off_cannot_be_checked(string enabled, bool canBeChecked)
+    {
+        var values = $"alertmanager:\n  enabled: {enabled}\n  alertmanagerSpec:\n    clusterGossipInterval: 1s\n";
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(values).CanBeChecked);
+    }
+
+    [Theory]
+    [InlineData("global:\n  name: consul\nclient:\n  enabled: true\n", "\"extraConfig: |\" under server and client")]
+    [InlineData("services:\n  a:\n    image: grafana/loki:3.1.0\n", "Give the file that its members read")]
+    [InlineData("server:\n  replicas: 3\n", "not a configuration that GossipLab knows")]
+    public void A_text_of_a_known_program_without_settings_gets_a_hint(string text, string hint) =>
+        Assert.Contains(hint, Assert.Single(GossipConfiguration.Read(text).Notes).Text);
 }

@@ -82,6 +82,14 @@ public sealed class ComposeAliasTests
     }
 
     [Fact]
+    public void Aliases_are_not_blamed_for_a_doubt_that_the_file_has_without_them()
+    {
+        const string Text = "services:\n  a: &a\n    image: bitnami/redis-cluster\n    env_file: a.env\n  b: *a\n";
+
+        Assert.Contains("can get one from a file", GossipConfiguration.Read(Text).Detector!.Caveats.First());
+    }
+
+    [Fact]
     public void A_file_that_is_too_large_without_its_aliases_proves_nothing()
     {
         var labels = $"  labels:\n    note: {new string('a', 10_000)}\n";

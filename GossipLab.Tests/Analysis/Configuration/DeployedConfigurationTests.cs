@@ -262,7 +262,8 @@ public sealed class DeployedConfigurationTests
     public void A_node_with_another_image_and_no_timeout_is_not_left_out()
     {
         const string Text = "services:\n  a:\n    image: redis:8\n"
-            + "    command: redis-server --cluster-node-timeout 30000\n  b:\n    image: bitnami/redis-cluster:7.2\n";
+            + "    command: redis-server --cluster-enabled yes --cluster-node-timeout 30000\n"
+            + "  b:\n    image: bitnami/redis-cluster:7.2\n";
 
         Assert.StartsWith("The service in line 5", Assert.Single(GossipConfiguration.Read(Text).Detector!.Caveats));
     }

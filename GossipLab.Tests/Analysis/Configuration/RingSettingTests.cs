@@ -6,6 +6,11 @@ namespace GossipLab.Tests.Analysis.Configuration;
 public sealed class RingSettingTests
 {
     private const string Gossip = "memberlist:\n  join_members: [a]\n";
+    private const string Values = "deploymentMode: SimpleScalable\nloki:\n  auth_enabled: false\n";
+    private const string Merged = "  structuredConfig:\n    memberlist: {gossip_nodes: 4}\n";
+    private const string Ring = "ring: {heartbeat_timeout: 10s}";
+    private const string Lifecycler = $"lifecycler: {{heartbeat_period: 15s, {Ring}}}";
+    private const string Faster = "lifecycler: {heartbeat_period: 2s}";
 
     [Theory]
     [InlineData("10s", false)]
@@ -27,4 +32,26 @@ public sealed class RingSettingTests
         false)]
     public void A_block_for_gossip_proves_nothing_if_the_ingesters_keep_their_ring_elsewhere(string ring, bool isOut) =>
         Assert.Equal(isOut, GossipConfiguration.Read(Gossip + ring).Unread.Count > 0);
+
+    [Theory]
+    [InlineData($"{Gossip}ingester:\n  {Lifecycler}\n", false)]
+    [InlineData($"{Values}  ingester:\n    {Lifecycler}\n", false)]
+    [InlineData($"{Values}  ingester:\n    {Lifecycler}\n{Merged}", false)]
+    [InlineData($"{Values}  ingester:\n    {Lifecycler}\n{Merged}    ingester: {{{Faster}}}\n", true)]
+    [InlineData($"{Gossip}common:\n  ring: {{heartbeat_timeout: 10s}}\n", false)]
+    [InlineData($"{Gossip}common:\n  ring: {{heartbeat_period: 30s}}\nruler:\n  {Ring}\n", false)]
+    [InlineData($"{Gossip}ingester:\n  {Ring}\n", true)]
+    [InlineData($"{Gossip}ingester:\n  ring: {{heartbeat_timeout: 4s}}\n", false)]
+    [InlineData("loki -memberlist.join=a -ring.heartbeat-timeout=10s -ingester.heartbeat-period=15s", false)]
+    public void The_timeout_is_compared_with_the_period_in_effect(string text, bool isValid) =>
+        Assert.Equal(isValid, GossipConfiguration.Read(text).IsValid);
+
+    [Theory]
+    [InlineData($"{Merged}  commonConfig:\n    ring: {{kvstore: {{store: consul}}}}\n", true)]
+    [InlineData("  extraMemberlistConfig: {gossip_nodes: 4}\n  commonConfig: {ring: {kvstore: {store: etcd}}}\n", true)]
+    [InlineData($"{Merged}write:\n  extraArgs:\n    - -ring.store=consul\n", true)]
+    [InlineData($"{Merged}write:\n  extraArgs:\n    - -ring.store=memberlist\n", false)]
+    [InlineData($"{Merged}write:\n  extraArgs:\n    - -distributor.ha-tracker.store=consul\n", false)]
+    public void Values_and_flags_can_keep_the_ring_elsewhere_too(string more, bool isOut) =>
+        Assert.Equal(isOut, GossipConfiguration.Read(Values + more).Unread.Count > 0);
 }

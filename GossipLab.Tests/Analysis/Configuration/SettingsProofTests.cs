@@ -200,6 +200,15 @@ public sealed class SettingsProofTests
     public void A_command_line_of_Serf_without_a_profile_leaves_it_to_its_file() =>
         Assert.False(GossipConfiguration.Read("serf agent -config-file=a.json").CanBeChecked);
 
+    [Fact]
+    public void With_several_groups_the_members_are_named_for_all_answers() => Assert.StartsWith(
+        "The 2 answers together are about the service a, the service b,",
+        ProofOf($"{Node}  b:\n    image: redis:7\n    command: {Flags}0\n").Text);
+
+    [Fact]
+    public void A_pass_says_that_other_keys_were_not_validated() =>
+        Assert.EndsWith("were not validated.", ProofOf(Json).Scope);
+
     private static SettingsProof ProofOf(string text, string? program = null)
     {
         var read = GossipConfiguration.Read(text, program: ProgramCatalog.Find(program));

@@ -29,8 +29,10 @@ public sealed class SeveralMembersTests
     public void Nothing_is_written_if_one_node_cannot_be_changed(string text) => Assert.Null(WithTimeout(text, 20_000));
 
     [Theory]
-    [InlineData("services:\n  a:\n    command: redis-server --cluster-node-timeout ${WAIT:-3000}\n")]
-    [InlineData("services:\n  a:\n    command: [redis-server, --cluster-node-timeout, \"${WAIT-3000}\"]\n")]
+    [InlineData("services:\n  a:\n    command: redis-server --cluster-enabled yes "
+        + "--cluster-node-timeout ${WAIT:-3000}\n")]
+    [InlineData("services:\n  a:\n    command: [redis-server, --cluster-enabled, yes, "
+        + "--cluster-node-timeout, \"${WAIT-3000}\"]\n")]
     public void The_default_of_a_variable_is_read_and_changed_and_the_variable_stays(string text)
     {
         var detector = GossipConfiguration.Read(text).Detector!;

@@ -172,6 +172,51 @@ public sealed class TimeoutSearchTests
         Assert.Equal(TuningVerdict.Open, longer.Verdict);
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(" --cluster-replicas 1", false)]
+    [InlineData("\nredis-cli --cluster add-node d:1 a:1 --cluster-slave", false)]
+    [InlineData("\nredis-cli -h d CLUSTER REPLICATE $ID", false)]
+    public void A_cluster_is_created_without_replicas_by_default(string more, bool lacksReplicas)
+    {
+        var read = Read($"redis-server --cluster-enabled yes\nredis-cli --cluster create a:1 b:1 c:1{more}\n");
+
+        Assert.Equal((lacksReplicas, !lacksReplicas), (read.LacksReplicas, read.AllowsFailover));
+    }
+
+    [Theory]
+    [InlineData("redis-server --replicaof a 6379 --cluster-node-timeout 20000")]
+    [InlineData("commonConfiguration: |-\n  cluster-node-timeout 20000\nsentinel:\n  enabled: true\n")]
+    public void Replication_without_a_cluster_gets_no_failover_time(string text)
+    {
+        var search = new TimeoutSearch(Read(text), nodes: 3, pauseSeconds: 1, replicas: 1);
+
+        search.Play(() => true);
+
+        Assert.Contains("replication without a cluster", search.Answer, StringComparison.Ordinal);
+        Assert.Equal((null, TuningVerdict.Open), (search.Before?.Failover, search.Verdict));
+    }
+
+    [Theory]
+    [InlineData("redis-server --port 7000 --cluster-node-timeout 20000", true)]
+    [InlineData("redis-server --cluster-node-timeout 20000 --cluster-enabled yes", false)]
+    [InlineData("redis-server /etc/redis.conf --cluster-node-timeout 20000", false)]
+    public void A_command_without_a_file_must_turn_the_cluster_on(string command, bool isOff) =>
+        Assert.Equal(isOff, Read(command).IsTurnedOff);
+
+    [Theory]
+    [InlineData("cluster-node-timeout 5000\ninclude more.conf\n", "The timeout in effect is unknown.")]
+    [InlineData("docker run own --cluster-node-timeout 5000", SettingsProof.Headline)]
+    public void The_headline_of_a_doubt_is_one_sentence(string text, string headline)
+    {
+        var search = new TimeoutSearch(Read(text), nodes: 3, pauseSeconds: 1);
+
+        search.Play(() => true);
+
+        Assert.Equal(headline, search.Headline);
+        Assert.Contains("Keep cluster-node-timeout", search.Details, StringComparison.Ordinal);
+    }
+
     private static DetectorConfiguration Read(string text) =>
         GossipConfiguration.Read(text).Detector ?? throw new InvalidOperationException("not recognized");
 }

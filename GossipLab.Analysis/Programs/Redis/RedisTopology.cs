@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+
+namespace GossipLab.Analysis.Programs.Redis;
+
+/// <summary>What a text without comments shows about its servers: whether they are a cluster, with replicas.</summary>
+internal static partial class RedisTopology
+{
+    /// <summary>Returns whether the text leaves the cluster off. The last line of a file wins.</summary>
+    public static bool IsTurnedOff(string text) => (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
+        || IsReplication(text) || ClusterLine().Matches(text).LastOrDefault()?.Groups["off"].Success == true;
+
+    /// <summary>Returns whether the text sets up replicas or Sentinel, and no cluster.</summary>
+    public static bool IsReplication(string text) =>
+        Replication().IsMatch(text) && !ClusterOn().IsMatch(text) && !ClusterSign().IsMatch(text);
+
+    /// <summary>Returns whether the text creates its cluster without replicas, as redis-cli does by default.</summary>
+    public static bool LacksReplicas(string text) =>
+        NoReplicas().IsMatch(text) || (Creation().IsMatch(text) && !AddedReplicas().IsMatch(text));
+
+    // The flag of redis-cli, the variable of Bitnami's image, or the value of its chart.
+    [GeneratedRegex(@"cluster[-_]replicas[\s""',:=]+0\b|^cluster: *\r?\n(( .*|\r?)\n)*  replicas: +0\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex NoReplicas();
+
+    // A text with a port or a primary is a whole configuration, and not only some of its lines.
+    // So is a command that names no file before its flags.
+    [GeneratedRegex(@"^[ \t]*(port|replicaof|slaveof)[ \t]+\w|cluster-enabled[\s""',\\-]+no\b"
+        + @"|(redis|valkey)-server[\s""',\\]+(--(.|\\\r?\n)*)?--cluster-node-timeout",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterOff();
+
+    [GeneratedRegex(@"^cluster-enabled[ \t]+(yes|(?<off>no))\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterLine();
+
+    [GeneratedRegex(@"cluster-enabled[\s""',\\-]+yes",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex ClusterOn();
+
+    // The flags of a server, a Sentinel, the variable of Bitnami's image, or the values of its chart.
+    [GeneratedRegex(@"--(replicaof|slaveof|sentinel)\b|(redis|valkey)-sentinel\b|_REPLICATION_MODE\b"
+        + @"|^architecture: *[""']?replication\b|^sentinel: *\r?\n(( .*|\r?)\n)*  enabled: +true\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex Replication();
+
+    // An image that turns the cluster on, or a command that needs one.
+    [GeneratedRegex(@"/(redis|valkey)-cluster([:@\s""']|$)|--cluster[\s""',-]+create\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex ClusterSign();
+
+    [GeneratedRegex(@"--cluster[\s""',\\-]+create\b", RegexOptions.NonBacktracking)]
+    private static partial Regex Creation();
+
+    // The flags of "create" and "add-node", or the command CLUSTER REPLICATE.
+    [GeneratedRegex(@"--cluster-(replica|slave)s?([^\w-]|$)|\bcluster[\s""',]+replicate\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex AddedReplicas();
+}

@@ -1,0 +1,54 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs.Consul;
+
+namespace GossipLab.Tests.Analysis.Configuration;
+
+/// <summary>
+/// Mistakes in the judged settings with which a program does not start. Source: Redis 8.8.0, Valkey 9.1.0, the command
+/// "consul validate", and the syntax of YAML.
+/// </summary>
+public sealed class StartErrorTests
+{
+    private const string On = "cluster-enabled yes\n";
+    private const string Server = "redis-server --cluster-enabled yes";
+    private const string Hcl = "gossip_lan { gossip_nodes = 4 }";
+    private const string Json = """{"gossip_lan": {"gossip_nodes": 4}}""";
+
+    [Theory]
+    [InlineData($"{On}cluster-node-timeout 20000 ms\n", "line 2: cluster-node-timeout takes one whole number")]
+    [InlineData($"{On}cluster-node-timeout 5s\ncluster-node-timeout 5000\n", "line 2")]
+    [InlineData("cluster-enabled true\r\ncluster-node-timeout 20000\r\n", "line 1: cluster-enabled takes yes or no")]
+    [InlineData("redis-server --cluster-enabled true --cluster-node-timeout 5000", "takes yes or no")]
+    [InlineData($"{On}cluster_node_timeout 20000\n", "Write cluster-node-timeout")]
+    [InlineData($"{On}cluster-node-timout 20000\n", "Write cluster-node-timeout")]
+    [InlineData("cluster-enable yes\ncluster-node-timeout 20000\n", "Write cluster-enabled")]
+    [InlineData($"{Server} --cluster-timeout 20000", "Write cluster-node-timeout")]
+    [InlineData("num_tokens: 16\nphi_convict_threshold:13\n", "line 2")]
+    [InlineData("num_tokens: 16\nphi_convict_threshold: 13 s\n", "line 2")]
+    [InlineData("num_tokens: 16\nphi_convict_treshold: 13\n", "line 2")]
+    public void A_miswritten_setting_is_an_error(string text, string error) =>
+        Assert.Contains(error, GossipConfiguration.Read(text).Detector?.Error);
+
+    [Theory]
+    [InlineData($"{On}cluster-manual-failover-timeout 5000\n# cluster-node-timout 5000\n")]
+    [InlineData("cluster-enabled \"YES\"\r\ncluster-node-timeout 5000 \r\n")]
+    [InlineData($"{Server}\nredis-cli --cluster rebalance a:1 --cluster-timeout 20000\n")]
+    [InlineData("phi_convict_threshold: 13 # For a cloud\r\nnum_tokens: 16\r\n")]
+    public void A_similar_text_that_starts_is_none(string text) =>
+        Assert.True(GossipConfiguration.Read(text).Detector is { Error: null });
+
+    [Theory]
+    [InlineData("a.json", Hcl, false)]
+    [InlineData("a.hcl", Hcl, true)]
+    [InlineData("a.hcl", Json, true)]
+    public void An_agent_does_not_read_HCL_from_a_file_for_JSON(string name, string content, bool starts)
+    {
+        var compose = "services:\n  a:\n    image: hashicorp/consul\n    command: agent -server\n    configs:\n"
+            + $"      - source: a\n        target: /consul/config/{name}\nconfigs:\n  a:\n    content: |\n"
+            + $"      {content}\n";
+
+        Assert.Equal(starts, GossipConfiguration.Read(compose).CanBeChecked);
+        Assert.Equal(starts, GossipConfiguration.Read(content).FindNameError(name) is null);
+        Assert.Equal(starts, ConsulFolder.Merge([(name, content)], out _) is not null);
+    }
+}
