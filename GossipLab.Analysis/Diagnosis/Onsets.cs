@@ -330,7 +330,7 @@ internal static class Onsets
     {
         var suspicions = cut.Problems.Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
             .Where(found => found.At >= from).ToList();
-        if (suspicions is not [{ Subject: var first }, ..] || cut.Members.Count < 2)
+        if (suspicions is not [{ Subject: var first }, ..] || cut.Members.Count < 2 || !cut.Members.Contains(first))
         {
             return null;
         }
