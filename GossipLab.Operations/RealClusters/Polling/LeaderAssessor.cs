@@ -141,7 +141,7 @@ internal sealed class LeaderAssessor
 
     private string? StalledNote() => _stalled.Count == 0 ? null
         : $"The Raft log of {NamesOf(_stalled)} stays behind that of the leader, and does not grow. Check the free "
-            + "disk space there.";
+            + "disk space there, and the network from the leader.";
 
     private string? LossesNote() => Losses <= MaxLosses ? null
         : $"A leader{_place} that kept running has lost the leadership {Losses:N0} times in the last "

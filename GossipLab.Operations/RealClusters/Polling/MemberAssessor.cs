@@ -12,9 +12,6 @@ namespace GossipLab.Operations.RealClusters.Polling;
 /// <param name="cluster">The answers.</param>
 internal sealed class MemberAssessor(PolledCluster cluster)
 {
-    private const string TranslationLimit = "Not checked: whether clients reach the nodes at the addresses in their "
-        + "redirects. GossipLab reaches none of these, as behind address translation.";
-
     private readonly List<Memory> _memories = [];
     private int _failures;
 
@@ -50,7 +47,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         // No client is sent to a primary without slots, and each new node is one that has yet to learn the slots.
         var isOnlyIdle = outage is { IsIdle: true } && answers.Sum(answer => answer.OwnShare) is 1;
         var isTranslated = IsBehindAddressTranslation(observers);
-        string[] limits = isTranslated ? [TranslationLimit] : [];
         return (members, new ClusterFacts
         {
             Expected = Expected,
@@ -79,8 +75,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 : [],
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
             Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : DescribeRedirects(answers))
+                ?? DescribeNonMembers(members, now) ?? DescribeHiddenShortage(members)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
-            Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct(), .. limits],
+            Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
+            IsBehindAddressTranslation = isTranslated,
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
             AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
@@ -330,9 +328,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     {
         var fate = _memories[member].Fate;
 
-        // The contact has told the members, so it runs, even if none of them lists it.
-        var isAwaited = _memories[member].Name == Contact && cluster.AnsweredAt(member) is null
-            && cluster.ProblemOf(member) is null;
+        // A contact has told the members, so it runs, even if none of them lists it.
+        var isContact = _memories[member].Name == Contact || cluster.HasFixedAddress(member);
+        var isAwaited = isContact && cluster.AnsweredAt(member) is null && cluster.ProblemOf(member) is null;
         var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
         var listed = cluster.Member(member);
@@ -377,6 +375,26 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         MemberCondition.Gone or MemberCondition.Down when tally.Alive + tally.Suspect == 0 => Vacancy.IfFull,
         _ => Vacancy.None,
     };
+
+    // The operator expects a member at each address that was entered.
+    private string? DescribeNonMembers(MemberReading[] members, Instant now)
+    {
+        var addresses = Enumerable.Range(0, members.Length)
+            .Where(member => cluster.HasFixedAddress(member) && cluster.IsFresh(member, now))
+            .Where(member => members[member].Condition == MemberCondition.Gone)
+            .Select(member => cluster.Member(member).Address).ToList();
+        return addresses.Count == 0 ? null
+            : $"What answers at {ClusterVerdict.Join(addresses)}, which you entered, is no member of the cluster.";
+    }
+
+    // The expected number allows for servers that were removed on purpose, but a client can make up for a failed one.
+    private string? DescribeHiddenShortage(MemberReading[] members)
+    {
+        var hasClient = members.Index().Any(one => one.Item.Answers && cluster.Member(one.Index).Servers is null);
+        return Expected > 0 && hasClient && CountMissingServers(members) > 0
+            ? "The cluster lists fewer servers than their bootstrap_expect, and the expected number also counts "
+                + "clients. If servers were removed on purpose, lower bootstrap_expect." : null;
+    }
 
     private List<string> FindLeftServers(int[] all) =>
     [

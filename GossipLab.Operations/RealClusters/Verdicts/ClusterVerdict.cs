@@ -193,6 +193,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         {
             { IsGossipOnly: true } => $"{agreement} Only membership was checked.",
             { HasServers: true } or { Unchecked: [_, ..] } => $"{agreement} Writes were not checked.",
+            { IsBehindAddressTranslation: true } => $"{agreement} Redirects were not checked.",
             _ => agreement,
         };
     }
@@ -203,6 +204,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static List<string> LimitsOf(VerdictKind kind, string[] gone, ClusterFacts facts)
     {
         List<string?> limits = kind == VerdictKind.Healthy ? [.. facts.Unchecked] : [];
+        if (facts.IsBehindAddressTranslation)
+        {
+            limits.Add("GossipLab reaches no node at the address that it gives to clients. That is normal only behind "
+                + "address translation.");
+        }
+
         if (kind == VerdictKind.Healthy && facts.HasServers)
         {
             limits.Add(Sentence("Not counted, as they have left or were replaced:", gone));

@@ -150,6 +150,9 @@ public sealed record ClusterFacts
     /// <summary>Whether all answers come from nodes that are in no cluster, so that they tell nothing.</summary>
     public bool IsOutOfSight { get; init; }
 
+    /// <summary>Whether all members are reached only at entered addresses, and none at an announced one.</summary>
+    public bool IsBehindAddressTranslation { get; init; }
+
     /// <summary>Sentences that say what could not be checked, for lack of a permission.</summary>
     public IReadOnlyList<string> Unchecked { get; init; } = [];
 

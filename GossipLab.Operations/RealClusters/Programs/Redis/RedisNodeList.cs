@@ -122,6 +122,7 @@ internal sealed class RedisNodeList(string address)
     // With the type "unknown-endpoint", clients keep the host that they have asked.
     private string? ClientAddressOf(NodeLine self) => (EndpointType, self) switch
     {
+        ("", { Host: not "" }) when HidesSettings => null,
         ("" or "ip", { Announced: { } endpoint }) => $"{endpoint}",
         ("hostname", { Announced: { } endpoint, Host: not "" }) => $"{self.Host}:{endpoint.Port}",
         _ => null,

@@ -87,7 +87,7 @@ public sealed class LeaderVerdictTests
         Assert.Equal((VerdictKind.Unknown, true), (first.Kind, first.IsLeaderPending));
         Assert.Equal("Down: Too few servers store new Raft entries. Writes fail. The leader is n0 according to n0, n1, "
             + "n2. The Raft log of n1, n2 stays behind that of the leader, and does not grow. Check the free disk "
-            + "space there.", Lasting(Stored(13), Stored(11), Stored(11)));
+            + "space there, and the network from the leader.", Lasting(Stored(13), Stored(11), Stored(11)));
         Assert.Equal(VerdictKind.Healthy, After(1, Stored(14), Stored(14), Stored(14)).Kind);
     }
 

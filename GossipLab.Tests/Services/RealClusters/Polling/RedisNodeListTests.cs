@@ -43,6 +43,10 @@ public sealed class RedisNodeListTests
     }
 
     [Fact]
+    public void Without_its_settings_a_node_with_a_host_name_has_no_known_address_for_clients() => Assert.Null(
+        new RedisNodeList("10.0.0.1:6379") { HidesSettings = true }.Read(Reply).ClientAddress);
+
+    [Fact]
     public void A_replica_that_may_not_take_over_is_named()
     {
         var cluster = new PolledCluster();

@@ -153,7 +153,8 @@ public sealed class RedisNodeTests
         await watch.FindAsync(nodes.AddressOf(0), nodes.AddressOf(1), nodes.AddressOf(2));
         await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy);
 
-        Assert.EndsWith("as behind address translation.", watch.Verdict.Text, StringComparison.Ordinal);
+        Assert.EndsWith("Redirects were not checked.", watch.Verdict.Headline, StringComparison.Ordinal);
+        Assert.EndsWith("only behind address translation.", watch.Verdict.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -185,6 +186,21 @@ public sealed class RedisNodeTests
         await nodes.RunAsync(0, "ACL", "SETUSER", "default", "+@all");
 
         await watch.UntilAsync(() => watch.Verdict.Text == "All 3 members answer and agree.");
+    }
+
+    [Fact]
+    public async Task No_verdict_is_healthy_before_every_entered_node_is_known_as_a_member()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        using var others = await RedisNodes.StartAsync(3);
+        await others.RunAsync(0, "CLUSTER", "RESET", "HARD");
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0), nodes.AddressOf(1), nodes.AddressOf(2), others.AddressOf(0));
+
+        await watch.UntilAsync(() => watch.Verdict.Kind == VerdictKind.Healthy
+            || watch.Verdict.Text.Contains("which you entered, is no member", StringComparison.Ordinal));
+
+        Assert.NotEqual(VerdictKind.Healthy, watch.Verdict.Kind);
     }
 
     [Fact]
