@@ -326,6 +326,7 @@ public sealed record ClusterDiagnosis
     [
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
+        .. UnseenPromotions.Describe(facts),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),

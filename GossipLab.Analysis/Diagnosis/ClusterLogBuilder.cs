@@ -206,6 +206,7 @@ internal sealed class ClusterLogBuilder
         log = SideEvents.SetApart(LoopbackAddresses.Mark(log));
         log = log with { Times = TimeFormat.For(log.Members) };
         log = LateElections.Remove(log);
+        log = UnseenPromotions.Infer(log);
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
         log = StaleJoins.Remove(OwnLines.WithoutFailedStarts(log));

@@ -23,7 +23,9 @@ internal static class HeldFlags
         cause is { Kind: FaultKind.StoppedOrHung, Period.Until: null }
         && cause.Outages.Any(outage => outage.Member == member && outage.IsOpen
             && facts.End - outage.From < MaxHeld && MayKeepSlots(facts, outage))
-        && !LastEvidence.IsLikelyRefusing(facts, member);
+        && !LastEvidence.IsLikelyRefusing(facts, member)
+        && !facts.Within(facts.End - Noticing, facts.End).Any(found =>
+            found.Kind == LogEventKind.PrimaryUnreachable && ReplicationPeers.Names(facts, found, member));
 
     /// <summary>Returns whether the logs end before a silent member would have had to report a cut.</summary>
     public static bool MayNotHaveNoticed(LogFacts facts, LikelyCause cause, int member) =>

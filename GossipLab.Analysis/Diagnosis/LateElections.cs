@@ -31,6 +31,9 @@ internal sealed class LateElections
 
     private EventIndex StartsAndStops => field ??= new(_log, found => found.Author, OwnLines.IsStartOrStop);
 
+    private EventIndex Returns => field ??= new(_log, found => found.Author,
+        found => found.Kind is LogEventKind.Refutation or LogEventKind.Started);
+
     private EventIndex Reports => field ??= new(_log with { Events = _log.Elections }, found => found.Author,
         found => found.Kind == LogEventKind.LeaderElected);
 
@@ -63,7 +66,7 @@ internal sealed class LateElections
             return false;
         }
 
-        return HasTermEnded(winner, term, report.At) || IsSilentAndFailed(winner, report.At)
+        return HasTermEnded(winner, term, report) || IsSilentAndFailed(winner, report.At)
             || StaysFailedForAuthor(winner, report);
     }
 
@@ -76,10 +79,13 @@ internal sealed class LateElections
         && _log.Texts[report.Line].Split(Separators, StringSplitOptions.RemoveEmptyEntries) is [.., var name]
         && _members.TryGetValue(name, out var winner) ? winner : null;
 
-    // Its own log has the end of its term, and goes on for long enough to have a new one.
-    private bool HasTermEnded(int winner, LogEvent? term, TimeSpan at)
+    // Its own log has the end of its term, and goes on for long enough to have a new one. If that log ends before the
+    // report, it may have been copied early, and only a member that has just returned gets an old report.
+    private bool HasTermEnded(int winner, LogEvent? term, LogEvent report)
     {
-        if (term is not { } last || !(_log.Members[winner].Last > at - MaxQuiet))
+        var at = report.At;
+        var margin = Returns.Of(report.Author, at - Ending, at + Moment).Any() ? MaxQuiet : Moment;
+        if (term is not { } last || !(_log.Members[winner].Last > at - margin))
         {
             return false;
         }

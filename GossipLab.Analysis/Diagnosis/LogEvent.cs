@@ -39,8 +39,8 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     internal bool IsForSlots { get; init; }
 
     /// <summary>
-    /// Whether it is a return that the author has not reported, and only the subject's log shows, or a shutdown of
-    /// which the log has only the last line.
+    /// Whether it is a return that the author has not reported, and only the subject's log shows, a failover that only
+    /// the voters show, or a shutdown of which the log has only the last line.
     /// </summary>
     internal bool IsInferred { get; init; }
 

@@ -63,6 +63,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>Tells whether a line was written by a replica; null if its lines have no role.</summary>
     internal Func<string, bool>? IsOfReplica { get; init; }
 
+    /// <summary>Tells whether a line that mentions a replica is a vote for it; null if there are no votes.</summary>
+    internal Func<string, bool>? IsVote { get; init; }
+
     /// <summary>Tells whether a line about a finished synchronization shows that the replica kept its data.</summary>
     internal Func<string, bool>? IsPartialResync { get; init; }
 

@@ -240,6 +240,9 @@ internal static class LostService
         {
             { Period.Until: null } when Consistency.IsEnd(cause)
                 && LoneLeaders.AdviseOnReturn(facts, cause.Members) is { } advice => advice,
+            _ when IsLastingEnd(cause) && WasElectedWithout(facts, cause) => "A leader was elected although most "
+                + "servers are down. If that was a recovery with peers.json, do not start them with their old data: "
+                + $"they can elect a second leader. Add the present log of each server that runs. {cause.Advice}",
             _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
                 + $"writes need a majority of the servers. {cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
@@ -271,6 +274,12 @@ internal static class LostService
             && gap.IsOwnView && gap.LastMiss - gap.From > MaxElection
             && gap.From <= cause.Period.Until && gap.LastMiss >= cause.Period.From + MaxElection;
     }
+
+    private static bool WasElectedWithout(LogFacts facts, LikelyCause end) =>
+        facts.Servers.Count >= RaftServers.UsualMinimum
+        && 2 * end.Members.Count(facts.Servers.Contains) > facts.Servers.Count
+        && facts.Log.Elections.LastOrNull() is { IsElection: true } election
+        && end.Outages.Count > 0 && end.Outages.All(outage => election.At > outage.From + MaxElection);
 
     private static bool WasVoterRemoved(LogFacts facts, int server) => facts.OutagesOf(server)
         .Select(outage => Removals.FindForced(facts, outage)).OfType<LogEvent>()

@@ -6,6 +6,7 @@ internal static class RaftServers
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
@@ -89,6 +90,10 @@ internal static class RaftServers
                 .Intersect(facts.Servers).Order(),
         ];
         var isLed = facts.Servers.Except(silent).Any(server => Leads(facts, server));
+
+        // The others have elected a leader without them, as after a recovery with peers.json.
+        var lost = state.Absent.Where(one => silent.Contains(one.Member)).Max(one => (TimeSpan?)one.Since.At);
+        isLed |= facts.Log.Elections.LastOrNull() is { IsElection: true } election && election.At > lost + MaxElection;
         return HaveMajority(facts, silent) && !isLed && !facts.Log.IsFiltered ? silent : [];
     }
 

@@ -318,7 +318,8 @@ internal static class ReplicaCauses
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
     public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is { } isOfReplica
         && facts.By(member)
-            .LastOf(found => found is { Line: >= 0, Kind: not LogEventKind.StartFailed, IsLoadFailure: false })
+            .LastOf(found => found is { Line: >= 0, Kind: not LogEventKind.StartFailed, IsLoadFailure: false }
+                or { Kind: LogEventKind.Promoted })
             is { Kind: not LogEventKind.Started } last
         && (last.Kind == LogEventKind.Promoted || !isOfReplica(facts.Log.Texts[last.Line]));
 

@@ -82,6 +82,14 @@ internal static class StateRemarks
     {
         var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
         int[] rest = [.. facts.Servers.Except(left)];
+        var doubted = state.Absent.Select(one => one.Member).Intersect(rest).ToList();
+        if (facts.AreAllServersKnown && rest.Length < facts.Servers.Count && doubted.Count > 0
+            && 2 * doubted.Count >= rest.Length)
+        {
+            return $"Of {facts.Servers.Count} servers, that leaves {facts.NamesOf(rest)}. If "
+                + $"{facts.NamesOf(doubted)} cannot be reached, writes fail: look there first.";
+        }
+
         return facts.AreAllServersKnown && rest.Length is > 0 and < RaftServers.UsualMinimum
             && rest.Length < facts.Servers.Count
             ? $"Of {facts.Servers.Count} servers, that leaves {facts.NamesOf(rest)}. Writes need a majority of the "

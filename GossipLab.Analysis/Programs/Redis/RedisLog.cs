@@ -92,6 +92,7 @@ internal static class RedisLog
                     + "CLUSTER FAILOVER FORCE on its replica. Then run CLUSTER FORGET with the old id on every node, "
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) == 'S',
+                IsVote = line => line.Contains("Failover auth granted", StringComparison.Ordinal),
                 IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
                 Advice = Advice,
             },

@@ -1,0 +1,54 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds failovers that the log of the winner lacks, because it was copied before the others. A primary that votes for
+/// a replica, and serves again a moment later, has learned of its victory.
+/// </summary>
+internal static class UnseenPromotions
+{
+    private const int MaxTold = 3;
+    private static readonly TimeSpan Election = TimeSpan.FromSeconds(1);
+
+    // If the clocks differ, the winner's own line can seem to come before the vote.
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(15);
+
+    /// <summary>Returns the log with these promotions. Their nodes count as running until then.</summary>
+    public static ClusterLog Infer(ClusterLog log)
+    {
+        if (log.Program.IsVote is not { } isVote)
+        {
+            return log;
+        }
+
+        var votes = log.Events.Where(found => found is { Kind: LogEventKind.Mentioned, Line: >= 0 })
+            .Where(found => log.Members[found.Subject].Last < found.At && isVote(log.Texts[found.Line])).ToList();
+        if (votes.Count == 0)
+        {
+            return log;
+        }
+
+        var services = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Available);
+        var promotions = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Promoted);
+        var winners = votes.Where(vote => services.Of(vote.Author, vote.At, vote.At + Election).Any())
+            .Where(vote => !promotions.Of(vote.Subject, vote.At - MaxSkew, vote.At).Any())
+            .DistinctBy(vote => vote.Subject).ToDictionary(vote => vote.Subject, vote => vote.At);
+        var inferred =
+            from winner in winners
+            from kind in new[] { LogEventKind.Promoted, LogEventKind.Available }
+            select new LogEvent(winner.Value, kind, winner.Key, winner.Key, -1) { IsInferred = true };
+        return log with
+        {
+            Events = LogClocks.InOrder([.. log.Events, .. inferred]),
+            Members = [.. log.Members.Select(WithLastSign)],
+        };
+
+        LogMember WithLastSign(LogMember member, int index) =>
+            winners.TryGetValue(index, out var at) ? member with { Last = at } : member;
+    }
+
+    /// <summary>Returns a note for each of these promotions.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Events
+        .Where(found => found is { Kind: LogEventKind.Promoted, IsInferred: true }).Take(MaxTold)
+        .Select(won => $"The log of {facts.AuthorOf(won)} ends before it took over at {facts.TimeOf(won.At)}, which "
+            + "only the votes of others show. Copy it again.");
+}
