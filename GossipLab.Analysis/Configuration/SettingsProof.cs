@@ -8,6 +8,9 @@ public sealed record SettingsProof(bool IsGiven, string Text)
     /// <summary>The sentence that begins an answer without a proof.</summary>
     public const string Headline = "The text does not prove that the members get these settings.";
 
+    /// <summary>The words before the advice in an answer without a proof.</summary>
+    public const string Condition = "If these settings are in effect:";
+
     /// <summary>The sentences that end an answer with a proof: what it covers, and what it does not.</summary>
     public string Scope => $"{Text} Keys other than the gossip settings were not validated.";
 

@@ -37,8 +37,10 @@ internal static partial class UnreadSettings
         var settings =
             from word in WordsOf(lines)
             where keys.Contains(word.Text) && !read.Contains(word.Line)
-            select Warn(word.Line, word.Text, "is not read, but can override or add to the settings that are. Keep all "
-                + "gossip settings in one place");
+            let reason = rules.ExplainUnread(lines[word.Line - 1])
+                ?? "is not read, but can override or add to the settings that are. Keep all gossip settings in one "
+                + "place"
+            select Warn(word.Line, word.Text, reason);
         var hasFile = members.Concat(others).Any(reading => !rules.IsOnCommandLine(reading.Found));
         var isReadAgain = ComposeAliases.AreResolved(plain) && difference is not { IsCertain: true };
         string[] marks = hasFile || isReadAgain ? []

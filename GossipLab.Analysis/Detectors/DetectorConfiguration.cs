@@ -126,6 +126,9 @@ public sealed partial class DetectorConfiguration
     /// <summary>Whether it <see cref="IsComplete"/>, or only lacks the proof that the members read the file.</summary>
     internal bool CanBeChecked => _unreadLine is null && !_all.Exists(HasLaterInclude) && _doubt is null;
 
+    /// <summary>Whether the text sets up replicas, but no cluster.</summary>
+    internal bool IsReplication => _format.IsReplication(CommentMask.Apply(Text));
+
     /// <summary>Why a container may not read the file with the timeout; null if nothing suggests that.</summary>
     internal Doubt? FileDoubt => _use.Doubt;
 

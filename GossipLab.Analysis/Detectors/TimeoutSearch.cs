@@ -101,11 +101,11 @@ public sealed class TimeoutSearch
     /// <summary>The advice, or the first doubt that can make it false; null until the search is complete.</summary>
     public string? Headline { get; private set; }
 
-    /// <summary>The rest of the answer, with reasons and cost; null until the search is complete.</summary>
+    /// <summary>The rest of the answer, with a line for each paragraph; null until the search is complete.</summary>
     public string? Details { get; private set; }
 
     /// <summary>The headline and the details as one text; null until the search is complete.</summary>
-    public string? Answer => Headline is null ? null : $"{Headline} {Details}";
+    public string? Answer => Headline is null ? null : $"{Headline} {Details}".Replace('\n', ' ');
 
     private bool IsDuration => Configuration.Timeout.Unit != SettingUnit.None;
 
@@ -287,7 +287,8 @@ public sealed class TimeoutSearch
             _ => $" with {_replicas} replicas each",
         };
         var origin = _replicas > 0 && Configuration.LacksReplicas ? ", as set for this search" : "";
-        var size = $"This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
+        var size = Configuration.IsReplication ? $"The runs simulate a cluster of {_trial.Nodes} nodes instead."
+            : $"This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
         var time = Seconds(best.Failover ?? best.Detection);
         var oldTime = Seconds(before.Failover ?? before.Detection);
         var hasFailover = best.Failover is not null;
@@ -318,12 +319,14 @@ public sealed class TimeoutSearch
         string[] parts = Configuration switch
         {
             { IsComplete: false } =>
-                ["The timeout in effect is unknown.", .. caveats, $"Only if it is {given}: {advice}", details],
+                ["The timeout in effect is unknown.", .. caveats, $"\nOnly if it is {given}: {advice}", details],
             { Proof: { IsGiven: false } proof } =>
-                [.. caveats, SettingsProof.Headline, proof.Text, $"Only if they do: {advice}", details],
+                [.. caveats, SettingsProof.Headline, proof.Text, $"\n{SettingsProof.Condition} {advice}", details],
             _ => [.. caveats, advice, details, Configuration.Proof.Scope],
         };
-        return (parts[0], string.Join(' ', parts[1..]));
+        var rest = string.Join(' ', parts[1..]);
+        var paragraphs = rest.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return (parts[0], string.Join('\n', paragraphs));
     }
 
     private string DescribeMargin() => IsDuration ? "For a margin, the value is above the pause."

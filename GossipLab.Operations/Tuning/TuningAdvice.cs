@@ -46,7 +46,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         if (picture.Plan.ShortTimeout is { } timeout)
         {
             advice = new("It is not established that the messages of the members arrive.",
-                $"{timeout}\nOnly if they do: {advice.AsParagraph()}");
+                $"{timeout}\nIf the messages arrive: {advice.AsParagraph()}");
         }
 
         if (change.Unread is { } unread)
@@ -57,7 +57,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         }
         else if (change.Proof is { IsGiven: false } missing)
         {
-            advice = new(SettingsProof.Headline, $"{missing.Text}\nOnly if they do: {advice.AsParagraph()}");
+            advice = new(SettingsProof.Headline, $"{missing.Text}\n{SettingsProof.Condition} {advice.AsParagraph()}");
         }
         else if (change.Proof is { } proof)
         {
@@ -226,8 +226,12 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         {
             var doubt = now.High > old.Value ? ByChance : "";
             var rate = now.Value < MinRate ? About(now) : Rough(now.Value);
-            Add(gains, MinRateChange * now.Value < old.Value && old.Value >= MinRate,
-                $"{what} fall from {About(old)} a day to {rate}{doubt}");
+
+            // An upper bound above the old figure would read as a rise.
+            var gain = now.Value == 0 && now.High > old.Value
+                ? $"no {what} were seen instead of {About(old)} a day"
+                : $"{what} fall from {About(old)} a day to {rate}";
+            Add(gains, MinRateChange * now.Value < old.Value && old.Value >= MinRate, $"{gain}{doubt}");
             Add(costs, now.Low > old.High && now.Value >= MinRate, $"{About(now)} {what} a day instead of {Rate(old)}");
         }
 

@@ -73,6 +73,11 @@ internal abstract class FileRules
     /// <param name="texts">All its files and variables; null if some are not known.</param>
     public virtual bool IsOutside(string image, List<string> arguments, List<string>? texts) => false;
 
+    /// <summary>Names a setting that can keep a process out of its cluster, whatever others say; or null.</summary>
+    /// <param name="arguments">The arguments of the program.</param>
+    /// <param name="texts">The parts of its files. An included file stands before the one that names it.</param>
+    public virtual string? FindClusterOff(List<string> arguments, List<string> texts) => null;
+
     /// <summary>Returns the folder of a file with a normalized path.</summary>
     protected static string FolderOf(string file) => file[..Math.Max(0, file.LastIndexOf('/'))];
 }

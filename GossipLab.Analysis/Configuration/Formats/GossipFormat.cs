@@ -46,6 +46,10 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Returns a warning for each sign of members with other configurations than these.</summary>
     public virtual IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members) => [];
 
+    /// <summary>Says why a setting in a line is not read, to follow its name; null if no reason is known.</summary>
+    /// <param name="line">The line without its comment.</param>
+    public virtual string? ExplainUnread(string line) => null;
+
     /// <summary>Returns the errors that only several parts of the whole text show together.</summary>
     public virtual IEnumerable<ConfigurationNote> FindErrors(List<SettingReading> members) => [];
 

@@ -69,6 +69,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>Returns whether a text without comments leaves the failure detector turned off.</summary>
     public virtual bool IsTurnedOff(string text) => false;
 
+    /// <summary>Returns whether a text without comments sets up replicas, but no cluster.</summary>
+    public virtual bool IsReplication(string text) => false;
+
     /// <summary>Says that a text has another failure detector than the simulated one; otherwise null.</summary>
     public virtual string? FindUnsimulated(FoundConfiguration found) => null;
 

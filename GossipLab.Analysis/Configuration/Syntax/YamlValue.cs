@@ -89,7 +89,8 @@ internal sealed partial record YamlValue(List<string> Items, bool IsList)
             }
         }
 
-        return text.ToString().TrimEnd('\n') + (all[0] is [_, '-', ..] ? "" : "\n");
+        var dropsLastBreak = all[0] is [_, '-', ..] or [_, >= '1' and <= '9', '-', ..];
+        return text.ToString().TrimEnd('\n') + (dropsLastBreak ? "" : "\n");
     }
 
     // Comments, anchors and tags.

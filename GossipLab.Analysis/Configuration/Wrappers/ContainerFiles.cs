@@ -180,6 +180,43 @@ internal sealed class ContainerFiles
         ? name.StartsWith(start, StringComparison.Ordinal) && name.EndsWith(end, StringComparison.Ordinal)
         : name == pattern;
 
+    private static string PrintedBy(string name, List<string> operands, ShellCommand command)
+    {
+        var words = string.Join(' ', operands);
+        var text = words.Replace(@"\n", "\n", StringComparison.Ordinal);
+        if (name == "printf")
+        {
+            var formatEndsLine = operands is [[.., '\\', 'n'] or [.., '\n'], _, ..];
+            return formatEndsLine ? $"{text}\n" : text;
+        }
+
+        // Shells differ in the escapes of echo, so one at the start is not sure to end the line before it.
+        if (words.StartsWith(@"\n", StringComparison.Ordinal))
+        {
+            text = $" {text}";
+        }
+
+        var omitsBreak = command.Words is [_, "-n" or "-ne" or "-en", ..];
+        return omitsBreak ? text : $"{text}\n";
+    }
+
+    private static List<TextFile> MarkContinuedLines(IEnumerable<TextFile> parts)
+    {
+        var marked = new List<TextFile>();
+        var isLineOpen = false;
+        foreach (var part in parts)
+        {
+            var continuesLine = isLineOpen && part.Text is [not '\n', ..];
+            marked.Add(continuesLine ? part with { ContinuesLine = true } : part);
+            if (part.Text.Length > 0)
+            {
+                isLineOpen = !part.Text.EndsWith('\n');
+            }
+        }
+
+        return marked;
+    }
+
     private List<TextFile> PartsOf(string path)
     {
         var parts = _files.GetValueOrDefault(Locate(path), [TextFile.Unseen]);
@@ -202,7 +239,7 @@ internal sealed class ContainerFiles
 
     private List<TextFile> OutputOf(string name, List<string> operands, ShellCommand command) => name switch
     {
-        "echo" or "printf" => [new(string.Join(' ', operands).Replace(@"\n", "\n", StringComparison.Ordinal), [])],
+        "echo" or "printf" => [new(PrintedBy(name, operands, command), [])],
         "cat" when operands.Count > 0 => [.. operands.SelectMany(PartsOf).Take(MaxPaths + 1)],
         "sed" when operands is [_, .., var file] && Has(file) => PartsOf(file),
         not ("cat" or "sed" or "envsubst" or "tee") => [TextFile.Unseen],
@@ -215,10 +252,13 @@ internal sealed class ContainerFiles
     {
         if (TakeStep())
         {
-            var parts = _output.Select(part => part is { Members: [], Text: not "" } ? _recognize(part.Text) : part);
-            Write(path, [.. appends ? PartsOf(path) : [], .. parts]);
+            var old = appends ? PartsOf(path) : [];
+            Write(path, MarkContinuedLines(old.Concat(_output.Select(Recognized))));
         }
     }
+
+    private TextFile Recognized(TextFile part) => part is { Members: [], Text: not "" }
+        ? _recognize(part.Text) with { ContinuesLine = part.ContinuesLine } : part;
 
     private void Copy(string source, string target, bool keepsOld)
     {

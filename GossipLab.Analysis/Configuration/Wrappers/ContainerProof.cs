@@ -26,6 +26,9 @@ internal sealed partial class ContainerProof(
     private readonly ConfigurationFormat _format = members[0].Format;
     private readonly EmbeddedText _whole = EmbeddedText.Of(members[0].Text.Whole);
 
+    private HashSet<string> NamedServices =>
+        field ??= [.. NamedMembers.Among(MemberParts.Services(_whole.Text), members[0]).Select(MemberParts.NameOf)];
+
     /// <summary>Returns the proof, or why it is missing; null if the text has no containers.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
     /// <param name="groups">The number of different sets of settings among them. Each gets an answer.</param>
@@ -186,7 +189,13 @@ internal sealed partial class ContainerProof(
 
         if (start.IsOutside)
         {
-            return null;
+            return IsNamedAsMember(run)
+                ? "the program starts without a cluster, although it is named as a member" : null;
+        }
+
+        if (start.HasJoinedLines)
+        {
+            return ProgramFiles.JoinedLines;
         }
 
         if (start.Read.Exists(HasUnknownLine) || (_format.Files.KnowsArguments && CanReadOtherFile(start)))
@@ -200,9 +209,22 @@ internal sealed partial class ContainerProof(
         }
 
         var added = usesEntrypoint && _format.Files.TakesVariables(run.Image) ? run.AddedFlags : [];
-        return start.HasSettings || isJudged(syntax, [.. start.Arguments, .. added])
+        if (added.Any(word => word is ['"' or '\'', '-', ..]))
+        {
+            return "the quotes around the flags in a variable are part of its value, and reach the program";
+        }
+
+        List<string> arguments = [.. start.Arguments, .. added];
+        if (_format.Files.FindClusterOff(arguments, start.Read.ConvertAll(part => part.Text)) is { } off)
+        {
+            return off;
+        }
+
+        return start.HasSettings || isJudged(syntax, arguments)
             ? null : "the program starts without the settings that were read";
     }
+
+    private bool IsNamedAsMember(ContainerRun run) => NamedServices.Contains(run.Mounts.Entry.Key);
 
     // One timeout is in effect if it comes last. Of several settings, an earlier file can have those that are missing.
     private bool CanReadOtherFile(ProgramStart start)

@@ -237,6 +237,9 @@ internal sealed record ProgramStart(List<string>? Paths, List<TextFile> Read)
     /// <summary>Whether a variable can add flags, which override its files.</summary>
     public bool MayGetFlags { get; init; }
 
+    /// <summary>Whether a command has joined two lines in one of its files.</summary>
+    public bool HasJoinedLines => Read.Exists(part => part.ContinuesLine);
+
     /// <summary>Whether it reads a file with the settings.</summary>
     public bool HasSettings => Read.Exists(part => part.Members.Count > 0);
 }

@@ -109,6 +109,9 @@ internal sealed record TextFile(string Text, List<FoundConfiguration> Members)
     /// <summary>Stands for content that the text does not show.</summary>
     public static TextFile Unseen { get; } = new("", []);
 
+    /// <summary>Whether a command has added it to a file whose last line had no line break. Default false.</summary>
+    public bool ContinuesLine { get; init; }
+
     /// <summary>Returns the file that is the value of a key in YAML.</summary>
     /// <param name="entry">The key.</param>
     /// <param name="offset">Position in the whole text from which it counts.</param>

@@ -10,6 +10,11 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 /// </summary>
 internal sealed partial class ProgramFiles
 {
+    /// <summary>What to say about a container that <see cref="ProgramStart.HasJoinedLines"/>.</summary>
+    public const string JoinedLines = "a command adds text to a file that does not end with a line break, so two "
+        + "lines become one and the program may not start. End each part with a line break: in YAML, write | "
+        + "and not |-";
+
     private const int MaxContainers = 100;
 
     private const string Hidden = "a template, an anchor, braces or the size of the text hide its containers, or none "
@@ -227,6 +232,8 @@ internal sealed partial class ProgramFiles
             return start switch
             {
                 { Error: { } error } => new Doubt(_whole.PlaceOf(run.Place).Line, error),
+                { HasJoinedLines: true } =>
+                    new Doubt(_whole.PlaceOf(run.Place).Line, JoinedLines) { IsCertain = false },
                 { HasLaterUnseen: true } => Overridable("the program reads lines that the text does not have"),
                 { MayGetFlags: true } => Overridable("a variable can add flags that the text does not have"),
                 _ => null,

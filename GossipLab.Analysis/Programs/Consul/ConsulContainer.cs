@@ -41,7 +41,14 @@ internal static partial class ConsulContainer
                 + "the entrypoint of the image, which this text replaces. Use a file or -hcl instead");
         }
 
-        ConfigurationNote Warn(Match sign, string text) =>
+        if (plain.Contains("environment", StringComparison.Ordinal)
+            && QuotedItem().Match(plain) is { Success: true } item)
+        {
+            yield return Warn(item.Groups["name"], "keeps its quotes in an item of a list, so the agent does not "
+                + "start. Write it as a key with a colon, or put the quotes around the whole item");
+        }
+
+        ConfigurationNote Warn(Group sign, string text) =>
             new(whole.PlaceOf(sign.Index).Line, 1, ConfigurationNoteKind.Warning, sign.Value, text);
     }
 
@@ -77,6 +84,10 @@ internal static partial class ConsulContainer
 
     [GeneratedRegex("""\bconsul[\s"',\]-]+(?:(?:args|command):[\s"'\[-]+)?agent\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Agent();
+
+    [GeneratedRegex("""(?:^ *- +["']?|[\[,]\s*["'])(?<name>CONSUL_LOCAL_CONFIG)=\\?["']+\s*\{""",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex QuotedItem();
 
     [GeneratedRegex("^services:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Compose();

@@ -74,6 +74,9 @@ internal sealed partial class ConsulFormat : GossipFormat
         return ConsulChart.FindUndeployed(found, members[0].Pool).Concat(ConsulContainer.FindUnread(found));
     }
 
+    public override string? ExplainUnread(string line) => UnquotedPiece().IsMatch(line)
+        ? "is in a value of -hcl without quotes, which is not read. Put the value in quotes: -hcl='...'" : null;
+
     public override SettingsProof? FindProof(List<FoundConfiguration> members) =>
         base.FindProof(members) ?? ConsulChart.FindProof(members);
 
@@ -191,6 +194,10 @@ internal sealed partial class ConsulFormat : GossipFormat
         |\n[ ]*-[ ]+--?hcl=(?<first>[a-z])
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.NonBacktracking)]
     private static partial Regex Variable();
+
+    // A whole item of a list is read without quotes.
+    [GeneratedRegex(@"(?:^|[^\s-] )\s*--?hcl[= ]+[a-z]", RegexOptions.NonBacktracking)]
+    private static partial Regex UnquotedPiece();
 
     [GeneratedRegex("""\bagent\b[^\n]*?[\s"']-dev\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Development();

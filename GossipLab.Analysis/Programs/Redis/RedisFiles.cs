@@ -59,6 +59,18 @@ internal sealed partial class RedisFiles : FileRules
             && texts.Append(string.Join(' ', arguments)).SelectMany(text => ClusterMode().Matches(text))
                 .All(mode => mode.Groups["off"].Success));
 
+    // The last flag wins, or else the last line. The place of an included file among the lines is not known.
+    public override string? FindClusterOff(List<string> arguments, List<string> texts)
+    {
+        var flags = ClusterMode().Matches(string.Join(' ', arguments));
+        var lines = texts.SelectMany(text => ClusterMode().Matches(text));
+        var hasInclude = texts.SelectMany(IncludesOf).Any();
+        var lastLines = hasInclude ? lines : lines.TakeLast(1);
+        var deciding = flags.Count > 0 ? flags.TakeLast(1) : lastLines;
+        return deciding.Any(mode => mode.Groups["off"].Success)
+            ? "cluster-enabled no can override cluster-enabled yes, and the server is then no node of a cluster" : null;
+    }
+
     // Bitnami's scripts make the first file from the others.
     public override List<string> DefaultsOf(string image)
     {

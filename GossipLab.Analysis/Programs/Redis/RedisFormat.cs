@@ -71,13 +71,15 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     public override bool IsTurnedOff(string text) => RedisTopology.IsTurnedOff(text);
 
+    public override bool IsReplication(string text) => RedisTopology.IsReplication(text);
+
     public override bool LacksReplicas(string text) => RedisTopology.LacksReplicas(text);
 
     public override string? FindSyntaxError(FoundConfiguration found) => RedisSyntax.FindError(found);
 
     public override string? FindFailoverObstacle(string text)
     {
-        if (RedisTopology.IsReplication(text))
+        if (IsReplication(text))
         {
             return "This is replication without a cluster, so this answer does not hold. Only Sentinel replaces such a "
                 + "primary, after its down-after-milliseconds, which is not simulated.";
@@ -85,7 +87,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
         if (IsTurnedOff(text))
         {
-            return "This file does not turn on cluster-enabled. Unless that is done elsewhere, the timeout has no "
+            return "This text does not turn on cluster-enabled. Unless that is done elsewhere, the timeout has no "
                 + "effect, no replica takes over by itself, and this answer does not hold.";
         }
 

@@ -7,7 +7,8 @@ internal static partial class RedisTopology
 {
     /// <summary>Returns whether the text leaves the cluster off. The last line of a file wins.</summary>
     public static bool IsTurnedOff(string text) => (ClusterOff().IsMatch(text) && !ClusterOn().IsMatch(text))
-        || IsReplication(text) || ClusterLine().Matches(text).LastOrDefault()?.Groups["off"].Success == true;
+        || IsReplication(text) || OffInEffect().IsMatch(text)
+        || ClusterLine().Matches(text).LastOrDefault()?.Groups["off"].Success == true;
 
     /// <summary>Returns whether the text sets up replicas or Sentinel, and no cluster.</summary>
     public static bool IsReplication(string text) =>
@@ -28,6 +29,12 @@ internal static partial class RedisTopology
         + @"|(redis|valkey)-server[\s""',\\]+(--(.|\\\r?\n)*)?--cluster-node-timeout",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex ClusterOff();
+
+    // The reply to CONFIG GET or INFO, or a later flag of the same command.
+    [GeneratedRegex(@"cluster-enabled""?(\s+\d+\) | => )""?no\b|^cluster_enabled:0\b"
+        + @"|--cluster-enabled[ ""',]+yes([^;&\n]|\\\r?\n)*--cluster-enabled[ ""',]+no\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex OffInEffect();
 
     [GeneratedRegex(@"^cluster-enabled[ \t]+(yes|(?<off>no))\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Programs;
 using GossipLab.Web.Features.Tune;
 
@@ -208,6 +209,110 @@ public sealed class SettingsProofTests
     [Fact]
     public void A_pass_says_that_other_keys_were_not_validated() =>
         Assert.EndsWith("were not validated.", ProofOf(Json).Scope);
+
+    [Theory]
+    [InlineData("|-", "cp /conf/a /data/a; echo port 1 >> /data/a", true)]
+    [InlineData("|2-", "cp /conf/a /data/a; echo port 1 >> /data/a", true)]
+    [InlineData("|-", "cat /conf/a /conf/b > /data/a", true)]
+    [InlineData("|-", "cat /conf/a /conf/b > /data/b; cat /data/b > /data/a", true)]
+    [InlineData("|-", @"cp /conf/a /data/a; echo -e '\nport 1' >> /data/a", true)]
+    [InlineData("|", "cp /conf/a /data/a; echo -n port 1 >> /data/a; echo hz 9 >> /data/a", true)]
+    [InlineData("|", "printf 'port 1' > /data/a; cat /conf/a >> /data/a", true)]
+    [InlineData("|", "cp /conf/a /data/a; echo port 1 >> /data/a; echo hz 9 >> /data/a", false)]
+    [InlineData("|", @"printf 'port %s\n' 1 > /data/a; cat /conf/a >> /data/a", false)]
+    [InlineData("|-", "cp /conf/a /data/a; echo >> /data/a; echo port 1 >> /data/a", false)]
+    [InlineData("|-", @"cp /conf/a /data/a; printf '\nport 1' >> /data/a", false)]
+    [InlineData("|-", "cat /conf/b /conf/a > /data/a", false)]
+    public void A_file_with_joined_lines_neither_passes_nor_is_written(string header, string script, bool isJoined)
+    {
+        var map = Map("a", $"{Lines}\n  b: |\n    port 1").Replace("a: |", $"a: {header}");
+        var read = DetectorOf(map + Workload("redis:7", $"{Shell}{script}; exec redis-server /data/a"));
+
+        var written = read.Write(read.Timeout.With(read.Node, TimeSpan.FromSeconds(30)));
+
+        Assert.Equal(isJoined, read.Caveats.Any(caveat => caveat.Contains("two lines become one")));
+        Assert.Equal((isJoined, isJoined), (!read.Proof.IsGiven, written is null));
+    }
+
+    [Theory]
+    [InlineData("|-", true)]
+    [InlineData("|", false)]
+    public void A_timeout_is_not_added_to_a_line_that_a_command_continues(string header, bool isJoined)
+    {
+        var read = DetectorOf($$"""
+            services:
+              a: &node
+                image: redis:7
+                command: sh -c 'cp /rc /data/a; echo port 1 >> /data/a; exec redis-server /data/a'
+                configs: [rc]
+              b: *node
+            configs:
+              rc:
+                content: {{header}}
+                  cluster-enabled yes
+                  # The end
+
+            """);
+
+        Assert.Equal(isJoined, read.Write(read.Timeout.With(read.Node, TimeSpan.FromSeconds(30))) is null);
+    }
+
+    [Theory]
+    [InlineData("no", false)]
+    [InlineData("yes", true)]
+    public void A_flag_after_the_file_decides_the_cluster_mode(string mode, bool isGiven)
+    {
+        var pod = Workload("redis:7", $"args: [/conf/a.conf, --cluster-enabled, '{mode}']");
+
+        Assert.Equal(isGiven, ProofOf(Map("a.conf", Lines) + pod).IsGiven);
+    }
+
+    [Theory]
+    [InlineData("b", false)]
+    [InlineData("c", true)]
+    public void A_service_that_is_named_as_a_member_must_turn_the_cluster_on(string named, bool isGiven)
+    {
+        var outside = $"  b:\n    image: redis:7\n    command: redis-server --{Timeout}\n";
+        var creation = $"  init:\n    image: redis:7\n    command: redis-cli --cluster create a:1 {named}:1\n";
+
+        Assert.Equal(isGiven, ProofOf(Node + outside + creation).IsGiven);
+    }
+
+    [Theory]
+    [InlineData("""CONSUL_LOCAL_CONFIG='{"gossip_lan":{"gossip_nodes":4}}'""", true)]
+    [InlineData("""CONSUL_LOCAL_CONFIG={"gossip_lan":{"gossip_nodes":4}}""", false)]
+    [InlineData("""'CONSUL_LOCAL_CONFIG={"gossip_lan":{"gossip_nodes":4}}'""", false)]
+    public void An_item_of_a_list_keeps_the_quotes_around_a_value(string item, bool isRefused)
+    {
+        var read = GossipConfiguration.Read(Consul.Replace($"CONSUL_LOCAL_CONFIG: '{Json}'", $"- {item}"));
+
+        Assert.Equal(isRefused, read.Unread.Any(note => note.Text.Contains("keeps its quotes")));
+        Assert.Equal(isRefused, !read.CanBeChecked);
+    }
+
+    [Theory]
+    [InlineData("\"", false)]
+    [InlineData("", true)]
+    public void Flags_in_a_variable_must_not_keep_quotes(string quote, bool isGiven)
+    {
+        var variable = $"    environment:\n    - VALKEY_EXTRA_FLAGS={quote}{Flags}{quote}\n";
+
+        Assert.Equal(isGiven, DetectorOf($"services:\n  a:\n    image: valkey/valkey\n{variable}").Proof.IsGiven);
+    }
+
+    [Fact]
+    public void A_piece_of_HCL_without_quotes_is_refused_with_the_remedy()
+    {
+        const string Agents = "services:\n  a:\n    image: hashicorp/consul\n    command: agent -server -hcl=";
+
+        var read = GossipConfiguration.Read(Agents + "gossip_lan{retransmit_mult=4}\n");
+
+        Assert.Contains("Put the value in quotes", Assert.Single(read.Unread).Text);
+        Assert.True(ProofOf(Agents + "'gossip_lan{retransmit_mult=4}'\n").IsGiven);
+    }
+
+    private static DetectorConfiguration DetectorOf(string text) =>
+        Assert.IsType<DetectorConfiguration>(GossipConfiguration.Read(text).Detector);
 
     private static SettingsProof ProofOf(string text, string? program = null)
     {

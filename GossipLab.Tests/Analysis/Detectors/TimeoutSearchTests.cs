@@ -194,7 +194,29 @@ public sealed class TimeoutSearchTests
         search.Play(() => true);
 
         Assert.Contains("replication without a cluster", search.Answer, StringComparison.Ordinal);
+        Assert.DoesNotContain("primaries with", search.Answer, StringComparison.Ordinal);
         Assert.Equal((null, TuningVerdict.Open), (search.Before?.Failover, search.Verdict));
+    }
+
+    [Theory]
+    [InlineData("1) \"cluster-node-timeout\"\n2) \"25000\"\n3) \"cluster-enabled\"\n4) \"MODE\"\n")]
+    [InlineData("1# \"cluster-node-timeout\" => \"25000\"\n2# \"cluster-enabled\" => \"MODE\"\n")]
+    [InlineData("cluster-node-timeout\n25000\ncluster-enabled\nMODE\n")]
+    [InlineData("redis-server --cluster-enabled yes --cluster-node-timeout 25000 \\\n  --cluster-enabled MODE\n")]
+    public void A_reply_or_a_later_flag_can_turn_the_cluster_off(string text)
+    {
+        Assert.True(Read(text.Replace("MODE", "no")).IsTurnedOff);
+        Assert.False(Read(text.Replace("MODE", "yes")).IsTurnedOff);
+    }
+
+    [Fact]
+    public void Advice_without_a_proof_is_a_paragraph_that_begins_with_its_condition()
+    {
+        var search = new TimeoutSearch(Read("docker run own --cluster-node-timeout 5000"), nodes: 3, pauseSeconds: 1);
+
+        search.Play(() => true);
+
+        Assert.Contains(".\nIf these settings are in effect: Keep", search.Details, StringComparison.Ordinal);
     }
 
     [Theory]
