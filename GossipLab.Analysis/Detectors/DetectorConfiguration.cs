@@ -415,10 +415,11 @@ public sealed partial class DetectorConfiguration
 
             var variable = key == format.Key ? VariableOf(entry) : null;
             var value = variable?.Groups["default"].Value ?? entry.Value.Trim('"', '\'');
-            var changed = With(format, node, setting, value);
+            var changed = DetectorValue.With(format, node, setting, value);
             if (changed is null)
             {
-                error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}. "
+                error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". "
+                    + $"It must be {DetectorValue.Allowed(setting)}. "
                     + (value.StartsWith('$') ? "Give a copy with the value in place of the variable."
                         : "Other values are not simulated.");
             }
@@ -443,43 +444,10 @@ public sealed partial class DetectorConfiguration
             .Select(line => (int?)line).FirstOrDefault();
     }
 
-    private static string Allowed(RunSetting<GossipNodeOptions> setting)
-    {
-        if (setting.WithNumber is null)
-        {
-            return "yes or no";
-        }
-
-        var unit = IsTime(setting) ? " ms" : "";
-        return string.Create(CultureInfo.InvariantCulture, $"a whole number from {setting.Min} to {setting.Max}{unit}");
-    }
-
     private static bool IsOptional(ConfigurationEntry entry) => entry.Value.StartsWith("${?", StringComparison.Ordinal);
 
     private static Match? VariableOf(ConfigurationEntry? entry) =>
         entry is not null && Variable().Match(entry.Value) is { Success: true } match ? match : null;
-
-    private static bool IsTime(RunSetting setting) => setting.Unit != SettingUnit.None;
-
-    private static GossipNodeOptions? With(
-        TimeoutFormat format, GossipNodeOptions node, RunSetting<GossipNodeOptions> setting, string value)
-    {
-        if (setting.WithNumber is not { } with)
-        {
-            return value.ToUpperInvariant() is ("YES" or "NO") and var word ? setting.With(node, word == "YES") : null;
-        }
-
-        var digits = value.TakeWhile(letter => char.IsAsciiDigit(letter) || letter == '.').Count();
-        var factor = value[digits..].Trim() switch
-        {
-            "" => 1,
-            var unit when IsTime(setting) => format.FactorOf(unit),
-            _ => null,
-        };
-        return digits < 16 && decimal.TryParse(value[..digits], CultureInfo.InvariantCulture, out var written)
-            && written * factor is { } number && number % 1 == 0 && number >= setting.Min && number <= setting.Max
-            ? with(node, number) : null;
-    }
 
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
