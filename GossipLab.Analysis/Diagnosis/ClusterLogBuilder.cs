@@ -118,8 +118,30 @@ internal sealed class ClusterLogBuilder
         string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
         var steps = ClockStep.Find(sources);
         JoinRotated(sources);
+        var single = FindSingleServers(sources, program);
+        if (single.Count > 0)
+        {
+            var names = LogFacts.List([.. single.Select(LogPaths.NameOf).Distinct()]);
+            assumptions = [.. assumptions, $"Not counted as a member, as it runs without cluster mode: {names}. If "
+                + "it should be one, turn that mode on."];
+            _store.Events.RemoveAll(found => single.Contains(sources[found.Author].Path));
+            sources = Without(single, sources);
+        }
+
         var log = Link(sources, _store.Events, assumptions, program);
         return ClockStep.Check(WithoutMixedLogs(log, sources, assumptions) ?? log, steps);
+    }
+
+    private static LogSource[] Without(HashSet<string> paths, IReadOnlyList<LogSource> sources) =>
+        [.. sources.Select(one => paths.Contains(one.Path) ? new LogSource(one.Index, one.Path) : one)];
+
+    // A cache can run on the machines of a cluster. A node that has lost its mode has lines of the cluster before.
+    private HashSet<string> FindSingleServers(IReadOnlyList<LogSource> sources, LogProgram program)
+    {
+        var inCluster = sources.Where(source => source.Programs.Any(one => one.HasCluster)).Select(one => one.Path);
+        var single = _store.Events.Where(found => found.Kind == LogEventKind.Standalone && program.HasCluster)
+            .Select(found => sources[found.Author].Path);
+        return [.. single.Except(inCluster)];
     }
 
     private void KeepOwnHost(LogEvent found, ReadOnlySpan<char> address, ReadOnlySpan<char> line)
@@ -166,10 +188,8 @@ internal sealed class ClusterLogBuilder
 
             notes.Add(MixedAuthors.DescribeUnused(log.Members[author], sign));
             paths.UnionWith(log.Members[author].Paths);
-            LogSource[] usable =
-                [.. sources.Select(one => paths.Contains(one.Path) ? new LogSource(one.Index, one.Path) : one)];
             var events = _store.Events.FindAll(found => !paths.Contains(sources[found.Author].Path));
-            log = Link(usable, events, assumptions, log.Program);
+            log = Link(Without(paths, sources), events, assumptions, log.Program);
         }
 
         return log.Events.Count == 0 ? null : log with { SetAside = notes };

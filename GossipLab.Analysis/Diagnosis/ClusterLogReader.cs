@@ -271,7 +271,8 @@ public sealed class ClusterLogReader
 
         source.Advance(now);
         source.IsUnfiltered = source.IsUnfiltered || !FilteredLogs.PassesFilter(line);
-        source.HasLineOfCluster = source.HasLineOfCluster || HasKnownForm(line);
+        source.HasKnownForm = source.HasKnownForm || HasKnownForm(line);
+        source.HasLineOfCluster |= source.HasKnownForm;
         source.Trail.AddLine(process, now, isNewRole);
         return source;
     }

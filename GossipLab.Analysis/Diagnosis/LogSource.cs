@@ -95,6 +95,12 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Whether a line has a phrase or the form of a known program, or is a warning.</summary>
     public bool HasLineOfCluster { get; set; }
 
+    /// <summary>Whether a line has the form in which a known program writes.</summary>
+    public bool HasKnownForm { get; set; }
+
+    /// <summary>Whether it has lines, but neither a known message nor that form. Any program writes warnings.</summary>
+    public bool HasOnlyOtherForms => HasTimes && !HasKnownForm && _lastEvent is null;
+
     /// <summary>The times without a line, from 2 s on. Of very many, old and short ones are left out.</summary>
     public IEnumerable<LogSilence> Silences => _silences.Select(silence => silence.Time);
 
@@ -145,6 +151,8 @@ internal sealed class LogSource(int index, string path)
         Warnings.Append(later.Warnings);
         Unexplained.Append(later.Unexplained);
         HasLineOfCluster |= !later.SeemsForeign;
+        HasKnownForm |= later.HasKnownForm;
+        _lastEvent ??= later._lastEvent;
         IsVerbose |= later.IsVerbose;
         IsUnfiltered |= later.IsUnfiltered;
         later.First = TimeSpan.MaxValue;

@@ -188,8 +188,9 @@ internal sealed partial class MemberLinks(
         }
 
         // A folder of logs can have those of other programs.
+        var isFormKnown = logs.Exists(log => log.HasKnownForm);
         var foreign = logs.FindAll(log => authors[log.Index] is null && events.Count > 0
-            && parts[log.Path].All(part => part.SeemsForeign));
+            && parts[log.Path].All(part => part.SeemsForeign || (isFormKnown && part.HasOnlyOtherForms)));
         _foreign.AddRange(foreign.Select(LabelOf).Distinct());
         logs = [.. logs.Except(foreign)];
         parts = logs.ToLookup(log => log.Path);

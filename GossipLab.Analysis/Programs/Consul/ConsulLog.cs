@@ -19,7 +19,8 @@ internal static class ConsulLog
     {
         ReadMember = ReadMember,
         ReadProcess = ReadProcess,
-        IsOwnLine = line => line.Contains("]  agent", StringComparison.Ordinal),
+        IsOwnLine = line => line.Contains("]  agent", StringComparison.Ordinal)
+            || line.Contains("[ERROR] agent", StringComparison.Ordinal),
         SecondPoolMarks = [".wan: ", ".wan\""],
         InUseMarks = ["address already in use"],
         ClientMarks = ["agent.client."],

@@ -299,7 +299,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         var count = $"Servers that answer: {servers.Answering:N0} of {servers.Expected:N0}.";
         if (facts.Leaders.Any(finding => finding.IsChecked))
         {
-            return count;
+            var mayBeApart = facts.MissingServers > 0 && 2 * servers.Answering <= servers.Expected;
+            return !mayBeApart ? count : $"{count} Those that are no longer listed were not asked, and can have a "
+                + "leader behind a cut: enter their addresses too.";
         }
 
         if (servers.Answering == 0)

@@ -62,6 +62,20 @@ public sealed class SeparateClusterTests
         Assert.DoesNotContain("separate clusters", diagnosis.Summary);
     }
 
+    [Theory]
+    [InlineData("consul-last-server-killed-after-leaves",
+        "2027/01/02 08:34:11 [error] 812#812: *4 no live upstreams while connecting to upstream")]
+    [InlineData("redis-host-of-primary-is-off",
+        "7:M 02 Jan 2027 08:34:11.000 * Running mode=standalone, port=6380.\n"
+            + "7:M 02 Jan 2027 08:34:45.000 * User requested shutdown...")]
+    public void The_log_of_another_service_does_not_change_the_state_at_the_end(string recording, string lines)
+    {
+        var diagnosis = Diagnose(Read($"sequences/{recording}"), $"==> other <==\n{lines}\n");
+
+        Assert.Equal(Of(recording).State?.Text, diagnosis.State?.Text);
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("Not counted as a member", StringComparison.Ordinal));
+    }
+
     private static string InAnotherNetwork(string logs) => Regex.Replace(logs, @"\b10\.\d+\.", "10.200.");
 
     private static string InFolder(string folder, string logs) =>
