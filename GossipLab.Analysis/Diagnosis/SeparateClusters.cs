@@ -55,10 +55,15 @@ internal static class SeparateClusters
     private static string? DescribeGroups(ClusterLog log)
     {
         var groups = FindGroups(log);
-        var clusters = log.Events.Where(found => found.Author != found.Subject && IsSpread(found))
-            .GroupBy(found => groups[found.Author]).Where(HasWitnesses).Take(MaxNamed).ToList();
         var logs = log.Members.Index().Where(one => one.Item.HasLog)
             .ToLookup(one => groups[one.Index], one => one.Item);
+        if (logs.Count < 2)
+        {
+            return null;
+        }
+
+        var clusters = log.Events.Where(found => found.Author != found.Subject && IsSpread(found))
+            .GroupBy(found => groups[found.Author]).Where(HasWitnesses).Take(MaxNamed).ToList();
 
         // Without a start, a log may be that of a member which the other group knows only by its id. But news reach
         // every member, so a log of that time without them is of another cluster.
