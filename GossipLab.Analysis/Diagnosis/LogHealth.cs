@@ -387,20 +387,8 @@ internal static class LogHealth
     // Returns the number of groups of members that list each other.
     private static int CountGroups(LogFacts facts)
     {
-        var parents = Enumerable.Range(0, facts.Log.Members.Count).ToArray();
         var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.Joined).ToList();
-        joins.ForEach(found => parents[Root(found.Author)] = Root(found.Subject));
-        return joins.Select(found => Root(found.Author)).Distinct().Count();
-
-        int Root(int member)
-        {
-            while (parents[member] != member)
-            {
-                parents[member] = parents[parents[member]];
-                member = parents[member];
-            }
-
-            return member;
-        }
+        var groups = DisjointSets.Of(facts.Log, joins);
+        return joins.Select(found => groups.RootOf(found.Author)).Distinct().Count();
     }
 }

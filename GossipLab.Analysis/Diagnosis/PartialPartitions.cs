@@ -40,7 +40,7 @@ internal static class PartialPartitions
         var failures = facts.Problems.Where(IsProbe).Concat(timeouts).OrderBy(found => found.At).TakeLast(MaxFailures)
             .Where(found => !downtimes[found.Subject].Any(outage => Overlaps(outage, found)))
             .Where(found => !IsOfRestart(facts, found) && !PrecedesLogOfSubject(facts, found));
-        return Divide(facts, failures).Select(part => LinkedTo(part[^1], part))
+        return Divide(facts, failures).Select(part => LinkedToLast(facts, part))
             .Select(part => FindIn(facts, part, verdicts, downtimes))
             .FirstOrDefault(found => found is not null);
     }
@@ -265,22 +265,11 @@ internal static class PartialPartitions
         facts.Log.Members[failure.Subject].First > failure.At + DialTimeout;
 
     // Pairs that no chain of failures links to the others can lie either way across the cut.
-    private static List<LogEvent> LinkedTo(LogEvent start, List<LogEvent> failures)
+    private static List<LogEvent> LinkedToLast(LogFacts facts, List<LogEvent> failures)
     {
-        var neighbors = failures.Select(found => (found.Author, found.Subject)).Distinct()
-            .SelectMany(pair => new[] { (From: pair.Author, To: pair.Subject), (From: pair.Subject, To: pair.Author) })
-            .ToLookup(link => link.From, link => link.To);
-        var linked = new HashSet<int> { start.Author };
-        var open = new Queue<int>(linked);
-        while (open.TryDequeue(out var member))
-        {
-            foreach (var other in neighbors[member].Where(linked.Add))
-            {
-                open.Enqueue(other);
-            }
-        }
-
-        return failures.FindAll(found => linked.Contains(found.Author));
+        var groups = DisjointSets.Of(facts.Log, failures);
+        var last = groups.RootOf(failures[^1].Author);
+        return failures.FindAll(found => groups.RootOf(found.Author) == last);
     }
 
     private static bool IsProbe(LogEvent found) => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false };

@@ -40,7 +40,7 @@ internal sealed record ProblemPeriod(
     private sealed class Runs(List<List<LogEvent>> runs)
     {
         private readonly List<TimeSpan> _starts = runs.ConvertAll(run => run[0].At - Margin);
-        private readonly int[] _parents = [.. Enumerable.Range(0, runs.Count)];
+        private readonly DisjointSets _linked = new(runs.Count);
 
         public void LinkRepetitions()
         {
@@ -82,15 +82,15 @@ internal sealed record ProblemPeriod(
                 TimeSpan[] signs = [outage.To, outage.End, restart?.At ?? outage.End, report?.At ?? outage.End];
                 foreach (var sign in signs.Where(at => at <= runs[RunAt(at)][^1].At + Margin))
                 {
-                    Link(RunAt(outage.From), RunAt(sign));
+                    _linked.Unite(RunAt(outage.From), RunAt(sign));
                 }
             }
         }
 
         public IEnumerable<ProblemPeriod> ToPeriods(IEnumerable<LogOutage> all)
         {
-            var outages = all.ToLookup(outage => RootOf(RunAt(outage.From)));
-            return Enumerable.Range(0, runs.Count).GroupBy(RootOf).Select(same => new ProblemPeriod(
+            var outages = all.ToLookup(outage => _linked.RootOf(RunAt(outage.From)));
+            return Enumerable.Range(0, runs.Count).GroupBy(_linked.RootOf).Select(same => new ProblemPeriod(
                 [.. same.SelectMany(run => runs[run])], [.. outages[same.Key]], TimesOf(same)));
         }
 
@@ -131,21 +131,8 @@ internal sealed record ProblemPeriod(
         {
             if (runs[later][0].At - runs[earlier][^1].At <= maxPause)
             {
-                Link(earlier, later);
+                _linked.Unite(earlier, later);
             }
-        }
-
-        private void Link(int earlier, int later) => _parents[RootOf(later)] = RootOf(earlier);
-
-        private int RootOf(int run)
-        {
-            while (_parents[run] != run)
-            {
-                _parents[run] = _parents[_parents[run]];
-                run = _parents[run];
-            }
-
-            return run;
         }
     }
 }

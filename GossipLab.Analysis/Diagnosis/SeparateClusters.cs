@@ -54,16 +54,16 @@ internal static class SeparateClusters
 
     private static string? DescribeGroups(ClusterLog log)
     {
-        var groups = FindGroups(log);
+        var groups = DisjointSets.Of(log, log.Events.Concat(log.RaftTimeouts).Concat(log.RaftRefusals));
         var logs = log.Members.Index().Where(one => one.Item.HasLog)
-            .ToLookup(one => groups[one.Index], one => one.Item);
+            .ToLookup(one => groups.RootOf(one.Index), one => one.Item);
         if (logs.Count < 2)
         {
             return null;
         }
 
         var clusters = log.Events.Where(found => found.Author != found.Subject && IsSpread(found))
-            .GroupBy(found => groups[found.Author]).Where(HasWitnesses).Take(MaxNamed).ToList();
+            .GroupBy(found => groups.RootOf(found.Author)).Where(HasWitnesses).Take(MaxNamed).ToList();
 
         // Without a start, a log may be that of a member which the other group knows only by its id. But news reach
         // every member, so a log of that time without them is of another cluster.
@@ -99,28 +99,5 @@ internal static class SeparateClusters
         var first = logs.Min(member => member.First);
         var last = logs.Max(member => member.Last);
         return news.Any(found => first <= found.At && found.At <= last);
-    }
-
-    // Returns a number for each member, which is the same for those that a chain of lines connects (union-find).
-    private static int[] FindGroups(ClusterLog log)
-    {
-        int[] parents = [.. Enumerable.Range(0, log.Members.Count)];
-        foreach (var found in log.Events.Concat(log.RaftTimeouts).Concat(log.RaftRefusals))
-        {
-            parents[RootOf(found.Author)] = RootOf(found.Subject);
-        }
-
-        return [.. Enumerable.Range(0, parents.Length).Select(RootOf)];
-
-        int RootOf(int member)
-        {
-            while (parents[member] != member)
-            {
-                parents[member] = parents[parents[member]];
-                member = parents[member];
-            }
-
-            return member;
-        }
     }
 }

@@ -88,7 +88,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                 ? [.. all.Where(member => IsStale(member, tallies)).Select(member => members[member].Name)]
                 : [],
             Unlinked = NamesOf(answer => answer.IsLinkDown),
-            Passive = NamesOf(answer => answer.NeverTakesOver),
+            ReplicasWithoutFailover = NamesOf(answer => answer.NeverTakesOver),
             Unprotected = NamesOf(answer => answer.LacksReplica),
             Idle = NamesOf(answer => answer.IsIdle),
             Lone = witnesses.Length < observers.Length ? NamesOf(answer => answer.IsInNoCluster) : [],

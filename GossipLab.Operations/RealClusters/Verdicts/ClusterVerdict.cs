@@ -182,7 +182,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
         Sentence("Primaries without slots:", WithAddresses(facts.AreAllSlotsServed ? facts.Idle : [])),
         Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
-        Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):", WithAddresses(facts.Passive)),
+        Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):",
+            WithAddresses(facts.ReplicasWithoutFailover)),
         Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
     ];
 

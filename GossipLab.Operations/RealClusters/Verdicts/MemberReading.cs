@@ -139,7 +139,7 @@ public sealed record ClusterFacts
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 
     /// <summary>The names of the replicas that are configured never to take over by themselves.</summary>
-    public IReadOnlyList<string> Passive { get; init; } = [];
+    public IReadOnlyList<string> ReplicasWithoutFailover { get; init; } = [];
 
     /// <summary>The ids that Redis still lists as failed, although it no longer has an address for them.</summary>
     public IReadOnlyList<string> StaleIds { get; init; } = [];

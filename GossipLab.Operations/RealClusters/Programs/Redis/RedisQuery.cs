@@ -28,7 +28,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     public const int DefaultPort = 6379;
 
     private const int MaxBytes = 1 << 20;
-    private const string Closed = "the connection was closed without an answer: the node is down behind a proxy";
+    private const string Closed = "the connection was closed without an answer: the node may be down behind a proxy";
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
     private const string MinReplicasCommand = "CONFIG GET min-replicas-to-write";
@@ -66,17 +66,14 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // Garnet gets no test of writes, so the first question has none.
     private volatile bool _testsWrites;
 
-    // A wrong redirect can lead to another node, whose own questions must go on.
-    private readonly GuardedConnections _followers = connections.CreateSeparate();
-    private RedisRedirects? _redirects;
+    // A redirect leads to an address at which a question can be under way.
+    private readonly GuardedConnections _redirectConnections = connections.CreateSeparate();
+    private readonly RedisRedirects _redirects = new();
 
     public ProgramQuery Rules => RedisProgram.Query;
 
     /// <summary>The setting <c>cluster-node-timeout</c> of the first node; null if it did not tell.</summary>
     public TimeSpan? NodeTimeout { get; private set; }
-
-    private RedisRedirects Redirects =>
-        LazyInitializer.EnsureInitialized(ref _redirects, () => new RedisRedirects(IdentifyAsync));
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
@@ -120,7 +117,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         {
             _failing.Clear(); // Nodes come and go.
             _trends.Clear();
-            Redirects.Clear();
+            _redirects.Clear();
         }
 
         _failing[address] = [.. answer.FailingIds.Take(MaxVotes)];
@@ -137,7 +134,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             }
         }
 
-        return answer with { Redirect = Redirects.Check(address, answer, reply.Endpoint, cancel) };
+        var redirect = _redirects.Check(address, answer, reply.Endpoint, target => IdentifyAsync(target, cancel));
+        return answer with { Redirect = redirect };
     }
 
     /// <summary>Asks a port that has left another question unanswered whether it is one of these programs.</summary>
@@ -259,7 +257,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         {
             Encrypt = access.UsesTls ? access.EncryptAsync : null,
         };
-        var reply = await PollConnection.AskAsync(_followers, address, question, cancel);
+        var reply = await PollConnection.AskAsync(_redirectConnections, address, question, cancel);
         return reply.Problem is { } problem
             ? PollAnswer.Failed(problem) : Read(RepliesOf(reply.Bytes), address, [], access);
     }

@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using GossipLab.Core.Hosting;
-using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Polling;
 
 namespace GossipLab.Operations.RealClusters.Programs.Redis;
@@ -13,8 +10,7 @@ namespace GossipLab.Operations.RealClusters.Programs.Redis;
 /// notice a wrong port or host name. An attempt runs beside the questions, because it can take longer than an answer
 /// stays fresh.
 /// </summary>
-/// <param name="identify">Asks for the node list at an address.</param>
-internal sealed class RedisRedirects(Func<string, CancellationToken, Task<PollAnswer>> identify)
+internal sealed class RedisRedirects
 {
     // About 10 s in a small cluster.
     private const int AnswersPerAttempt = 20;
@@ -26,9 +22,10 @@ internal sealed class RedisRedirects(Func<string, CancellationToken, Task<PollAn
     /// <param name="address">The address at which the node was asked.</param>
     /// <param name="answer">Its answer.</param>
     /// <param name="endpoint">The IP address and port that gave the answer.</param>
-    /// <param name="cancel">Cancels the attempt.</param>
+    /// <param name="identify">Asks for the node list at an address.</param>
     /// <returns>Null if clients are not sent to the node, or if its address is unknown.</returns>
-    public RedirectCheck? Check(string address, PollAnswer answer, IPEndPoint? endpoint, CancellationToken cancel)
+    public RedirectCheck? Check(
+        string address, PollAnswer answer, IPEndPoint? endpoint, Func<string, Task<PollAnswer>> identify)
     {
         if (answer is not { Self: { } name, ClientAddress: { } target })
         {
@@ -57,7 +54,7 @@ internal sealed class RedisRedirects(Func<string, CancellationToken, Task<PollAn
         if (attempts.Running is null && --attempts.AnswersToWait <= 0)
         {
             attempts.AnswersToWait = AnswersPerAttempt;
-            attempts.Running = FollowAsync(target, name, endpoint, cancel);
+            attempts.Running = FollowAsync(target, name, identify);
             attempts.Running.Observe();
         }
 
@@ -67,44 +64,14 @@ internal sealed class RedisRedirects(Func<string, CancellationToken, Task<PollAn
     /// <summary>Forgets all nodes.</summary>
     public void Clear() => _nodes.Clear();
 
-    private async Task<RedirectCheck> FollowAsync(
-        string target, string name, IPEndPoint? endpoint, CancellationToken cancel)
+    private static async Task<RedirectCheck> FollowAsync(
+        string target, string name, Func<string, Task<PollAnswer>> identify) => await identify(target) switch
     {
-        if (await LeadsToAsync(target, endpoint, cancel))
-        {
-            return new RedirectCheck.Reached(target);
-        }
-
-        return await identify(target, cancel) switch
-        {
-            { Problem: { } problem } => new RedirectCheck.Missed(target, problem.Text),
-            { Self: var other } when other != name =>
-                new RedirectCheck.Missed(target, $"{other} answers there") { LeadsToOther = true },
-            _ => new RedirectCheck.Reached(target),
-        };
-    }
-
-    // Usually a name has the address that has answered, which needs no further connection.
-    private static async Task<bool> LeadsToAsync(string target, IPEndPoint? endpoint, CancellationToken cancel)
-    {
-        var colon = target.LastIndexOf(':');
-        if (endpoint?.Port != int.Parse(target.AsSpan(colon + 1), CultureInfo.InvariantCulture))
-        {
-            return false;
-        }
-
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        late.CancelAfter(PollConnection.Timeout);
-        try
-        {
-            var addresses = await GuardedConnections.ResolveAsync(target[..colon].Trim('[', ']'), late.Token);
-            return addresses.Contains(endpoint.Address);
-        }
-        catch (Exception unknown) when (unknown is SocketException or OperationCanceledException)
-        {
-            return false; // The question fails in the same way, and tells the reason.
-        }
-    }
+        { Problem: { } problem } => new RedirectCheck.Missed(target, problem.Text),
+        { Self: var other } when other != name =>
+            new RedirectCheck.Missed(target, $"{other} answers there") { LeadsToOther = true },
+        _ => new RedirectCheck.Reached(target),
+    };
 
     private sealed class Attempts(string name, RedirectCheck first)
     {

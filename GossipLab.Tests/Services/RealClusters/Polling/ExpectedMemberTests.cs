@@ -29,4 +29,19 @@ public sealed class ExpectedMemberTests
 
         Assert.Equal(expected, ClusterVerdict.Of(readings, facts with { IsGossipOnly = true }).Kind);
     }
+
+    [Fact]
+    public void A_minority_without_a_leader_does_not_speak_for_the_servers_that_it_no_longer_lists()
+    {
+        var facts = new ClusterFacts
+        {
+            MissingServers = 2,
+            Shortage = new ServerShortage(Answering: 1, Expected: 3),
+            Leaders = [new LeaderFinding(VerdictKind.Down, "The servers have no leader.") { IsChecked = true }],
+        };
+
+        var verdict = ClusterVerdict.Of([new MemberReading("n0", MemberCondition.Healthy)], facts);
+
+        Assert.Contains("were not asked, and can have a leader behind a cut", verdict.Text);
+    }
 }

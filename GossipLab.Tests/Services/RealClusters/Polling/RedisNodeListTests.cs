@@ -47,6 +47,14 @@ public sealed class RedisNodeListTests
         new RedisNodeList("10.0.0.1:6379") { HidesSettings = true }.Read(Reply).ClientAddress);
 
     [Fact]
+    public void The_role_of_a_primary_says_that_it_refuses_writes()
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { IsMisconfigured = true }.Read(Reply);
+
+        Assert.EndsWith("(refuses writes) on one.example", answer.Members.Single(one => one.Name == answer.Self).Role);
+    }
+
+    [Fact]
     public void A_replica_that_may_not_take_over_is_named()
     {
         var cluster = new PolledCluster();
