@@ -169,6 +169,15 @@ public sealed record ClusterLog
     /// <summary>Name of a program with another protocol that wrote the text; null if none was recognized.</summary>
     public string? OtherProgram { get; init; }
 
+    /// <summary>Whether structured lines are kept in the text form of their program.</summary>
+    internal bool IsConverted { get; init; }
+
+    /// <summary>Whether the lines have no level, so that unknown errors cannot be recognized.</summary>
+    internal bool LacksLevels { get; init; }
+
+    /// <summary>A sentence about the other programs in a journal; null if there are none.</summary>
+    internal string? OtherServices { get; init; }
+
     /// <summary>The configuration among the files; null if there is none.</summary>
     public GossipConfiguration? Configuration { get; init; }
 
@@ -260,6 +269,9 @@ public sealed record LogMember(string Name)
 
     /// <summary>The path of a log that begins while an older one with its name goes on; null if none does.</summary>
     internal string? NamesakePath { get; init; }
+
+    /// <summary>The ends of its processes that systemd reports, in the order of time.</summary>
+    internal IReadOnlyList<ServiceExit> Exits { get; init; } = [];
 
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];

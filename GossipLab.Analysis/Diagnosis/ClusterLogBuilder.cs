@@ -250,6 +250,7 @@ internal sealed class ClusterLogBuilder
     private void JoinRotated(IReadOnlyList<LogSource> sources)
     {
         int[] owners = [.. sources.Select(source => source.Index)];
+        var places = new int[sources.Count];
         foreach (var parts in sources.Where(source => source.HasTimes).ToLookup(source => source.Path))
         {
             var ordered = parts.OrderBy(part => part.First).ThenBy(part => part.Last).ToList();
@@ -259,7 +260,7 @@ internal sealed class ClusterLogBuilder
             }
 
             var whole = ordered[0];
-            foreach (var part in ordered.Skip(1))
+            foreach (var (place, part) in ordered.Index().Skip(1))
             {
                 if (!whole.TryAppend(part))
                 {
@@ -267,6 +268,7 @@ internal sealed class ClusterLogBuilder
                 }
 
                 owners[part.Index] = whole.Index;
+                places[part.Index] = place;
             }
         }
 
@@ -277,7 +279,14 @@ internal sealed class ClusterLogBuilder
             source.HasEmptyFile = false;
         }
 
-        foreach (ref var found in CollectionsMarshal.AsSpan(_store.Events))
+        // The lines of one moment can lie on both sides of a rotation.
+        var events = CollectionsMarshal.AsSpan(_store.Events);
+        if (places.Any(place => place > 0))
+        {
+            _store.Events.OrderBy(found => places[found.Author]).ToArray().CopyTo(events);
+        }
+
+        foreach (ref var found in events)
         {
             found = found with { Author = owners[found.Author] };
         }
@@ -376,6 +385,10 @@ internal sealed class NameTable(int limit)
 
     /// <summary>The names, by number.</summary>
     public IReadOnlyList<string> Names => _names;
+
+    /// <summary>Returns whether a name has a number.</summary>
+    public bool Contains(ReadOnlySpan<char> name) =>
+        _indexes.GetAlternateLookup<ReadOnlySpan<char>>().ContainsKey(name);
 
     /// <summary>Returns the number of a name, and adds the name if it is new; -1 if the table is full.</summary>
     public int Add(ReadOnlySpan<char> name)

@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis.Collectors;
-using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -54,6 +53,7 @@ public sealed class ClusterLogReader
     private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
     private readonly FilteredLogs _filter = new();
+    private readonly SystemLog _system;
     private StringBuilder? _untimed = new(); // The file so far; null if it is no configuration.
     private GossipConfiguration? _configuration;
     private int _configurations;
@@ -65,8 +65,12 @@ public sealed class ClusterLogReader
     private int? _file;
     private bool _hasText = true; // Whether the file so far has more than blank lines.
     private bool _hasTime; // Whether a line of the file has a time.
+    private bool _isConverted;
     private string? _name;
     private bool _isWithinFile; // Whether the file was begun by a line of another one.
+
+    /// <summary>Creates a reader that has read nothing.</summary>
+    public ClusterLogReader() => _system = new SystemLog((path, at, line) => Read(path, at, line, IsOfCluster(line)));
 
     /// <summary>Number of lines read so far.</summary>
     public long Lines { get; private set; }
@@ -123,9 +127,15 @@ public sealed class ClusterLogReader
     public ClusterLog Finish()
     {
         EndFile();
+        var exits = _system.Finish();
+        foreach (var exit in exits.Where(exit => exit.IsOfMember && !_latest[exit.Path].HasTimes))
+        {
+            _latest[exit.Path].HasEmptyFile = true;
+        }
+
         var program = _marks.Choose();
         var log = _found.Build(_sources, program);
-        return log with
+        log = log with
         {
             Lines = Lines,
             KnownLines = KnownLines,
@@ -139,7 +149,11 @@ public sealed class ClusterLogReader
             HasGaps = _filter.HasGaps,
             IsFiltered = _filter.AreFiltered(_sources.Count, _accusations),
             UnusedFiles = [.. _unused],
+            IsConverted = _isConverted,
+            LacksLevels = _system.LacksLevels,
+            OtherServices = _system.DescribeOthers(),
         };
+        return ServiceExit.AddTo(log, exits, _paths.Names);
     }
 
     /// <summary>Adds the rows of a list of members.</summary>
@@ -166,6 +180,7 @@ public sealed class ClusterLogReader
     private void EndFile()
     {
         EndLine();
+        _system.Flush();
         if (!_hasText && _file >= 0)
         {
             _latest[_file.Value].HasEmptyFile = true;
@@ -199,14 +214,34 @@ public sealed class ClusterLogReader
             return;
         }
 
+        if (SyslogLine.IsRemark(line))
+        {
+            return;
+        }
+
         _hasText = _hasText || !line.IsWhiteSpace();
         if (++Lines <= LinesOfStart)
         {
             _otherProgram ??= ProgramMarks.FindOther(line.ToString());
         }
 
+        if (LogForms.ToText(line) is { } text)
+        {
+            _isConverted = true;
+            line = text.AsSpan(0, Math.Min(text.Length, MaxLine));
+        }
+
+        if (SyslogLine.TryRead(line, _system.Hosts, out var entry))
+        {
+            _hasTime = true;
+            _untimed = null;
+            var host = LogName.FindPrefix(line) is { IsEmpty: false } author ? author : entry.Host;
+            _system.Add(host.IsEmpty ? PathOfFile() : PathOf(host), entry);
+            return;
+        }
+
         // A further line of the same second that is about something else tells nothing new.
-        var isOfCluster = OfCluster.IsIn(line) || MessageCounter.IsOwnWarning(line);
+        var isOfCluster = IsOfCluster(line);
         if (!isOfCluster && _secondLength > 0 && line.StartsWith(_second.AsSpan(0, _secondLength)))
         {
             return;
@@ -215,16 +250,21 @@ public sealed class ClusterLogReader
         var prefix = LogName.FindPrefix(line);
         var path = prefix.Length > 0 ? PathOf(prefix) : PathOfFile();
         TimeSpan? time = LogTime.TryFind(line, out var found, out var end) && !IsMetric(line) ? found : null;
-        if (time is not null)
-        {
-            _hasTime = true;
-            _filter.Add(line);
-        }
-
+        _hasTime |= time is not null;
         _secondLength = prefix.IsEmpty || line[..end].Overlaps(prefix) ? end : 0; // The author's name can follow.
         line[.._secondLength].CopyTo(_second);
         _untimed = time is null && _untimed?.Length + line.Length < GossipConfiguration.MaxLength
             ? _untimed?.Append(line).Append('\n') : null;
+        Read(path, time, line, isOfCluster);
+    }
+
+    private void Read(int path, TimeSpan? time, ReadOnlySpan<char> line, bool isOfCluster)
+    {
+        if (time is not null)
+        {
+            _filter.Add(line);
+        }
+
         if (path < 0)
         {
             if (isOfCluster && KnownPhrases.TryFind(line, out _))
@@ -263,7 +303,7 @@ public sealed class ClusterLogReader
     {
         var source = _latest[path];
         var process = AuthorTrail.FindProcess(line);
-        var isFarBack = source.IsBefore(now + ClockStep.MinStep) && HasKnownForm(line);
+        var isFarBack = source.IsBefore(now + ClockStep.MinStep) && LogForms.IsKnown(line);
         if (now < source.Now && (isFarBack || source.Trail.IsNew(process)) && _sources.Count < MaxMembers)
         {
             source = BeginSource(path);
@@ -271,7 +311,7 @@ public sealed class ClusterLogReader
 
         source.Advance(now);
         source.IsUnfiltered = source.IsUnfiltered || !FilteredLogs.PassesFilter(line);
-        source.HasKnownForm = source.HasKnownForm || HasKnownForm(line);
+        source.HasKnownForm = source.HasKnownForm || LogForms.IsKnown(line);
         source.HasLineOfCluster |= source.HasKnownForm;
         source.Trail.AddLine(process, now, isNewRole);
         return source;
@@ -281,6 +321,11 @@ public sealed class ClusterLogReader
 
     private void ReadMessage(int path, TimeSpan? time, ReadOnlySpan<char> line)
     {
+        if (_latest[path].Doubles.IsCopy(line, time))
+        {
+            return;
+        }
+
         var isKnown = KnownPhrases.TryFind(line, out var message);
         var own = isKnown ? message.OwnName : LogName.FindOwn(line);
         var source = _latest[path];
@@ -334,18 +379,8 @@ public sealed class ClusterLogReader
         }
     }
 
-    private static bool HasKnownForm(ReadOnlySpan<char> line)
-    {
-        foreach (var log in ProgramCatalog.Logs)
-        {
-            if (log.IsOwnLine?.Invoke(line) == true)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private static bool IsOfCluster(ReadOnlySpan<char> line) =>
+        OfCluster.IsIn(line) || MessageCounter.IsOwnWarning(line);
 
     // No cause may account for such a line, so it is also counted as a warning.
     private static bool IsOnlyHint(LogEventKind kind) =>

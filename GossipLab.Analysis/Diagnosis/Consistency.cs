@@ -88,6 +88,11 @@ internal static class Consistency
             return $"Nobody has been declared failed, but {facts.NamesOf(missing)} may not run. {Advice}";
         }
 
+        if (FailedStarts.DescribeLasting(facts) is not null)
+        {
+            return "The gossip shows no fault, but a member cannot start.";
+        }
+
         int[] unknown = [.. state.Absent.Where(one => !IsPlanned(one)).Select(one => one.Member).Order()];
         if (unknown.Length > 0)
         {

@@ -54,6 +54,16 @@ internal static class DiagnosisNotes
             yield return $"Not used, because no line has a time in a known form: {LogFacts.List(log.UnusedFiles)}.";
         }
 
+        if (log.IsConverted)
+        {
+            yield return "Lines in JSON or logfmt are quoted as plain text. Find the originals by their time.";
+        }
+
+        if (log.OtherServices is { } others)
+        {
+            yield return others;
+        }
+
         if (log.UntimedEvents > 0 && log.Events.Count > 0)
         {
             yield return string.Create(CultureInfo.InvariantCulture,
@@ -65,6 +75,11 @@ internal static class DiagnosisNotes
         {
             yield return $"The log of {LogFacts.List([.. zone])} seems to be in another time zone. " + string.Create(
                 CultureInfo.InvariantCulture, $"Its times were shifted by {zone.Key.TotalHours:+0.##;-0.##} h.");
+        }
+
+        if (log.Texts.Any(line => LogTime.OffsetOf(line) != TimeSpan.Zero))
+        {
+            yield return "The times of this answer are in UTC. Quoted lines keep their own time zone.";
         }
 
         if (log.Events.Count > 0 && log.Members.Count(member => member.HasLog || member.HasFile) == 1)

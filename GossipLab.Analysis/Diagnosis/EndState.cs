@@ -48,6 +48,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
+        absent = ReportedExits.WithDown(facts, absent);
         absent.AddRange(FindCutOff(facts, causes, absent));
         absent.AddRange(FindEarlier(facts, absent));
 
@@ -200,7 +201,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     }
 
     private static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
-        one.Kind == Absence.Down && causes.Any(cause => SilentMembers.IsOnlySilent(cause, one.Member)
+        one.Kind == Absence.Down && !ReportedExits.IsDown(facts, one.Member)
+        && causes.Any(cause => SilentMembers.IsOnlySilent(cause, one.Member)
             || facts.Log.Members[one.Member] is { IsInferred: true, HasLog: false }
             || (cause is { Kind: FaultKind.Partition, Period.Until: null } && !facts.Log.Members[one.Member].HasFile)
             || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
@@ -448,6 +450,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
            from member in cause.Affected.Except(known.Select(one => one.Member))
            let missed = cause.Outages.Where(outage => outage.IsOpen && outage.Accusers.Contains(member))
            where missed.Any(outage => !cause.Members.Contains(outage.Member))
+               && !PartitionEnds.HasMetOtherSide(facts, cause, member)
            select new AbsentMember(member, Absence.Unreached, Onsets.Amend(facts, cause).Period.Start),
     ];
 

@@ -20,7 +20,7 @@ internal static class EndedLogs
     {
         if (incident is not { Kind: FaultKind.Partition or FaultKind.Unknown, Affected: [var member], Outages: [_, ..] }
             || facts.Log.Members[member].Last is not { } last || facts.End - last <= MaxQuietInCut
-            || OwnLines.FindFinalShutdown(facts, member) is not null)
+            || OwnLines.FindFinalShutdown(facts, member) is not null || ReportedExits.IsDown(facts, member))
         {
             return incident;
         }
@@ -60,7 +60,7 @@ internal static class EndedLogs
     private static bool SuspectsItsAccusers(LogFacts facts, LogOutage outage) =>
         facts.By(outage.Member, outage.From - Ending, TimeSpan.MaxValue)
             .Where(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject))
-            .Any(found => found.At >= outage.From - facts.ProbeInterval
+            .Any(found => found.At >= outage.From - facts.ProbeInterval || outage.First.IsFailure
                 || facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
 
     // A member that is cut off lists all others as failed, and these need not write anything.

@@ -6,6 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class FailedStarts
 {
     private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.1);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private static readonly PhraseSearch InUse = new(ProgramCatalog.Logs.SelectMany(log => log.InUseMarks));
 
@@ -91,10 +92,10 @@ internal static class FailedStarts
         .Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold);
 
     /// <summary>Returns the errors in a configuration with which logs end.</summary>
-    /// <remarks>Such a line has the time of the one before it, so any later time shows that a process ran.</remarks>
+    /// <remarks>Only a collector gives such a line a time, so a later time shows that a process ran.</remarks>
     public static IEnumerable<LogEvent> FindRejected(ClusterLog log) => log.RejectedConfigurations
-        .Where(found => found.Line >= 0 && log.Members[found.Author].Last <= found.At)
-        .DistinctBy(found => found.Author);
+        .GroupBy(found => found.Author).Where(own => log.Members[own.Key].Last <= own.Last().At + Moment)
+        .Select(own => own.LastOf(found => found.Line >= 0)).OfType<LogEvent>();
 
     /// <summary>Names the members that a further start will not bring back; null if there are none.</summary>
     public static string? DescribeLasting(LogFacts facts)

@@ -129,8 +129,13 @@ internal static class FrozenProcesses
 
         return outage.IsListening || (!outage.IsUnreachable && silence.To <= outage.End + Settling
             && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking)
-            && !HadLostAccuser(facts, outage, silence));
+            && !HadLostAccuser(facts, outage, silence) && !HasMissedAccuser(facts, outage));
     }
+
+    // Two members whose probes of each other fail at the same time both run.
+    private static bool HasMissedAccuser(LogFacts facts, LogOutage outage) => facts
+        .By(outage.Member, outage.From - facts.ProbeInterval, outage.From)
+        .Any(found => found.Kind == LogEventKind.Suspicion && outage.Accusers.Contains(found.Subject));
 
     // A member that has given up the other side of a cut is silent too, until it tries that side again.
     private static bool HadLostAccuser(LogFacts facts, LogOutage outage, LogSilence silence) => facts

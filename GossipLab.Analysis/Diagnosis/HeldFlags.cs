@@ -191,7 +191,7 @@ internal static class HeldFlags
     // After a rotation, the lines of snapshots can be all that tells the role.
     private static bool SavedAsReplica(LogFacts facts, LogOutage outage) =>
         facts.Log.Saves.LastOf(save => save.Author == outage.Member && save.At <= outage.From) is { Line: >= 0 } last
-        && facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[last.Line]) == true;
+        && facts.IsOfReplica(last) == true;
 
     // A node that was down meanwhile clears the flag of its saved state when it starts, however old that is.
     private static LogEvent? FindLastClear(LogFacts facts, LogOutage outage) => facts

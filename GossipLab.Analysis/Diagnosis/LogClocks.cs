@@ -32,7 +32,7 @@ internal static class LogClocks
         one.First - other.Last > ZoneStep / 2 || other.First - one.Last > ZoneStep / 2;
 
     /// <summary>
-    /// Shifts each log that reports the same moment as the first log, but a multiple of 15 minutes earlier or later.
+    /// Shifts each log that reports the same moment as the others, but a multiple of 15 minutes earlier or later.
     /// </summary>
     public static ClusterLog Align(ClusterLog log)
     {
@@ -44,15 +44,16 @@ internal static class LogClocks
 
         var moments = log.Events.Where(found => found.Kind == LogEventKind.Joined || found.IsFailure)
             .ToLookup(found => found.Author);
-        var reference = moments[authors[0]].ToLookup(found => (found.IsFailure, found.Subject), found => found.At);
-        var shifts = new TimeSpan[log.Members.Count];
-        foreach (var member in authors.Skip(1))
+        var (first, shifts) = log.Program.ReportsProbes
+            ? (authors[0], new TimeSpan[log.Members.Count]) : SharedMoments.FindShifts(log, authors);
+        var reference = moments[first].ToLookup(found => (found.IsFailure, found.Subject), found => found.At);
+        foreach (var member in authors.Where(member => member != first && shifts[member] == TimeSpan.Zero))
         {
-            var isApart = AreApart(log.Members[authors[0]], log.Members[member]);
-            shifts[member] = FindShift(moments[member], reference, authors[0], isApart);
+            var isApart = AreApart(log.Members[first], log.Members[member]);
+            shifts[member] = FindShift(moments[member], reference, first, isApart);
         }
 
-        ShareShifts(log, authors, shifts);
+        ShareShifts(log, authors, first, shifts);
         return Array.TrueForAll(shifts, shift => shift == TimeSpan.Zero) ? log : log with
         {
             Members = [.. log.Members.Select((member, index) => Shifted(member, shifts[index]))],
@@ -123,14 +124,15 @@ internal static class LogClocks
         return member.Last - usualEnd < ZoneStep / 2 || member.First > usualEnd ? null : (author, usualEnd);
     }
 
-    private static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
+    /// <summary>Returns the difference of time zones that is nearest to a distance.</summary>
+    public static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
 
     // A log that has no moment in common with the first one is in the zone of those that cover the same time. The zone
     // of most logs is the one that stays.
-    private static void ShareShifts(ClusterLog log, List<int> authors, TimeSpan[] shifts)
+    private static void ShareShifts(ClusterLog log, List<int> authors, int first, TimeSpan[] shifts)
     {
         var shifted = authors.FindAll(member => shifts[member] != TimeSpan.Zero);
-        var apart = authors.Except(shifted).Where(member => AreApart(log.Members[authors[0]], log.Members[member]));
+        var apart = authors.Except(shifted).Where(member => AreApart(log.Members[first], log.Members[member]));
         foreach (var member in apart)
         {
             var alike = shifted.Where(other => !AreApart(log.Members[member], log.Members[other]));
@@ -167,5 +169,8 @@ internal static class LogClocks
         First = member.First + shift,
         Last = member.Last + shift,
         Silences = [.. member.Silences.Select(silence => new LogSilence(silence.From + shift, silence.To + shift))],
+        NewProcesses = [.. member.NewProcesses.Select(at => at + shift)],
+        Unexplained = [.. member.Unexplained.Select(line => line with { At = line.At + shift })],
+        Warnings = [.. member.Warnings.Select(one => one with { First = one.First + shift, Last = one.Last + shift })],
     };
 }

@@ -44,7 +44,8 @@ internal sealed class LogFacts
         Authors = [.. Enumerable.Range(0, MemberCount).Where(member => log.Members[member].HasLog)];
         _isLocalCluster = !Authors.Any(member => By(member).Any(found => found.Kind == LogEventKind.Started)
             && !By(member).Any(found => found.Kind == LogEventKind.Unroutable));
-        End = log.Members.Max(member => member.Last) ?? TimeSpan.Zero;
+        var exits = log.Members.SelectMany(member => member.Exits).Select(exit => exit.At);
+        End = exits.Append(log.Members.Max(member => member.Last) ?? TimeSpan.Zero).Max();
         AllOutages = LogOutage.Find(log);
         Outages = AllOutages;
         _outagesByMember = AllOutages.ToLookup(outage => outage.Member);
@@ -92,6 +93,9 @@ internal sealed class LogFacts
     /// <summary>For each time in which all members were down, the first start of each after it.</summary>
     public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];
 
+    /// <summary>The crashes that systemd reports, in the order of time.</summary>
+    public List<ReportedExits.Crash> Crashes => field ??= ReportedExits.Find(this);
+
     /// <summary>The warnings about lost data.</summary>
     public List<DataWarning> DataWarnings => field ??= DataLosses.Describe(this);
 
@@ -131,6 +135,10 @@ internal sealed class LogFacts
     // Only programs without probes have lines that name a node by its address alone.
     private string?[] NodeAddresses => field ??= [.. Enumerable.Range(0, Log.Members.Count)
         .Select(member => Log.Program.ReportsProbes ? null : ReplicationPeers.FindAddress(this, member))];
+
+    private EventIndex Roles => field ??= new EventIndex(Log, found => found.Author, found =>
+        found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.ReplicaConnected
+            or LogEventKind.Identified);
 
     public TimeSpan ProbeInterval => Log.Program.Options.ProbeInterval;
 
@@ -185,6 +193,22 @@ internal sealed class LogFacts
 
     /// <summary>Returns the first event of a kind that a member wrote from a time on; null if there is none.</summary>
     public LogEvent? Next(int member, LogEventKind kind, TimeSpan from) => _written.Next(member, kind, from);
+
+    /// <summary>Returns whether the author of a line was a replica then; null if that is not known.</summary>
+    /// <remarks>The lines of syslog have no role, so the author's earlier ones have to show it.</remarks>
+    public bool? IsOfReplica(LogEvent line)
+    {
+        if (Log.Program.IsOfReplica is not { } read || line.Line < 0)
+        {
+            return null;
+        }
+
+        return read(Log.Texts[line.Line]) ?? Roles.Of(line.Author, TimeSpan.MinValue, line.At).LastOrNull()?.Kind switch
+        {
+            null => null,
+            var kind => kind == LogEventKind.Following,
+        };
+    }
 
     public string NameOf(int member) => Log.Members[member].Name;
 

@@ -96,9 +96,9 @@ internal static class LogHealth
                     : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.");
         }
 
-        if (log.SkippedEvents + log.UntimedEvents + log.Omissions.Count > 0)
+        if (DescribeUnread(log) is { } unread)
         {
-            return "No problem was found, but not all lines were used.";
+            return unread;
         }
 
         if (log.Events[^1].At - log.Events[0].At < MinSpan
@@ -390,5 +390,16 @@ internal static class LogHealth
         var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.Joined).ToList();
         var groups = DisjointSets.Of(facts.Log, joins);
         return joins.Select(found => groups.RootOf(found.Author)).Distinct().Count();
+    }
+
+    private static string? DescribeUnread(ClusterLog log)
+    {
+        if (log.SkippedEvents + log.UntimedEvents + log.Omissions.Count > 0)
+        {
+            return "No problem was found, but not all lines were used.";
+        }
+
+        return !log.LacksLevels ? null : "No fault was found, but lines from syslog can lack their level, so errors "
+            + "may have gone unnoticed. Look at the warnings there, or use the program's own log.";
     }
 }

@@ -61,7 +61,8 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     internal string? UnflaggedOldId { get; init; }
 
     /// <summary>Tells whether a line was written by a replica; null if its lines have no role.</summary>
-    internal Func<string, bool>? IsOfReplica { get; init; }
+    /// <remarks>It returns null for a line without a role, as in syslog.</remarks>
+    internal Func<string, bool?>? IsOfReplica { get; init; }
 
     /// <summary>Tells whether a line that mentions a replica is a vote for it; null if there are no votes.</summary>
     internal Func<string, bool>? IsVote { get; init; }

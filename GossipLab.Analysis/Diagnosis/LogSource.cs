@@ -53,6 +53,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>What shows that the lines have more than one author.</summary>
     public AuthorTrail Trail { get; } = new();
 
+    /// <summary>What notices that its lines arrive twice.</summary>
+    public DoubledLines Doubles { get; } = new();
+
     /// <summary>The warnings and errors that no rule reads.</summary>
     public RepeatedWarnings Warnings { get; } = new();
 
@@ -147,7 +150,7 @@ internal sealed class LogSource(int index, string path)
         later._ownNames.ForEach(AddOwnName);
         LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
-        Trail.Sign ??= later.Trail.Sign;
+        Trail.Append(later.Trail);
         Warnings.Append(later.Warnings);
         Unexplained.Append(later.Unexplained);
         HasLineOfCluster |= !later.SeemsForeign;

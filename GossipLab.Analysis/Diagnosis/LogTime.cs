@@ -56,11 +56,29 @@ internal static class LogTime
     /// <summary>Returns whether a text has a time with a full date.</summary>
     public static bool HasFullDate(ReadOnlySpan<char> text) => TryFind(text, out _, out var end) && end > 0;
 
+    /// <summary>Returns the offset from UTC that the time of a line has; zero if it has none.</summary>
+    public static TimeSpan OffsetOf(ReadOnlySpan<char> line) =>
+        TryFind(line, out _, out var end) && end > 0 ? Offset(line, end) : TimeSpan.Zero;
+
     /// <summary>Returns whether a time comes from a line with a year.</summary>
     public static bool HasYear(TimeSpan time) => time.Days >= FirstDayWithYear;
 
     /// <summary>Returns whether a time comes from a line with a month and a day.</summary>
     public static bool HasDate(TimeSpan time) => time.Days >= FirstDayWithDate;
+
+    /// <summary>Returns a time without a year in the year that brings it nearest to another time.</summary>
+    public static TimeSpan WithYearOf(TimeSpan other, TimeSpan time)
+    {
+        if (HasYear(time) || !HasDate(time))
+        {
+            return time;
+        }
+
+        var date = DateOnly.FromDayNumber(time.Days);
+        var near = DateOnly.FromDayNumber(other.Days);
+        var year = near.Year + (int)Math.Round((near.Month - date.Month) / 12.0);
+        return Day(year, date.Month, date.Day) is { } day ? time + TimeSpan.FromDays(day - time.Days) : time;
+    }
 
     // Valkey can write the milliseconds since 1970: after the role, as in "12:M 1798727449123 *", or in a field.
     private static TimeSpan? FindMilliseconds(ReadOnlySpan<char> line)

@@ -57,6 +57,9 @@ internal sealed record LogVocabulary
     /// <summary>Tells by its form whether the program wrote a line with an unknown message; default none.</summary>
     public Func<ReadOnlySpan<char>, bool>? IsOwnLine { get; init; }
 
+    /// <summary>Returns a structured line in the default form, or null for other lines; default none.</summary>
+    public Func<ReadOnlySpan<char>, string?>? ToText { get; init; }
+
     /// <summary>Texts in the lines of an agent that is no server.</summary>
     public IReadOnlyList<string> ClientMarks { get; init; } = [];
 

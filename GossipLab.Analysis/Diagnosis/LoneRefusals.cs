@@ -71,7 +71,7 @@ internal sealed class LoneRefusals(ClusterLog log)
 
     private bool IsLone(LogEvent loss)
     {
-        if (Writes(loss.Author, LogEventKind.Reset, loss.At - Moment, loss.At + Moment))
+        if (Writes(loss.Author, LogEventKind.Reset, loss.At - Moment, loss.At + Moment) || HasDroppedPrimary(loss))
         {
             return true;
         }
@@ -93,6 +93,12 @@ internal sealed class LoneRefusals(ClusterLog log)
         return Writes(loss.Author, LogEventKind.PrimaryLost, loss.At - SameCommand, loss.At) || OthersRunOn(loss)
             || (others.Length >= MinCluster && !IsConfirmed(loss, others));
     }
+
+    // A replica that is reset is a primary by the time it reports the lost connection, but has won no election.
+    private bool HasDroppedPrimary(LogEvent loss) =>
+        _written.Of(loss.Author, loss.At - Moment, loss.At).Any(found => found.Kind == LogEventKind.PrimaryLost
+            && found.Line >= 0 && log.Program.IsOfReplica?.Invoke(log.Texts[found.Line]) == false)
+        && !Writes(loss.Author, LogEventKind.Promoted, loss.At - 2 * Moment, loss.At + Moment);
 
     private bool IsConfirmed(LogEvent loss, int[] others) => others.Any(other => Shares(other, loss.At))
         || others.Append(loss.Author)

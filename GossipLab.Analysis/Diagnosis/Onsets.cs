@@ -65,6 +65,11 @@ internal static class Onsets
     /// <summary>Returns an incident with a start that no line contradicts, and with the basis of that start.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
+        if (ReportedExits.FindBasis(facts, cause) is { } reported)
+        {
+            return cause with { Period = cause.Period with { Basis = reported } };
+        }
+
         var from = StartOf(facts, cause);
         var basis = cause switch
         {

@@ -7,6 +7,12 @@ internal static class PartitionEnds
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
+    /// <summary>Returns whether a member has met one that it had lost, and missed none since.</summary>
+    public static bool HasMetOtherSide(LogFacts facts, LikelyCause cut, int member) => facts
+        .By(member, cut.From, facts.End).Where(found => !found.IsSecondPool && !cut.Members.Contains(found.Subject))
+        .LastOf(found => found.Kind is LogEventKind.Joined or LogEventKind.Suspicion)
+        is { Kind: LogEventKind.Joined } join && cut.Outages.Any(outage => outage.Member == join.Subject);
+
     /// <summary>Returns the outages that can show the end; null if all those of its members can.</summary>
     public static List<LogOutage>? FindTelling(LogFacts facts, LikelyCause cause)
     {

@@ -3,9 +3,28 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Divides members into two sides so that most accusations cross between them, in linear time.</summary>
 internal static class PartitionSides
 {
+    // A suspicion that nobody confirms ends with a verdict within this time.
+    private const int ProbesToVerdict = 40;
+
     // A suspicion comes from a member's own ping. A failure is often learned from others, and can be false.
     private const int SuspicionWeight = 1_000;
     private const int Rounds = 5;
+
+    /// <summary>Returns whether one side is declared failed only long after the last line of its members.</summary>
+    /// <remarks>A cut hits both sides at once. So what that side has missed was another fault.</remarks>
+    public static bool IsLostLongAfterItsLogs(LogFacts facts, HashSet<int> side, List<LogEvent> losses)
+    {
+        var across = losses.Where(found => side.Contains(found.Author) != side.Contains(found.Subject))
+            .ToLookup(found => side.Contains(found.Author));
+        return across.Any(own => across[!own.Key].FirstOrNull()?.At
+            > own.Max(found => facts.Log.Members[found.Author].Last) + ProbesToVerdict * facts.ProbeInterval);
+    }
+
+    /// <summary>Returns the members of a side that it had lost for good before a cut, and so did not probe.</summary>
+    public static IEnumerable<int> FindExcluded(LogFacts facts, int[] side, TimeSpan from) => side.Where(member =>
+        facts.OutagesOf(member).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }
+            && outage.FirstFailure?.At < from && outage.Listers.Overlaps(side))
+        && !facts.About(member, from, facts.End).Any(found => found.Kind == LogEventKind.Suspicion));
 
     /// <summary>Returns the side that can go on: that with most servers, or else that with more members.</summary>
     public static PartitionSide FindMajority(LogFacts facts, int[] smaller, int[] larger)

@@ -112,7 +112,8 @@ internal static class Partitions
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
             || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
             || AreOfOneProbe(facts, suspicions) || HasLostOwnMember(facts, side, suspicions, lasting)
-            || HaveMetMeanwhile(facts, side, suspicions) || PartitionSides.IsMissedFirstWithin(facts, side, events))
+            || HaveMetMeanwhile(facts, side, suspicions) || PartitionSides.IsMissedFirstWithin(facts, side, events)
+            || PartitionSides.IsLostLongAfterItsLogs(facts, side, losses))
         {
             return null;
         }
@@ -453,7 +454,11 @@ internal static class Partitions
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);
         var inSmaller = smaller.ToHashSet();
         var first = FindLostFirst(facts, problems).Intersect(larger);
-        int[] doubted = [.. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. stillFailed];
+        int[] doubted =
+        [
+            .. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. stillFailed,
+            .. PartitionSides.FindExcluded(facts, larger, from),
+        ];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
             Title = NameSides(facts, smaller, larger, problems, doubted),

@@ -304,10 +304,10 @@ internal static class ReplicaCauses
 
     /// <summary>Returns whether an incident is a shutdown, and all of its members were replicas then.</summary>
     public static bool IsShutdownOfReplicas(LogFacts facts, LikelyCause cause) =>
-        cause.Kind == FaultKind.Shutdown && facts.Log.Program.IsOfReplica is { } isOfReplica
+        cause.Kind == FaultKind.Shutdown
         && cause.Members.All(member => facts.By(member, cause.Period.From, cause.Period.Until ?? facts.End)
             .Where(found => found.Kind == LogEventKind.Stopped).ToList() is [_, ..] stops
-            && stops.TrueForAll(stop => stop.Line >= 0 && isOfReplica(facts.Log.Texts[stop.Line])));
+            && stops.TrueForAll(stop => facts.IsOfReplica(stop) == true));
 
     /// <summary>Returns whether each shutdown of an incident came with a failover, as by SHUTDOWN FAILOVER.</summary>
     public static bool IsHandover(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.Shutdown
@@ -316,12 +316,12 @@ internal static class ReplicaCauses
             && facts.Within(stop.At, stop.At + Moment / 2).Any(found => IsGrantedRequest(facts, found)));
 
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
-    public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is { } isOfReplica
+    public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is not null
         && facts.By(member)
             .LastOf(found => found is { Line: >= 0, Kind: not LogEventKind.StartFailed, IsLoadFailure: false }
                 or { Kind: LogEventKind.Promoted })
             is { Kind: not LogEventKind.Started } last
-        && (last.Kind == LogEventKind.Promoted || !isOfReplica(facts.Log.Texts[last.Line]));
+        && (last.Kind == LogEventKind.Promoted || facts.IsOfReplica(last) == false);
 
     /// <summary>Returns why logs with primaries and replicas do not prove health; null if nothing is open.</summary>
     public static string? FindDoubt(LogFacts facts)

@@ -12,6 +12,35 @@ internal static class Reservations
     public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
         : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
 
+    /// <summary>Returns a cut as "last seen" if its member is back in only the second pool.</summary>
+    /// <remarks>A server that is among its own contacts joins itself behind a cut, and never tries again.</remarks>
+    public static LikelyCause WithLikelyRepair(LogFacts facts, LikelyCause cut)
+    {
+        if (cut is not { Kind: FaultKind.Partition, Affected: [var member] }
+            || !HasStartedAlone(facts, member, cut.From))
+        {
+            return cut;
+        }
+
+        var start = facts.By(member).Last(OwnLines.IsStartOrStop);
+        var joins = facts.By(member, start.At, facts.End)
+            .Where(found => found.Kind == LogEventKind.Joined && !cut.Members.Contains(found.Subject)).ToList();
+        if (joins is not [var first, ..] || facts.By(member, first.At, facts.End).Any(found => found.IsConnectionError))
+        {
+            return cut;
+        }
+
+        var name = facts.NameOf(member);
+        return cut with
+        {
+            Title = $"{cut.Title} At {facts.TimeOf(first.At)} it met another server in the WAN pool, so the network "
+                + "seems to be repaired. It has not joined the LAN pool again.",
+            Advice = $"Tell {name} to join, or restart it. If that fails, the cut lasts. {cut.Advice}",
+            Period = cut.Period with { LastSeen = cut.To },
+            For = [.. cut.For, new LogEvidence("It reaches the other side again.", facts.LinesOf(joins))],
+        };
+    }
+
     /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>
     public static LikelyCause WithConditionalAdvice(LikelyCause incident)
     {
@@ -129,5 +158,5 @@ internal static class Reservations
     private static bool HasStartedAlone(LogFacts facts, int member, TimeSpan from) =>
         facts.By(member, from, facts.End).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started } start
         && !facts.By(member, start.At - Moment, facts.End)
-            .Any(found => found.Kind == LogEventKind.Joined && found.Subject != member);
+            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject != member);
 }

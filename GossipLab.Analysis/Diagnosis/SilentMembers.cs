@@ -98,7 +98,7 @@ internal static class SilentMembers
     {
         var inferred = FindInferredEnds(causes);
         var down = absent.FindAll(one => one.Kind == Absence.Down && inferred.Contains(one.Member)
-            && !facts.By(one.Member).LastOrDefault().IsLoadFailure);
+            && !facts.By(one.Member).LastOrDefault().IsLoadFailure && !ReportedExits.IsDown(facts, one.Member));
         if (down.Count > 0)
         {
             var names = facts.NamesOf([.. down.Select(one => one.Member)]);

@@ -115,8 +115,7 @@ internal static class StaleReplicas
         .By(won.Author, loss.At + Moment, won.At).Any(found => found.Kind == LogEventKind.ReplicationRefused);
 
     /// <summary>Returns whether a line is known to be that of a primary.</summary>
-    public static bool IsOfPrimary(LogFacts facts, LogEvent line) => line.Line >= 0
-        && facts.Log.Program.IsOfReplica?.Invoke(facts.Log.Texts[line.Line]) == false;
+    public static bool IsOfPrimary(LogFacts facts, LogEvent line) => facts.IsOfReplica(line) == false;
 
     private static DataWarning? Describe(LogFacts facts, LogEvent won)
     {

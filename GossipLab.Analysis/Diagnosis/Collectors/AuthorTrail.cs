@@ -22,10 +22,12 @@ internal sealed class AuthorTrail
     private readonly List<(LogEvent Change, string Name)> _changes = [];
     private readonly List<string> _processes = []; // The one that wrote last is at the end.
     private (string Process, TimeSpan At)? _lastReturn;
+    private (string Process, TimeSpan At)? _first; // Unless a start or a new role comes before it.
+    private bool _hasNewRole;
     private int _turns; // The returns in quick succession.
 
     /// <summary>The first sign of a second author, as part of a sentence; null if there is none.</summary>
-    public string? Sign { get; set; }
+    public string? Sign { get; private set; }
 
     /// <summary>The latest times at which the id of the process changed without a line about a start.</summary>
     public List<TimeSpan> NewProcesses { get; } = [];
@@ -56,6 +58,7 @@ internal sealed class AuthorTrail
     {
         if (isNewRole)
         {
+            _hasNewRole = true;
             _processes.Clear();
             _lastReturn = null;
         }
@@ -66,6 +69,11 @@ internal sealed class AuthorTrail
         }
 
         var process = written.ToString();
+        if (!_hasNewRole)
+        {
+            _first ??= (process, at);
+        }
+
         if (_processes is [.., var before] && IdOf(before) != IdOf(process))
         {
             Keep(NewProcesses, at);
@@ -90,6 +98,19 @@ internal sealed class AuthorTrail
         }
 
         Keep(_processes, process);
+    }
+
+    /// <summary>Takes over what was noticed in a log that continues this one.</summary>
+    public void Append(AuthorTrail later)
+    {
+        Sign ??= later.Sign;
+        if (_processes is [.., var last] && later._first is var (process, since) && IdOf(last) != IdOf(process))
+        {
+            Keep(NewProcesses, since);
+        }
+
+        later.NewProcesses.ForEach(at => Keep(NewProcesses, at));
+        later._processes.ForEach(one => Keep(_processes, one));
     }
 
     /// <summary>Records a change that each member reports once, a leave, or the start of a process.</summary>

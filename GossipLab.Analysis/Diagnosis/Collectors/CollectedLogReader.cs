@@ -84,7 +84,8 @@ public sealed class CollectedLogReader
             $"Not read, because the format is not supported: {LogFacts.List(_packed)}. A failure that is reported only "
                 + "there is missing in this answer. Unpack such files, or use .gz, .tgz or .zip.",
         ];
-        return _reader.Finish() with { Omissions = [.. packed, .. _notes] };
+        var log = _reader.Finish();
+        return log with { Omissions = [.. packed, .. _notes, .. log.Omissions] };
     }
 
     private static IEnumerable<string> LinesOf(string text)

@@ -31,7 +31,7 @@ internal static class LabeledLines
                 .Any(one => one.Name is "MESSAGE" or "log" or "line" or "textPayload");
             if (Unwrap(fields) is { } inner && (isWrapper || LogTime.HasFullDate(inner.Text)))
             {
-                return inner;
+                return WithHeaderOfJournal(inner);
             }
         }
         catch (Exception broken) when (broken is JsonException or InvalidOperationException)
@@ -99,6 +99,23 @@ internal static class LabeledLines
         return new CollectedLine(line, fields.FindAll(one => !TextKeys.Contains(one.Key)))
         {
             Time = TimeKeys.Select(all.Find).Select(TimeOf).FirstOrDefault(time => time is not null),
+        };
+    }
+
+    // The journal has the lines of all programs. Those of systemd belong to the unit that they are about.
+    private static CollectedLine WithHeaderOfJournal(CollectedLine line)
+    {
+        if (line.Find("syslogidentifier") is not { } tag || line.Time is null)
+        {
+            return line;
+        }
+
+        var process = line.Find("pid") is { } id ? $"[{id}]" : "";
+        var unit = tag == SupervisorLines.Tag ? line.Find("unit") : null;
+        return line with
+        {
+            Text = $"{line.Time} {tag}{process}: {line.Text}",
+            Fields = unit is null ? line.Fields : [new LineField("systemdunit", unit), .. line.Fields],
         };
     }
 

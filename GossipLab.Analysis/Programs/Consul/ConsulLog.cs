@@ -19,6 +19,7 @@ internal static class ConsulLog
     {
         ReadMember = ReadMember,
         ReadProcess = ReadProcess,
+        ToText = ConsulJsonLog.ToText,
         IsOwnLine = line => line.Contains("]  agent", StringComparison.Ordinal)
             || line.Contains("[ERROR] agent", StringComparison.Ordinal),
         SecondPoolMarks = [".wan: ", ".wan\""],

@@ -69,6 +69,7 @@ internal static class RedisLog
         InUseMarks = ["Failed listening on port", "is already used by a different"],
         ReadMember = ReadMember,
         ReadProcess = ReadProcess,
+        ToText = ValkeyLogFormats.ToText,
         Programs =
         [
             new("Redis or Valkey", MembershipOptions.Lan,
@@ -91,7 +92,7 @@ internal static class RedisLog
                     + "cluster_state is ok. Check with gossiplab watch or CLUSTER NODES. If the old id has slots, run "
                     + "CLUSTER FAILOVER FORCE on its replica. Then run CLUSTER FORGET with the old id on every node, "
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
-                IsOfReplica = line => RoleOf(line) == 'S',
+                IsOfReplica = line => RoleOf(line) is { } role ? role == 'S' : null,
                 IsVote = line => line.Contains("Failover auth granted", StringComparison.Ordinal),
                 IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
                 Advice = Advice,
@@ -172,7 +173,7 @@ internal static class RedisLog
             OfAuthor("unable to failover: Waiting for votes", LogEventKind.VotesAwaited),
             .. Primary.Select(word => OfAuthor($"Connection with {word} lost", LogEventKind.PrimaryLost)),
             .. Primary.Select(word =>
-                OfAuthor($"connecting to {word} ", LogEventKind.Following) with { Read = ReadAddress }),
+                OfAuthor($"connecting to {word} ", LogEventKind.Following) with { Read = ReadPrimary }),
             .. Primary.Select(word => OfAuthor($"Timeout connecting to the {word}", LogEventKind.PrimaryUnreachable)),
             .. Primary.Select(word => OfAuthor($"Unable to AUTH to {word}", LogEventKind.ReplicationRefused)),
             OfAuthor("aborted replication with an error: NOAUTH", LogEventKind.ReplicationRefused),
@@ -293,21 +294,23 @@ internal static class RedisLog
 
     private static LogPhrase OfId(string text, LogEventKind kind) => new(text, kind) { Read = ReadId };
 
-    // "12:00:00.000 # text"
+    // "12:00:00.000 # text". Valkey can write the time in other forms.
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
-        && line[mark - 4] == '.' && line[mark - 7] == ':' && !line[(mark + 2)..].IsWhiteSpace()
+        && char.IsAsciiDigit(line[mark - 1]) && RoleOf(line[..mark]) is not null && !line[(mark + 2)..].IsWhiteSpace()
         && (!Routine.IsIn(line[mark..]) || line.Contains(LowMemoryLimit, StringComparison.Ordinal))
         && !CrashDetails.IsIn(line[mark..]);
 
     // "1234:M 02 Jan", also after the prefix of a collector.
     private static char? RoleOf(ReadOnlySpan<char> line)
     {
-        for (var place = 0; place < line.Length; place++)
+        while (line.IndexOf(':') is >= 0 and var colon)
         {
-            if (line[place..] is [>= '0' and <= '9', ':', 'M' or 'S' or 'C', ' ', ..])
+            if (colon > 0 && line[(colon - 1)..] is [>= '0' and <= '9', ':', 'M' or 'S' or 'C', ' ', ..])
             {
-                return line[place + 2];
+                return line[colon + 1];
             }
+
+            line = line[(colon + 1)..];
         }
 
         return null;
@@ -367,7 +370,18 @@ internal static class RedisLog
         message with { OwnName = LastIdOf(after) };
 
     private static LogMessage ReadNewAddress(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
-        message with { Subject = LastIdOf(after), Address = LogAddress.At(after[(after.LastIndexOf(' ') + 1)..]) };
+        message with { Subject = LastIdOf(after), Address = EndpointAt(after[(after.LastIndexOf(' ') + 1)..]) };
+
+    private static LogMessage ReadPrimary(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Address = EndpointAt(after) };
+
+    // A replica writes its primary as fd00::1:6379, where all other nodes write [fd00::1]:6379.
+    private static ReadOnlySpan<char> EndpointAt(ReadOnlySpan<char> text)
+    {
+        var address = LogAddress.At(text);
+        var port = address.LastIndexOf(':');
+        return address is ['[', ..] || address.Count(':') < 2 ? address : $"[{address[..port]}]{address[port..]}";
+    }
 
     private static LogMessage ReadAddress(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { Address = LogAddress.At(after) };

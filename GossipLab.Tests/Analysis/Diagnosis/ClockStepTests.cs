@@ -57,7 +57,7 @@ public sealed class ClockStepTests
     public void A_cause_does_not_hide_that_two_logs_have_no_time_in_common()
     {
         var logs = PartsOf("sequences/valkey-incoming-bus-is-blocked");
-        logs[0] = logs[0].Replace("2026 15:", "2026 16:", StringComparison.Ordinal);
+        logs[0] = logs[0].Replace("2026 15:", "2027 15:", StringComparison.Ordinal);
 
         Assert.Contains(Diagnose(logs).Notes, note => note.EndsWith("do not overlap in time: check their time zones."));
     }

@@ -26,13 +26,14 @@ public sealed class ClusterDiagnosisTests
     [Theory]
     [InlineData("2026/12/24 12:05:06 [ERR] memberlist: Failed to encode ack: short write")]
     [InlineData("ts=2026-12-24T12:05:06Z caller=memberlist_logger.go:74 level=warn msg=\"Got ping for unexpected\"")]
-    [InlineData("""{"@level":"warn","@message":"memberlist: Failed to parse","@timestamp":"2026-12-24T12:05:06Z"}""")]
-    public void An_unknown_warning_is_shown_and_is_not_healthy(string line)
+    [InlineData("""{"@level":"warn","@message":"memberlist: Failed to parse","@timestamp":"2026-12-24T12:05:06Z"}""",
+        "2026-12-24T12:05:06Z [WARN]  memberlist: Failed to parse")]
+    public void An_unknown_warning_is_shown_and_is_not_healthy(string line, string? asText = null)
     {
         var diagnosis = Diagnose(Join + string.Join('\n', Enumerable.Repeat(line, 4)));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
-        Assert.Equal([line, line, line], diagnosis.Log.UnknownWarnings?.Lines);
+        Assert.Equal(Enumerable.Repeat(asText ?? line, 3), diagnosis.Log.UnknownWarnings?.Lines);
     }
 
     [Fact]

@@ -1,0 +1,118 @@
+namespace GossipLab.Analysis.Diagnosis.Collectors;
+
+/// <summary>Follows one program in the journal of one host: its clock, and the ends of its processes.</summary>
+/// <param name="path">The number of the path that stands for the host.</param>
+/// <param name="program">The name of the program.</param>
+internal sealed class HostService(int path, string program)
+{
+    /// <summary>Maximum number of exits. Starts that fail at once are dropped first, then the earliest.</summary>
+    public const int MaxExits = 20;
+
+    private static readonly TimeSpan MaxFailedStart = TimeSpan.FromSeconds(5);
+
+    // The kernel needs seconds to free the memory of a large process.
+    private static readonly TimeSpan MaxTeardown = TimeSpan.FromSeconds(10);
+
+    private readonly List<(ServiceExit Exit, HeaderClock? Clock)> _exits = [];
+    private SupervisorReport? _reason;
+    private string? _unit;
+    private string _process = "";
+    private TimeSpan? _startedAt; // The latest sign of a new process, by the time in its header.
+
+    public int Path => path;
+
+    public string Program => program;
+
+    /// <summary>Whether its name or one of its lines is that of a program with a cluster.</summary>
+    public bool MayBeMember { get; set; }
+
+    /// <summary>Whether it has written a line.</summary>
+    public bool HasLines { get; private set; }
+
+    /// <summary>False if the host runs it as several services. Their lines do not tell which one wrote them.</summary>
+    public bool HasOneUnit { get; private set; } = true;
+
+    /// <summary>Its latest line with a time of its own; null if it has none.</summary>
+    public HeaderClock? Clock { get; private set; }
+
+    /// <summary>Its latest message with a time of its own.</summary>
+    public string LastMessage { get; private set; } = "";
+
+    /// <summary>Whether it logs to syslog too. The journal then has each message again, without a time.</summary>
+    public bool HasCopies { get; set; }
+
+    /// <summary>Records a line of the program. Returns its time; null if only its header has one.</summary>
+    public TimeSpan? Add(SyslogLine line)
+    {
+        if (!line.Process.SequenceEqual(_process))
+        {
+            _process = line.Process.ToString();
+            if (HasLines || _exits.Count > 0)
+            {
+                AddStart(line.At);
+            }
+        }
+
+        HasLines = true;
+        if (!LogTime.TryFind(line.Message, out var own, out _) || !LogTime.HasYear(own))
+        {
+            return null;
+        }
+
+        LastMessage = line.Message.ToString();
+        Clock = HeaderClock.Of(line.At, own);
+        return Clock.Value.Time;
+    }
+
+    /// <summary>Records a line about the program.</summary>
+    public void Add(SupervisorReport report)
+    {
+        if (report.Kind is SupervisorEvent.OutOfMemory or SupervisorEvent.StopTimedOut)
+        {
+            _reason = report;
+            return;
+        }
+
+        _unit ??= report.Unit;
+        HasOneUnit &= _unit == report.Unit;
+        if (report.Kind == SupervisorEvent.Started)
+        {
+            AddStart(report.At);
+            return;
+        }
+
+        if (_exits.Count == MaxExits)
+        {
+            _exits.Sort((one, other) => one.Exit.At.CompareTo(other.Exit.At));
+            var repetition = _exits.FindIndex(1, one => !(one.Exit.Uptime > MaxFailedStart));
+            _exits.RemoveAt(Math.Max(0, repetition));
+        }
+
+        var isExplained = (report.At - _reason?.At)?.Duration() <= MaxTeardown;
+        var exit = new ServiceExit(path, program, report.At, report, isExplained ? _reason : null)
+        {
+            Uptime = _startedAt <= report.At ? report.At - _startedAt : null,
+        };
+        _exits.Add((exit, Clock));
+        _reason = null;
+        if (_startedAt <= report.At)
+        {
+            _startedAt = null;
+        }
+    }
+
+    /// <summary>Returns the ends of its processes, on the clock of its lines.</summary>
+    /// <param name="other">The clock of another host, for a program that has written nothing.</param>
+    public IEnumerable<ServiceExit> FindExits(HeaderClock? other) =>
+        from one in _exits
+        let at = (one.Clock ?? Clock ?? other)?.TimeOf(one.Exit.At) ?? one.Exit.At
+        select one.Exit with { At = at, IsRestarted = _startedAt >= one.Exit.At };
+
+    private void AddStart(TimeSpan at)
+    {
+        if (!(_startedAt > at))
+        {
+            _startedAt = at;
+        }
+    }
+}

@@ -1,0 +1,78 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds the time zones of logs that have no joins, by what several nodes report within a second: a verdict, a return,
+/// a change of the cluster's state, an election, and the two ends of a replication.
+/// </summary>
+internal static class SharedMoments
+{
+    private const int MaxOfLog = 64;
+    private const int MaxCompared = 256;
+
+    // Of two unrelated lines, about one pair in 450 is a multiple of 15 minutes apart.
+    private const int MinMatches = 2;
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(1);
+
+    private enum Topic
+    {
+        Verdict,
+        Return,
+        Serving,
+        Refusing,
+        Election,
+        Replication,
+    }
+
+    /// <summary>Returns a log in the most common zone, and by member what brings each log to that zone.</summary>
+    public static (int Reference, TimeSpan[] Shifts) FindShifts(ClusterLog log, List<int> authors)
+    {
+        var moments = log.Events.Where(found => TopicOf(found) is not null).GroupBy(found => found.Author)
+            .SelectMany(own => own.TakeLast(MaxOfLog)).OrderBy(found => found.At).ToList();
+        var zones = new DisjointSets(log.Members.Count);
+        foreach (var same in moments.GroupBy(KeyOf))
+        {
+            foreach (var (one, next) in same.Zip(same.Skip(1)))
+            {
+                if (next.At - one.At <= Tolerance)
+                {
+                    zones.Unite(one.Author, next.Author);
+                }
+            }
+        }
+
+        var reference = authors.GroupBy(zones.RootOf).OrderByDescending(zone => zone.Count()).First().First();
+        var byZone = moments.ToLookup(found => zones.RootOf(found.Author));
+        var usual = byZone[zones.RootOf(reference)].TakeLast(MaxCompared).ToLookup(KeyOf, found => found.At);
+        var shifts = byZone.Where(zone => zone.Key != zones.RootOf(reference))
+            .ToDictionary(zone => zone.Key, zone => FindShift(zone, usual));
+        return (reference, [.. log.Members.Select((_, member) => shifts.GetValueOrDefault(zones.RootOf(member)))]);
+    }
+
+    // A fault that returns every hour fits several shifts equally well.
+    private static TimeSpan FindShift(IEnumerable<LogEvent> own, ILookup<(Topic?, int), TimeSpan> usual)
+    {
+        var matches =
+            from found in own
+            from time in usual[KeyOf(found)]
+            let shift = LogClocks.InSteps(time - found.At)
+            where (time - found.At - shift).Duration() <= Tolerance && shift.Duration() <= LogClocks.MaxOffset
+            select (Shift: shift, Key: KeyOf(found), Minute: (long)found.At.TotalMinutes);
+        var counts = matches.Distinct().CountBy(match => match.Shift).OrderByDescending(one => one.Value).ToList();
+        return counts is [{ Value: >= MinMatches } best, ..] && best.Value > counts.ElementAtOrDefault(1).Value
+            ? best.Key : TimeSpan.Zero;
+    }
+
+    private static (Topic?, int) KeyOf(LogEvent found) =>
+        (TopicOf(found), TopicOf(found) is Topic.Verdict or Topic.Return ? found.Subject : -1);
+
+    private static Topic? TopicOf(LogEvent found) => found.Kind switch
+    {
+        LogEventKind.Failed or LogEventKind.DeclaredFailed => Topic.Verdict,
+        LogEventKind.Joined => Topic.Return,
+        LogEventKind.Available => Topic.Serving,
+        LogEventKind.Unavailable => Topic.Refusing,
+        LogEventKind.Promoted or LogEventKind.Mentioned => Topic.Election,
+        LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => Topic.Replication,
+        _ => null,
+    };
+}
