@@ -62,6 +62,8 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     /// <summary>The lines of the whole text in which a setting was read or checked.</summary>
     public HashSet<int> ReadLines { get; } = [];
 
+    private bool RefusesRepeatedKeys => Rules.RefusesRepeatedKeys && Syntax == ConfigurationSyntax.Yaml;
+
     private string RenderAdvice =>
         field ??= $"render it first with {TemplateMask.FindRendering(found.Text.Text)}, and paste the result";
 
@@ -88,7 +90,11 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     /// <summary>Reads the entries of a block with gossip settings.</summary>
     public void ReadSection(ConfigurationEntry section)
     {
-        if (Section is { } before)
+        if (RefusesRepeatedKeys)
+        {
+            RefuseRepeatedKeys(section);
+        }
+        else if (Section is { } before)
         {
             AddNote(section, ConfigurationNoteKind.Warning,
                 $"appears twice; its keys override those of the first block (line {LineOf(before)})");
@@ -125,7 +131,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     public void Take(GossipKey key, ConfigurationEntry entry)
     {
         ReadLines.Add(LineOf(entry));
-        if (Find(key) is { } earlier)
+        if (Find(key) is { } earlier && !RefusesRepeatedKeys)
         {
             AddNote(entry, ConfigurationNoteKind.Warning,
                 $"is already set in line {LineOf(earlier.Entry)}; the later value is used");
@@ -143,6 +149,20 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         {
             _set[key.Setting.Name] = new FoundSetting(key, entry, value);
             Apply(key.Setting, value, entry);
+        }
+    }
+
+    private void RefuseRepeatedKeys(ConfigurationEntry section)
+    {
+        const string Why = "appears twice, and the program does not start with such a file. Merge the two into one";
+        if (Section is not null)
+        {
+            AddNote(section, ConfigurationNoteKind.Error, Why);
+        }
+
+        foreach (var entry in section.Settings.GroupBy(one => one.Key).SelectMany(same => same.Skip(1)))
+        {
+            AddNote(entry, ConfigurationNoteKind.Error, Why);
         }
     }
 

@@ -26,6 +26,9 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Whether it stops reading after the first object of a file in JSON.</summary>
     public virtual bool StopsAfterObject => false;
 
+    /// <summary>Whether it does not start if its YAML has a key twice.</summary>
+    public virtual bool RefusesRepeatedKeys => false;
+
     /// <summary>Whether a duration needs quotes on the command line too.</summary>
     public virtual bool QuotesFlags => false;
 

@@ -74,6 +74,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     public override bool SendsOverTcp => true;
 
+    // All four programs use yaml.v3, or UnmarshalStrict of yaml.v2.
+    public override bool RefusesRepeatedKeys => true;
+
     public override IReadOnlyList<string> FileMarks => ["-config.file"];
 
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) =>

@@ -51,4 +51,12 @@ public sealed class StartErrorTests
         Assert.Equal(starts, GossipConfiguration.Read(content).FindNameError(name) is null);
         Assert.Equal(starts, ConsulFolder.Merge([(name, content)], out _) is not null);
     }
+
+    [Theory]
+    [InlineData("memberlist:\n  bind_port: 1\nmemberlist:\n  gossip_nodes: 4\n", 3)]
+    [InlineData("memberlist:\n  gossip_nodes: 2\n  gossip_nodes: 4\n", 3)]
+    [InlineData("memberlist:\n  bind_port: 1\n  bind_port: 1\n", 3)]
+    [InlineData("loki -memberlist.gossip-nodes=2 -memberlist.gossip-nodes=4", null)]
+    public void A_key_of_dskit_must_not_be_repeated_but_a_flag_may(string text, int? line) => Assert.Equal(
+        line, GossipConfiguration.Read(text).Notes.SingleOrDefault(n => n.Kind == ConfigurationNoteKind.Error)?.Line);
 }
