@@ -106,7 +106,7 @@ internal static class TuneCommand
         var path = given.GetRequiredValue(File);
         var read = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength),
             given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, FindProgram(given),
-            prefersTimeout: given.GetValue(Pause) is not null);
+            prefersTimeout: given.GetValue(Pause) is not null, key: given.GetValue(Program));
         if (FindPauseTuning(given, path, read) is { } tuning)
         {
             var hasReplicas = read.Detector is { } detector && TimeoutSearch.HasReplicas(detector);

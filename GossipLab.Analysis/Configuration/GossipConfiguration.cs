@@ -129,11 +129,12 @@ public sealed class GossipConfiguration
     /// <param name="pool">The pool to use; ignored unless the program has two.</param>
     /// <param name="program">The program that reads the text; null (default) to recognize it.</param>
     /// <param name="prefersTimeout">Whether to choose one with a timeout if the text starts several programs.</param>
+    /// <param name="key">The key by which the program was named, if it has several. Default null.</param>
     /// <returns>The first of <see cref="Groups"/>.</returns>
     public static GossipConfiguration Read(
         string text, GossipPool pool = GossipPool.Lan, ProgramDefinition? program = null,
-        bool prefersTimeout = false) =>
-        Read(text, pool, new ProgramChoice(program?.Settings, PrefersTimeout: prefersTimeout));
+        bool prefersTimeout = false, string? key = null) =>
+        Read(text, pool, new ProgramChoice(program?.Settings, PrefersTimeout: prefersTimeout, Key: key));
 
     internal static GossipConfiguration Read(string text, GossipPool pool, ProgramChoice choice)
     {

@@ -149,7 +149,7 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("cortex", ExitCode.Done, "Loki, Mimir or Cortex")]
+    [InlineData("mimir", ExitCode.Done, "Loki, Mimir or Cortex")]
     [InlineData("tempo", ExitCode.BreaksLimit, "Tempo")]
     public async Task The_named_program_decides_and_is_printed(string program, int code, string title)
     {
@@ -419,6 +419,14 @@ public sealed class TuneCommandTests : IDisposable
         await File.WriteAllTextAsync(_file, Flags, TestContext.Current.CancellationToken);
 
         Assert.Equal(ExitCode.Done, await RunAsync("--nodes", "3", "--check", "--max-false-deaths", "4"));
+    }
+
+    [Fact]
+    public async Task A_file_for_Cortex_needs_a_store()
+    {
+        await File.WriteAllTextAsync(_file, "memberlist:\n  bind_port: 7946\n", TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "6", "--check", "--program", "cortex"));
     }
 
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(

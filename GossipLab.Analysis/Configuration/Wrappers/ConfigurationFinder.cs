@@ -362,5 +362,6 @@ internal sealed record FoundConfiguration(
 /// <param name="Format">The format of the program that it is for; null to recognize it.</param>
 /// <param name="IsOwnFile">Whether the program reads the text as it is, so that it cannot be a wrapper.</param>
 /// <param name="PrefersTimeout">Whether programs with one timeout are looked for before those on memberlist.</param>
+/// <param name="Key">The key by which the program was named, since several can share a format; or null.</param>
 internal readonly record struct ProgramChoice(
-    ConfigurationFormat? Format, bool IsOwnFile = false, bool PrefersTimeout = false);
+    ConfigurationFormat? Format, bool IsOwnFile = false, bool PrefersTimeout = false, string? Key = null);

@@ -120,7 +120,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             yield return new(whole.PlaceOf(store.Index).Line, 1, ConfigurationNoteKind.Warning, store.Value,
                 "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
         }
-        else if (DskitRing.FindOtherStore(members) is { } other)
+        else if ((DskitRing.FindOtherStore(members) ?? DskitRing.FindMissingStore(members)) is { } other)
         {
             yield return other;
         }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
@@ -8,7 +9,7 @@ namespace GossipLab.Analysis.Programs.Dskit;
 /// The ring decides which instances get requests, and is not simulated. These are the settings with which no change of
 /// the gossip keeps an instance healthy there.
 /// </summary>
-internal static class DskitRing
+internal static partial class DskitRing
 {
     /// <summary>What each answer says about the ring.</summary>
     public const string Limits = "These are the false deaths of memberlist. An instance is unhealthy in the ring after "
@@ -61,6 +62,33 @@ internal static class DskitRing
         var other = stores.FirstOrDefault(store => store is { Value: "consul" or "etcd" or "inmemory" });
         return other is null ? null : new(other.Line, 1, ConfigurationNoteKind.Warning, $"{Store}: {other.Value}",
             "keeps the ring of the ingesters without gossip, so these settings do not affect it");
+    }
+
+    /// <summary>Returns a warning if Cortex is left with its default store, Consul; otherwise null.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static ConfigurationNote? FindMissingStore(List<SettingReading> members)
+    {
+        // Cortex's chart sets the store itself, and code can import it.
+        var found = members[0].Found;
+        if (found.Root.Key.Length > 0 || found.Syntax == ConfigurationSyntax.Code || !IsCortex(found)
+            || VariantsOf(members).Any(settings => settings.Contains((Ingester, Store))))
+        {
+            return null;
+        }
+
+        return new(found.Line, 1, ConfigurationNoteKind.Warning, "", "no store was read for the ring of the "
+            + "ingesters. Cortex then keeps it in Consul, so these settings do not affect it. Set "
+            + "ingester.lifecycler.ring.kvstore.store or -ring.store to memberlist");
+    }
+
+    // Loki has no blocks_storage, and Mimir has neither auth_enabled nor a lifecycler.
+    private static bool IsCortex(FoundConfiguration found)
+    {
+        var root = found.Root;
+        var isNotMimir = root.Named("auth_enabled").Any() || root.ItemsOf(Ingester).Any(one => one.Key == "lifecycler");
+        return "cortex".Equals(found.Choice.Key, StringComparison.OrdinalIgnoreCase)
+            || (isNotMimir && root.Named("blocks_storage").Any())
+            || CortexStart().IsMatch(CommentMask.Apply(found.Text.Whole));
     }
 
     // A flag can be given to only some members, so the settings of each file count with the flags and without them.
@@ -120,6 +148,10 @@ internal static class DskitRing
 
     private static TimeSpan? DurationOf(Setting? setting) =>
         setting is not null && GoDuration.TryParse(setting.Value, out var span) ? span : null;
+
+    [GeneratedRegex(@"cortexproject/cortex(?:[:@\s""']|$)|^(?:[\w./]*/)?cortex[\s\\]+-",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex CortexStart();
 
     private sealed record Setting(string Ring, string Key, string Value, int Line, int Column);
 }

@@ -54,4 +54,16 @@ public sealed class RingSettingTests
     [InlineData($"{Merged}write:\n  extraArgs:\n    - -distributor.ha-tracker.store=consul\n", false)]
     public void Values_and_flags_can_keep_the_ring_elsewhere_too(string more, bool isOut) =>
         Assert.Equal(isOut, GossipConfiguration.Read(Values + more).Unread.Count > 0);
+
+    [Theory]
+    [InlineData(Gossip, "Cortex", true)]
+    [InlineData(Gossip, "mimir", false)]
+    [InlineData($"{Gossip}auth_enabled: false\nblocks_storage:\n  backend: s3\n", null, true)]
+    [InlineData($"{Gossip}blocks_storage:\n  backend: s3\n", null, false)]
+    [InlineData(Gossip + "ingester:\n  lifecycler:\n    ring: {kvstore: {store: memberlist}}\n", "cortex", false)]
+    [InlineData("config:\n  memberlist: {gossip_nodes: 4}\ningester:\n  replicas: 6\n", "cortex", false)]
+    [InlineData("cortex -memberlist.join=a", null, true)]
+    [InlineData("cortex -memberlist.join=a -ring.store=memberlist", null, false)]
+    public void Cortex_keeps_its_ring_elsewhere_by_default(string text, string? key, bool isOut) =>
+        Assert.Equal(isOut, GossipConfiguration.Read(text, key: key).Unread.Count > 0);
 }
