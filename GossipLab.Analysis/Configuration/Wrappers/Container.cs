@@ -13,9 +13,13 @@ internal sealed partial class Container(bool isCompose, bool isManifest)
     private static readonly string Unknown = $"{ConfigurationScanner.Unknown}";
 
     private readonly Dictionary<string, YamlValue> _values = [];
+    private readonly List<string> _startTexts = [];
 
     /// <summary>The indexes of the lines with its command line, and their text after the key.</summary>
     public List<(int Index, string Text)> Lines { get; } = [];
+
+    /// <summary>The values as they are written, without an image whose name is fixed.</summary>
+    public IReadOnlyList<string> StartTexts => _startTexts;
 
     /// <summary>The image; empty if the text does not show that its entrypoint is used.</summary>
     public string Image => (isCompose || isManifest) && !HasEntrypoint ? string.Concat(WordsOf("image")) : "";
@@ -98,6 +102,10 @@ internal sealed partial class Container(bool isCompose, bool isManifest)
 
         _values[key] = YamlValue.Read(Template().Replace(text, Unknown));
         Lines.AddRange(lines.Select((line, offset) => (index + offset, line)));
+        if (key != "image" || !TaggedImage().IsMatch(text))
+        {
+            _startTexts.AddRange(lines);
+        }
     }
 
     private IEnumerable<string> WordsOf(string key)
@@ -137,6 +145,9 @@ internal sealed partial class Container(bool isCompose, bool isManifest)
 
     [GeneratedRegex(@"^(?:(?:registry-1\.)?docker\.io/)?(?:library/)?|[:@][^/]*$", RegexOptions.NonBacktracking)]
     private static partial Regex ImageAffix();
+
+    [GeneratedRegex("""^\s*["']?[\w./-]+:[^/\s]*(?:\s+#.*)*\s*$""", RegexOptions.NonBacktracking)]
+    private static partial Regex TaggedImage();
 
     // No value, a mapping, or a task of a playbook that starts a container.
     [GeneratedRegex(@"\A\s*(?:(?:null|~)?\s*\z|[\w.-]+:\s|\{[^{]|[>|""'\s-]*(?:docker|podman|kubectl|helm) )",

@@ -168,10 +168,9 @@ internal sealed partial class ContainerProof(
             return "a branch, a script or another command can change what the program gets";
         }
 
-        var lines = run.Container.Lines.Select(line => line.Text).ToList();
-        if (lines.Where(line => !line.Contains("image:", StringComparison.Ordinal)).Any(Substitution().IsMatch))
+        if (run.Container.StartTexts.Any(Substitution().IsMatch))
         {
-            return "the command depends on a variable from outside";
+            return "the name of the image or the command depends on a variable from outside";
         }
 
         return run.Calls.Select(start => FindGap(run, start, hasWriter)).FirstOrDefault(gap => gap is not null);

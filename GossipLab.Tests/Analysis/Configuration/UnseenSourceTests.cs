@@ -185,4 +185,16 @@ public sealed class UnseenSourceTests
             {{volume}}
 
         """;
+
+    [Theory]
+    [InlineData("\"redis:${TAG:-8}\"", "", true)]
+    [InlineData("${IMAGE:-redis}:8", "", false)]
+    [InlineData("redis:${TAG:-8}", "${MORE:-}", false)]
+    public void Only_the_tag_of_an_image_may_depend_on_a_variable(string image, string more, bool isProven)
+    {
+        var text = $"services:\n  a:\n    image: {image}\n"
+            + $"    command: redis-server --cluster-enabled yes --cluster-node-timeout 5000 {more}\n";
+
+        Assert.Equal(isProven, GossipConfiguration.Read(text).Proof.IsGiven);
+    }
 }
