@@ -104,9 +104,7 @@ internal static class TuneCommand
         }
 
         var path = given.GetRequiredValue(File);
-        var read = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength),
-            given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, FindProgram(given),
-            prefersTimeout: given.GetValue(Pause) is not null, key: given.GetValue(Program));
+        var read = Read(given, path);
         if (FindPauseTuning(given, path, read) is { } tuning)
         {
             var hasReplicas = read.Detector is { } detector && TimeoutSearch.HasReplicas(detector);
@@ -170,6 +168,20 @@ internal static class TuneCommand
         }
 
         return code;
+    }
+
+    private static GossipConfiguration Read(ParseResult given, string path)
+    {
+        var read = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength, out var hasMark),
+            given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, FindProgram(given),
+            prefersTimeout: given.GetValue(Pause) is not null, key: given.GetValue(Program));
+        if (hasMark && read.RefusesByteOrderMark)
+        {
+            throw new FormatException($"{path}: begins with a byte order mark (BOM), so the program cannot read it. "
+                + "Save it as UTF-8 without one");
+        }
+
+        return read;
     }
 
     private static ProgramDefinition? FindProgram(ParseResult given)

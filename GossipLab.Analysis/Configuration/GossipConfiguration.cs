@@ -112,6 +112,10 @@ public sealed class GossipConfiguration
     /// </summary>
     public IReadOnlyList<MembershipOptions> Profiles => _reading?.Rules.ProfilesOf(Options) ?? [];
 
+    /// <summary>Whether the text is a file that its program cannot read after a byte order mark.</summary>
+    public bool RefusesByteOrderMark => (Detector?.Found ?? _reading?.Found) is { Text.IsWhole: true } found
+        && found.Format.RefusesByteOrderMark(found.Syntax);
+
     /// <summary>Why a container may not read the file with the settings; null if nothing suggests that.</summary>
     internal Doubt? FileDoubt { get; private init; }
 

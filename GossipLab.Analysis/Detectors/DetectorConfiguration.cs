@@ -136,6 +136,9 @@ public sealed partial class DetectorConfiguration
     internal IReadOnlyList<int> Lines => _own.ConvertAll(member => member.Timeout is { } entry
         ? member.Found.Text.PlaceOf(entry.KeyAt).Line : member.Found.Line);
 
+    /// <summary>The configuration of the first member with these settings.</summary>
+    internal FoundConfiguration Found => _own[0].Found;
+
     private ProofSearch? Search { get; init; }
 
     /// <summary>Returns the timeout of some settings as it is written in the file.</summary>

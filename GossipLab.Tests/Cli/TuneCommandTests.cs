@@ -15,7 +15,7 @@ public sealed class TuneCommandTests : IDisposable
     private readonly StringWriter _out = new();
     private readonly StringWriter _notes = new();
 
-    public TuneCommandTests() => File.WriteAllText(_file, Agent, Encoding.UTF8); // With a byte order mark.
+    public TuneCommandTests() => File.WriteAllText(_file, Agent);
 
     public void Dispose()
     {
@@ -177,7 +177,7 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Contains("these limits follow the settings in the file", $"{_notes}", StringComparison.Ordinal);
         Assert.Contains("was not changed", $"{_notes}", StringComparison.Ordinal);
         var written = await File.ReadAllBytesAsync(_file, TestContext.Current.CancellationToken);
-        Assert.Equal(Encoding.UTF8.GetBytes('\uFEFF' + Agent.Replace('4', '6')), written);
+        Assert.Equal(Encoding.UTF8.GetBytes(Agent.Replace('4', '6')), written);
     }
 
     [Fact]
@@ -427,6 +427,32 @@ public sealed class TuneCommandTests : IDisposable
         await File.WriteAllTextAsync(_file, "memberlist:\n  bind_port: 7946\n", TestContext.Current.CancellationToken);
 
         Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "6", "--check", "--program", "cortex"));
+    }
+
+    [Theory]
+    [InlineData(Agent, "utf-8", "--nodes")]
+    [InlineData("""{"gossip_lan": {"gossip_nodes": 4}}""", "utf-8", "--nodes")]
+    [InlineData("cluster-enabled yes\n", "utf-8", "--pause")]
+    [InlineData("cluster-enabled yes\n", "utf-16", "--pause")]
+    public async Task A_byte_order_mark_that_prevents_the_start_is_an_error(string text, string encoding, string option)
+    {
+        await File.WriteAllTextAsync(
+            _file, text, Encoding.GetEncoding(encoding), TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync(option, "5", "--check"));
+        Assert.Contains("byte order mark", $"{_notes}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_compose_file_keeps_its_byte_order_mark()
+    {
+        const string Text = "\uFEFFservices:\n  a:\n    image: redis\n"
+            + "    command: redis-server --cluster-enabled yes --cluster-node-timeout ";
+        await File.WriteAllTextAsync(_file, $"{Text}1000\n", TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.Done, await RunAsync("--pause", "5", "--write"));
+        var written = await File.ReadAllBytesAsync(_file, TestContext.Current.CancellationToken);
+        Assert.Equal($"{Text}5500\n", Encoding.UTF8.GetString(written));
     }
 
     private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(

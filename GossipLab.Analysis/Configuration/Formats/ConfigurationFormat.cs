@@ -30,6 +30,9 @@ internal abstract class ConfigurationFormat
     /// <summary>Returns whether a file of the program in JSON or HCL can begin with a key.</summary>
     public virtual bool KnowsKey(string key) => false;
 
+    /// <summary>Returns whether the program cannot read a file in some language after a byte order mark.</summary>
+    public virtual bool RefusesByteOrderMark(ConfigurationSyntax syntax) => false;
+
     /// <summary>Returns whether the line before a block text or a here-document names the program.</summary>
     public virtual bool IsNamedIn(string line) => false;
 

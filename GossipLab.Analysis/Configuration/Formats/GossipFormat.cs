@@ -40,6 +40,10 @@ internal abstract class GossipFormat : ConfigurationFormat
         .SelectMany(names => SettingsOf(names, GossipPool.Lan).Keys).Select(key => key.Name)
         .Concat(FindProfileName(DefaultsOf()) is null ? [] : ["profile"]).ToHashSet();
 
+    /// <summary>Go's parsers for JSON and HCL take no such mark. Those for YAML do.</summary>
+    public override bool RefusesByteOrderMark(ConfigurationSyntax syntax) =>
+        syntax is ConfigurationSyntax.Json or ConfigurationSyntax.Hcl;
+
     /// <summary>Returns the timeouts that a whole text sets for connections between members.</summary>
     public virtual IEnumerable<TransportTimeout> TimeoutsIn(EmbeddedText whole) => [];
 

@@ -69,6 +69,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
         : $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
             + "the value too.";
 
+    public override bool RefusesByteOrderMark(ConfigurationSyntax syntax) => syntax == ConfigurationSyntax.Lines;
+
     public override bool IsTurnedOff(string text) => RedisTopology.IsTurnedOff(text);
 
     public override bool IsReplication(string text) => RedisTopology.IsReplication(text);
