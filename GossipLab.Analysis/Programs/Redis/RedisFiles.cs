@@ -62,6 +62,11 @@ internal sealed partial class RedisFiles : FileRules
     // The last flag wins, or else the last line. The place of an included file among the lines is not known.
     public override string? FindClusterOff(List<string> arguments, List<string> texts)
     {
+        if (RedisSyntax.HasPrimary(string.Join('\n', texts.Append(string.Join(' ', arguments)))))
+        {
+            return RedisSyntax.PrimaryError;
+        }
+
         var flags = ClusterMode().Matches(string.Join(' ', arguments));
         var lines = texts.SelectMany(text => ClusterMode().Matches(text));
         var hasInclude = texts.SelectMany(IncludesOf).Any();

@@ -11,6 +11,9 @@ namespace GossipLab.Analysis.Programs.Redis;
 /// </summary>
 internal static partial class RedisSyntax
 {
+    /// <summary>Why a node of a cluster does not start with the address of a primary.</summary>
+    public const string PrimaryError = "replicaof and slaveof are not allowed with cluster-enabled yes";
+
     private const string Timeout = "cluster-node-timeout";
     private const int MaxTypos = 2;
 
@@ -26,9 +29,42 @@ internal static partial class RedisSyntax
             ConfigurationSyntax.Flags => InFlags(plain),
             _ => [],
         };
-        return InValues(found.Root).Concat(mistakes).Select(mistake =>
+        return InValues(found.Root).Concat(mistakes).Concat(InRoles(plain)).Select(mistake =>
             $"The server does not start with line {found.Text.PlaceOf(mistake.At).Line}: {mistake.Text}.")
             .FirstOrDefault();
+    }
+
+    /// <summary>Returns whether the lines and flags of one server leave it with a primary.</summary>
+    public static bool HasPrimary(string text) =>
+        Role().Matches(text).LastOrDefault(word => word.Groups["primary"].Success)?.Groups["none"].Success == false;
+
+    // A text can start several servers. For each, the last value of a key wins.
+    private static IEnumerable<(int At, string Text)> InRoles(string plain)
+    {
+        var isCluster = false;
+        int? primary = null;
+        foreach (Match word in Role().Matches(plain))
+        {
+            if (word.Groups["mode"].Success)
+            {
+                isCluster = word.Groups["mode"].Value.Equals("yes", StringComparison.OrdinalIgnoreCase);
+            }
+            else if (word.Groups["primary"].Success)
+            {
+                primary = word.Groups["none"].Success ? null : word.Index;
+            }
+            else if (isCluster && primary is not null)
+            {
+                break;
+            }
+            else
+            {
+                isCluster = false;
+                primary = null;
+            }
+        }
+
+        return isCluster && primary is { } at ? [(at, $"{PrimaryError}. Use CLUSTER REPLICATE instead")] : [];
     }
 
     // A value that a later line overrides must be valid too. One from a variable or a template is not known.
@@ -103,6 +139,12 @@ internal static partial class RedisSyntax
     [GeneratedRegex(@"--(?<name>\w[\w.-]*)|(?<tool>-cli\b)|-server\b|\b(?:command|image):",
         RegexOptions.NonBacktracking)]
     private static partial Regex CommandWord();
+
+    // The cluster mode, a primary, or the start of another server.
+    [GeneratedRegex(@"(^[ \t]*|--)(cluster-enabled[\s""',\\-]+(?<mode>yes|no)"
+        + @"|(?<primary>replicaof|slaveof)[\s""',\\-]+((?<none>no[\s""',\\-]+one)|\S+))|-server |\b(command|args):",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex Role();
 
     [GeneratedRegex(@"^[\w.]+$", RegexOptions.NonBacktracking)]
     private static partial Regex Literal();

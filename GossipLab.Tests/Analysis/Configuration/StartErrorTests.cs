@@ -26,6 +26,9 @@ public sealed class StartErrorTests
     [InlineData("num_tokens: 16\nphi_convict_threshold:13\n", "line 2")]
     [InlineData("num_tokens: 16\nphi_convict_threshold: 13 s\n", "line 2")]
     [InlineData("num_tokens: 16\nphi_convict_treshold: 13\n", "line 2")]
+    [InlineData($"{On}replicaof redis-server 6379\n", "line 2: replicaof")]
+    [InlineData($"SLAVEOF a 6379\npidfile redis-server.pid\n{On}", "line 1: replicaof")]
+    [InlineData($"{Server} --replicaof a 6379", "line 1: replicaof")]
     public void A_miswritten_setting_is_an_error(string text, string error) =>
         Assert.Contains(error, GossipConfiguration.Read(text).Detector?.Error);
 
@@ -34,6 +37,8 @@ public sealed class StartErrorTests
     [InlineData("cluster-enabled \"YES\"\r\ncluster-node-timeout 5000 \r\n")]
     [InlineData($"{Server}\nredis-cli --cluster rebalance a:1 --cluster-timeout 20000\n")]
     [InlineData("phi_convict_threshold: 13 # For a cloud\r\nnum_tokens: 16\r\n")]
+    [InlineData($"{On}replicaof a 6379\nreplicaof no one\n# replicaof a 6379\n")]
+    [InlineData($"{Server}\nredis-server --replicaof a 6379\n")]
     public void A_similar_text_that_starts_is_none(string text) =>
         Assert.True(GossipConfiguration.Read(text).Detector is { Error: null });
 
@@ -59,4 +64,13 @@ public sealed class StartErrorTests
     [InlineData("loki -memberlist.gossip-nodes=2 -memberlist.gossip-nodes=4", null)]
     public void A_key_of_dskit_must_not_be_repeated_but_a_flag_may(string text, int? line) => Assert.Equal(
         line, GossipConfiguration.Read(text).Notes.SingleOrDefault(n => n.Kind == ConfigurationNoteKind.Error)?.Line);
+
+    [Fact]
+    public void A_flag_for_a_primary_beside_the_file_of_a_cluster_leaves_no_proof()
+    {
+        const string Compose = "services:\n  a:\n    image: redis\n    command: redis-server /a.conf --replicaof b 1\n"
+            + $"    configs:\n      - source: a\n        target: /a.conf\nconfigs:\n  a:\n    content: |\n      {On}";
+
+        Assert.Contains("replicaof", GossipConfiguration.Read(Compose).Proof.Text);
+    }
 }
