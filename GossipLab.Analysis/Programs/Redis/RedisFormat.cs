@@ -131,6 +131,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return $"The image here does not read the variable {ignored}. Put its flags into the command.";
         }
 
+        if (SetTimeout().IsMatch(plain))
+        {
+            return "--cluster set-timeout replaces the timeout of all running nodes: check CONFIG GET instead.";
+        }
+
         if (LateFile().IsMatch(plain))
         {
             return "A file stands after the flags here, so the server does not start. It must be the first argument.";
@@ -411,6 +416,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^ *\{\{[^}\n]*(config|extra)[^}\n]*\}\}\s*$|\bcat +[^<>\s]+ *>> *\S*\.conf\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Addition();
+
+    [GeneratedRegex(@"--cluster[\s""',\\-]+set-timeout\b", RegexOptions.NonBacktracking)]
+    private static partial Regex SetTimeout();
 
     // A script that creates the file only if it is missing.
     [GeneratedRegex(@"(!\s+-[efs]\s+\S*(redis|valkey)[\w-]*\.conf\b)|(-[efs]\s+\S*(redis|valkey)[\w-]*\.conf\b"

@@ -197,4 +197,16 @@ public sealed class UnseenSourceTests
 
         Assert.Equal(isProven, GossipConfiguration.Read(text).Proof.IsGiven);
     }
+
+    [Theory]
+    [InlineData("redis-cli --cluster set-timeout a:6379 500", false)]
+    [InlineData("[valkey-cli, --cluster, set-timeout, 'a:6379', '500']", false)]
+    [InlineData("redis-cli --cluster check a:6379", true)]
+    public void Another_service_can_replace_the_timeout(string command, bool canBeChecked)
+    {
+        var text = $"services:\n  init:\n    image: redis\n    command: {command}\n  a:\n    image: redis\n"
+            + "    command: redis-server --cluster-enabled yes --cluster-node-timeout 5000\n";
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+    }
 }
