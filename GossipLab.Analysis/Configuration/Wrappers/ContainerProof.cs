@@ -112,7 +112,8 @@ internal sealed partial class ContainerProof(
         var mode = starts.SelectMany(start => start.Arguments).FirstOrDefault(syntax.ModeFlags.Contains);
         if (mode is not null && starts.Exists(start => start.HasSettings))
         {
-            return SettingsProof.Missing($"With {mode}, a member has other defaults than its file alone", Remedy);
+            return SettingsProof.Missing($"With {mode}, a member has other defaults than its file alone",
+                $"Remove {mode}: give the container a command without it, since that of the image can have it too");
         }
 
         if (FindOtherProgram(runs) is { } other)

@@ -120,4 +120,15 @@ public sealed class ConsulAgentTests
         .Read(text, GossipPool.Lan, new ProgramChoice(ConsulFormat.Instance, IsOwnFile: true)).Notes
         .Any(note => note.Kind == ConfigurationNoteKind.Error
             || note.Text.Contains("does not start", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("    command: agent -dev\n")]
+    [InlineData("")]
+    public void The_advice_for_a_container_in_development_mode_is_to_leave_that_mode(string command)
+    {
+        var text = $"services:\n  a:\n    image: hashicorp/consul\n{command}    environment:\n"
+            + """      CONSUL_LOCAL_CONFIG: '{"gossip_lan": {"gossip_nodes": 4}}'""";
+
+        Assert.Contains("Remove -dev", GossipConfiguration.Read(text).Proof.Text);
+    }
 }
