@@ -422,9 +422,7 @@ public sealed partial class DetectorConfiguration
             if (changed is null)
             {
                 error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". "
-                    + $"It must be {DetectorValue.Allowed(setting)}. "
-                    + (value.StartsWith('$') ? "Give a copy with the value in place of the variable."
-                        : "Other values are not simulated.");
+                    + $"It must be {DetectorValue.Allowed(setting)}. {DetectorValue.HintFor(format, setting, value)}";
             }
 
             node = changed ?? node;

@@ -29,6 +29,9 @@ public sealed class StartErrorTests
     [InlineData($"{On}replicaof redis-server 6379\n", "line 2: replicaof")]
     [InlineData($"SLAVEOF a 6379\npidfile redis-server.pid\n{On}", "line 1: replicaof")]
     [InlineData($"{Server} --replicaof a 6379", "line 1: replicaof")]
+    [InlineData("akka.cluster.failure-detector.acceptable-heartbeat-pause = 30 sec", "write one of ms, s, m")]
+    [InlineData("akka.cluster.failure-detector.acceptable-heartbeat-pause = 30S", "in lower case")]
+    [InlineData($"{On}cluster-node-timeout 5s\n", "without a unit")]
     public void A_miswritten_setting_is_an_error(string text, string error) =>
         Assert.Contains(error, GossipConfiguration.Read(text).Detector?.Error);
 
