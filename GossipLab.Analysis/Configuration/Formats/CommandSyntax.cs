@@ -26,6 +26,9 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
     /// <summary>Returns the greatest number of words that the flag with a name takes.</summary>
     public Func<string, int> MaxValues { get; init; } = _ => 1;
 
+    /// <summary>Says whether the flag with a name takes even another flag as its value. By default none does.</summary>
+    public Func<string, bool> NeedsValue { get; init; } = _ => false;
+
     /// <summary>Says whether the value of a setting has a form that the program takes.</summary>
     public Func<string, bool> IsValue { get; init; } = value => !value.AsSpan().ContainsAny(" \n\"'\\");
 
@@ -48,7 +51,7 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
                 values = parts[1..];
                 free = Math.Max(MaxValues(name), Math.Min(1, values.Length));
                 var endsEarly = name.Length == 0 && (TakesLines || index < arguments.Count - 1);
-                if (endsEarly || name.AsSpan().ContainsAny(" \n="))
+                if (endsEarly || name.AsSpan().ContainsAny(" \n=") || LacksValue(arguments, index))
                 {
                     return settings;
                 }
@@ -77,6 +80,12 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
         stray = null;
         return settings;
     }
+
+    /// <summary>Returns whether the argument at an index is a flag that takes the next flag as its value.</summary>
+    public bool LacksValue(List<string> arguments, int index) =>
+        arguments[index].StartsWith(Dashes, StringComparison.Ordinal) && SplitLine(arguments[index]) is [var flag]
+        && !flag.Contains('=') && NeedsValue(flag.TrimStart('-'))
+        && arguments.ElementAtOrDefault(index + 1)?.StartsWith(Dashes, StringComparison.Ordinal) == true;
 
     /// <summary>Returns the arguments of a command that calls the program directly; null for any other.</summary>
     public List<string>? ArgumentsOf(List<string> command)

@@ -76,4 +76,18 @@ public sealed class StartErrorTests
 
         Assert.Contains("replicaof", GossipConfiguration.Read(Compose).Proof.Text);
     }
+
+    [Theory]
+    [InlineData("--requirepass", false)]
+    [InlineData("--appendonly", false)]
+    [InlineData("--requirepass \"\"", true)]
+    [InlineData("--save", true)]
+    public void A_flag_of_Redis_without_a_value_takes_the_next_flag(string flag, bool starts)
+    {
+        var command = $"{Server} {flag} --cluster-node-timeout 5000\n";
+        var compose = $"services:\n  a:\n    image: redis\n    command: {command}";
+
+        Assert.Equal(starts, GossipConfiguration.Read(compose).CanBeChecked);
+        Assert.Equal(starts, GossipConfiguration.Read(command).Proof.IsGiven);
+    }
 }
