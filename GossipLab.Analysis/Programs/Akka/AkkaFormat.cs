@@ -77,6 +77,11 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
                 + "other. Name the program, or remove the keys that it does not use.";
         }
 
+        if (FindForeignKey(members, other) is { } foreign)
+        {
+            return $"{foreign} is for \"{other}\", which ignores all keys under \"{root}\". Use one name in both.";
+        }
+
         var block = entries.Find(entry => Key.StartsWith($"{entry.Key}.", StringComparison.Ordinal)
             && entry.Value.Contains("${", StringComparison.Ordinal));
         if (block is not null)
@@ -121,6 +126,21 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
             .FirstOrDefault(entry => entry.Value.Contains("${", StringComparison.Ordinal));
         return variable is null ? SettingsProof.OwnFile
             : SettingsProof.Missing($"A variable can replace {variable.Key}", "Check a copy with its value");
+    }
+
+    // Pekko can take the name of Akka's protocol, to join a cluster of Akka.
+    private string? FindForeignKey(IReadOnlyList<FoundConfiguration> members, string other)
+    {
+        var providers = members.SelectMany(found => found.Root.Named($"{root}.actor.provider").TakeLast(1))
+            .Where(entry => entry.Value.Contains($"{other}.cluster.", StringComparison.Ordinal));
+        var seeds =
+            from found in members
+            where !found.Root.Named($"{root}.remote.protocol-name").Any()
+            from entry in found.Root.Named($"{root}.cluster.seed-nodes").TakeLast(1)
+            let addresses = CommentMask.Apply(found.Text.Text)[entry.Start..].TrimStart('[', '"', ' ', '\t', '\r', '\n')
+            where addresses.StartsWith(other, StringComparison.Ordinal)
+            select entry;
+        return providers.Concat(seeds).FirstOrDefault()?.Key;
     }
 
     // A key, an item of a list, a bracket or an include. A line of a script or a program begins with two words.

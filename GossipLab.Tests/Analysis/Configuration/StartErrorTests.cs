@@ -90,4 +90,13 @@ public sealed class StartErrorTests
         Assert.Equal(starts, GossipConfiguration.Read(compose).CanBeChecked);
         Assert.Equal(starts, GossipConfiguration.Read(command).Proof.IsGiven);
     }
+
+    [Theory]
+    [InlineData("akka.cluster.seed-nodes = [\n  \"pekko://s@a:1\"\n]", false)]
+    [InlineData("akka.actor.provider = \"org.apache.pekko.cluster.ClusterActorRefProvider\"", false)]
+    [InlineData("pekko.cluster.seed-nodes = [\"akka://s@a:1\"]", false)]
+    [InlineData("pekko.cluster.seed-nodes = [\"akka://s@a:1\"]\npekko.remote.protocol-name = akka", true)]
+    [InlineData("akka.cluster.seed-nodes = [\"akka://s@pekko:1\"]", true)]
+    public void The_seeds_and_the_provider_must_be_for_the_program_of_the_keys(string text, bool canBeChecked) =>
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
 }
