@@ -23,8 +23,24 @@ internal static class ChartValues
     /// <summary>Returns the proof for values that show their chart, with the settings in its place.</summary>
     /// <param name="root">The structure of the values.</param>
     /// <param name="chart">The name of the chart.</param>
-    public static SettingsProof Of(ConfigurationEntry root, string chart) => ChangeStart(root) ? Unknown
-        : new(IsGiven: true, $"This is about the text as the only values of the chart {chart}.");
+    /// <param name="countPath">The keys that lead to the number of its main members; empty if it has none.</param>
+    public static SettingsProof Of(ConfigurationEntry root, string chart, string[] countPath)
+    {
+        var count = root;
+        foreach (var key in countPath)
+        {
+            count = count?.Named(key).LastOrDefault();
+        }
+
+        if (count?.Value == "0")
+        {
+            return SettingsProof.Missing(
+                $"{string.Join('.', countPath)} is 0", "Check the values with which these members run");
+        }
+
+        return ChangeStart(root) ? Unknown
+            : new(IsGiven: true, $"This is about the text as the only values of the chart {chart}.");
+    }
 
     /// <summary>Returns whether values replace the command of a program, or add to it from elsewhere.</summary>
     public static bool ChangeStart(ConfigurationEntry root) =>

@@ -131,7 +131,8 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
         }
 
         return found.Section == "alertmanagerSpec" && root.PathTo(found.Root.KeyAt) is ["alertmanager"]
-            ? ChartValues.Of(found.Root, "kube-prometheus-stack") : ChartValues.Unknown;
+            ? ChartValues.Of(found.Root, "kube-prometheus-stack", ["alertmanagerSpec", "replicas"])
+            : ChartValues.Unknown;
     }
 
     public override FoundConfiguration? FindOwnFile(EmbeddedText text, string masked)

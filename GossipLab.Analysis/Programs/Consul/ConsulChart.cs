@@ -59,7 +59,8 @@ internal static class ConsulChart
         }
 
         var isDeployed = values == root && members.TrueForAll(found => GroupOf(values, found) is not null);
-        return isDeployed ? ChartValues.Of(root, "consul") : ChartValues.Unknown;
+        string[] countPath = IsDeployed(values, "client") ? [] : ["server", "replicas"];
+        return isDeployed ? ChartValues.Of(root, "consul", countPath) : ChartValues.Unknown;
     }
 
     /// <summary>Says where values without a configuration take one; null if they are not for this chart.</summary>

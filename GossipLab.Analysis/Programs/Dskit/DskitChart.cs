@@ -30,6 +30,14 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         && (_main.Entries.Any(entry => entry.Key is "enabled" or "isDefault")
             || values.Entries.Any(entry => entry.Key is "promtail" or "fluent-bit" or "filebeat" or "grafana"));
 
+    // The component that runs the ingesters.
+    private string Ingesters => values.ValueOf("deploymentMode") switch
+    {
+        "SingleBinary" => "singleBinary",
+        null or "SimpleScalable" when IsLokiChart => "write",
+        _ => "ingester",
+    };
+
     private string Remedy => _main switch
     {
         { Key: "loki" } when IsStack => "For loki-stack, put them into loki.config.memberlist",
@@ -98,7 +106,7 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
             var names = members.Select(chart.FindName).Distinct().ToList();
             var hasOtherFile = CommentMask.Apply(found.Text.Whole).Contains("-config.file", StringComparison.Ordinal);
             return (values ?? root) == root && !hasOtherFile && names is [{ } name]
-                ? ChartValues.Of(root, name) : ChartValues.Unknown;
+                ? ChartValues.Of(root, name, [chart.Ingesters, "replicas"]) : ChartValues.Unknown;
         }
 
         if (found is not { Syntax: ConfigurationSyntax.Yaml, Text.IsWhole: true })

@@ -196,7 +196,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
         var repository = root.Named("image").LastOrDefault()?.ValueOf("repository");
         var isShown = repository?.EndsWith($"/{chart}-cluster", StringComparison.Ordinal)
             ?? root.ItemsOf("cluster").Any(entry => entry.Key == "nodes");
-        return isShown ? ChartValues.Of(root, $"{chart}-cluster of Bitnami") : ChartValues.Unknown;
+        return isShown ? ChartValues.Of(root, $"{chart}-cluster of Bitnami", ["cluster", "nodes"])
+            : ChartValues.Unknown;
     }
 
     public override IEnumerable<string> AddressListsIn(string plain) =>

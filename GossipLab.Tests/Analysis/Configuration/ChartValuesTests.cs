@@ -86,4 +86,17 @@ public sealed class ChartValuesTests
     [InlineData("server:\n  replicas: 3\n", "not a configuration that GossipLab knows")]
     public void A_text_of_a_known_program_without_settings_gets_a_hint(string text, string hint) =>
         Assert.Contains(hint, Assert.Single(GossipConfiguration.Read(text).Notes).Text);
+
+    [Theory]
+    [InlineData("config:\n  memberlist: {gossip_nodes: 4}\ningester:\n  replicas: ")]
+    [InlineData("deploymentMode: SingleBinary\nloki:\n  extraMemberlistConfig: {gossip_nodes: 4}\n"
+        + "write:\n  replicas: 0\nsingleBinary:\n  replicas: ")]
+    [InlineData("server:\n  extraConfig: |\n    {\"gossip_lan\": {\"gossip_nodes\": 4}}\n  replicas: ")]
+    [InlineData("redis:\n  configmap: |\n    cluster-node-timeout 5000\ncluster:\n  nodes: ")]
+    [InlineData("alertmanager:\n  alertmanagerSpec:\n    clusterGossipInterval: 1s\n    replicas: ")]
+    public void Values_without_members_prove_nothing(string start)
+    {
+        Assert.True(GossipConfiguration.Read($"{start}6\n").Proof.IsGiven);
+        Assert.False(GossipConfiguration.Read($"{start}0\n").Proof.IsGiven);
+    }
 }
