@@ -59,7 +59,7 @@ internal static partial class DskitRing
     public static ConfigurationNote? FindOtherStore(List<SettingReading> members)
     {
         var stores = VariantsOf(members).Select(settings => Find(settings, Ingester, Store));
-        var other = stores.FirstOrDefault(store => store is { Value: "consul" or "etcd" or "inmemory" });
+        var other = stores.FirstOrDefault(store => store is { Value: "consul" or "etcd" or "dynamodb" or "inmemory" });
         return other is null ? null : new(other.Line, 1, ConfigurationNoteKind.Warning, $"{Store}: {other.Value}",
             "keeps the ring of the ingesters without gossip, so these settings do not affect it");
     }

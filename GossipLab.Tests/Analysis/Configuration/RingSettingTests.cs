@@ -27,6 +27,7 @@ public sealed class RingSettingTests
     [Theory]
     [InlineData("common:\n  ring:\n    kvstore:\n      store: consul\n", true)]
     [InlineData("ingester:\n  lifecycler:\n    ring:\n      kvstore: {store: etcd}\n", true)]
+    [InlineData("ingester:\n  lifecycler:\n    ring:\n      kvstore: {store: dynamodb}\n", true)]
     [InlineData("distributor:\n  ha_tracker:\n    kvstore:\n      store: consul\n", false)]
     [InlineData("common:\n  ring: {kvstore: {store: inmemory}}\ningester:\n  ring: {kvstore: {store: memberlist}}\n",
         false)]
