@@ -112,6 +112,10 @@ public sealed class GossipConfiguration
     /// </summary>
     public IReadOnlyList<MembershipOptions> Profiles => _reading?.Rules.ProfilesOf(Options) ?? [];
 
+    /// <summary>Whether the text is a file that its program cannot read after a byte order mark.</summary>
+    public bool RefusesByteOrderMark => (Detector?.Found ?? _reading?.Found) is { Text.IsWhole: true } found
+        && found.Format.RefusesByteOrderMark(found.Syntax);
+
     /// <summary>Why a container may not read the file with the settings; null if nothing suggests that.</summary>
     internal Doubt? FileDoubt { get; private init; }
 
@@ -129,11 +133,12 @@ public sealed class GossipConfiguration
     /// <param name="pool">The pool to use; ignored unless the program has two.</param>
     /// <param name="program">The program that reads the text; null (default) to recognize it.</param>
     /// <param name="prefersTimeout">Whether to choose one with a timeout if the text starts several programs.</param>
+    /// <param name="key">The key by which the program was named, if it has several. Default null.</param>
     /// <returns>The first of <see cref="Groups"/>.</returns>
     public static GossipConfiguration Read(
         string text, GossipPool pool = GossipPool.Lan, ProgramDefinition? program = null,
-        bool prefersTimeout = false) =>
-        Read(text, pool, new ProgramChoice(program?.Settings, PrefersTimeout: prefersTimeout));
+        bool prefersTimeout = false, string? key = null) =>
+        Read(text, pool, new ProgramChoice(program?.Settings, PrefersTimeout: prefersTimeout, Key: key));
 
     internal static GossipConfiguration Read(string text, GossipPool pool, ProgramChoice choice)
     {

@@ -26,6 +26,9 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Whether it stops reading after the first object of a file in JSON.</summary>
     public virtual bool StopsAfterObject => false;
 
+    /// <summary>Whether it does not start if its YAML has a key twice.</summary>
+    public virtual bool RefusesRepeatedKeys => false;
+
     /// <summary>Whether a duration needs quotes on the command line too.</summary>
     public virtual bool QuotesFlags => false;
 
@@ -36,6 +39,10 @@ internal abstract class GossipFormat : ConfigurationFormat
     public override IReadOnlySet<string> SettingNames => field ??= Enum.GetValues<ConfigurationSyntax>()
         .SelectMany(names => SettingsOf(names, GossipPool.Lan).Keys).Select(key => key.Name)
         .Concat(FindProfileName(DefaultsOf()) is null ? [] : ["profile"]).ToHashSet();
+
+    /// <summary>Go's parsers for JSON and HCL take no such mark. Those for YAML do.</summary>
+    public override bool RefusesByteOrderMark(ConfigurationSyntax syntax) =>
+        syntax is ConfigurationSyntax.Json or ConfigurationSyntax.Hcl;
 
     /// <summary>Returns the timeouts that a whole text sets for connections between members.</summary>
     public virtual IEnumerable<TransportTimeout> TimeoutsIn(EmbeddedText whole) => [];

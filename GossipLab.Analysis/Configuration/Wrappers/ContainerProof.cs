@@ -112,7 +112,8 @@ internal sealed partial class ContainerProof(
         var mode = starts.SelectMany(start => start.Arguments).FirstOrDefault(syntax.ModeFlags.Contains);
         if (mode is not null && starts.Exists(start => start.HasSettings))
         {
-            return SettingsProof.Missing($"With {mode}, a member has other defaults than its file alone", Remedy);
+            return SettingsProof.Missing($"With {mode}, a member has other defaults than its file alone",
+                $"Remove {mode}: give the container a command without it, since that of the image can have it too");
         }
 
         if (FindOtherProgram(runs) is { } other)
@@ -168,10 +169,9 @@ internal sealed partial class ContainerProof(
             return "a branch, a script or another command can change what the program gets";
         }
 
-        var lines = run.Container.Lines.Select(line => line.Text).ToList();
-        if (lines.Where(line => !line.Contains("image:", StringComparison.Ordinal)).Any(Substitution().IsMatch))
+        if (run.Container.StartTexts.Any(Substitution().IsMatch))
         {
-            return "the command depends on a variable from outside";
+            return "the name of the image or the command depends on a variable from outside";
         }
 
         return run.Calls.Select(start => FindGap(run, start, hasWriter)).FirstOrDefault(gap => gap is not null);

@@ -74,6 +74,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     public override bool SendsOverTcp => true;
 
+    // All four programs use yaml.v3, or UnmarshalStrict of yaml.v2.
+    public override bool RefusesRepeatedKeys => true;
+
     public override IReadOnlyList<string> FileMarks => ["-config.file"];
 
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) =>
@@ -117,7 +120,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             yield return new(whole.PlaceOf(store.Index).Line, 1, ConfigurationNoteKind.Warning, store.Value,
                 "keeps a ring without gossip, and no line names memberlist. These members may not gossip at all");
         }
-        else if (DskitRing.FindOtherStore(members) is { } other)
+        else if ((DskitRing.FindOtherStore(members) ?? DskitRing.FindMissingStore(members)) is { } other)
         {
             yield return other;
         }

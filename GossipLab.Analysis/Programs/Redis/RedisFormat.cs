@@ -35,6 +35,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
     {
         Dashes = "--",
         TakesLines = true,
+        NeedsValue = name => name is not ("" or "save" or "sentinel"),
         MaxValues = name => name is "save" or "bind" or "replicaof" or "slaveof" or "loadmodule" or "user"
             or "rename-command" or "client-output-buffer-limit" or "oom-score-adj-values" or "shutdown-on-sigint"
             or "shutdown-on-sigterm" or "latency-tracking-info-percentiles" or "rdma-bind" ? int.MaxValue : 1,
@@ -68,6 +69,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
         ? $"CONFIG is renamed or turned off here. {base.RollOut(value, text)} Let a primary hand over first."
         : $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
             + "the value too.";
+
+    public override bool RefusesByteOrderMark(ConfigurationSyntax syntax) => syntax == ConfigurationSyntax.Lines;
 
     public override bool IsTurnedOff(string text) => RedisTopology.IsTurnedOff(text);
 
@@ -129,6 +132,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return $"The image here does not read the variable {ignored}. Put its flags into the command.";
         }
 
+        if (SetTimeout().IsMatch(plain))
+        {
+            return "--cluster set-timeout replaces the timeout of all running nodes: check CONFIG GET instead.";
+        }
+
         if (LateFile().IsMatch(plain))
         {
             return "A file stands after the flags here, so the server does not start. It must be the first argument.";
@@ -188,7 +196,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
         var repository = root.Named("image").LastOrDefault()?.ValueOf("repository");
         var isShown = repository?.EndsWith($"/{chart}-cluster", StringComparison.Ordinal)
             ?? root.ItemsOf("cluster").Any(entry => entry.Key == "nodes");
-        return isShown ? ChartValues.Of(root, $"{chart}-cluster of Bitnami") : ChartValues.Unknown;
+        return isShown ? ChartValues.Of(root, $"{chart}-cluster of Bitnami", ["cluster", "nodes"])
+            : ChartValues.Unknown;
     }
 
     public override IEnumerable<string> AddressListsIn(string plain) =>
@@ -409,6 +418,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex(@"^ *\{\{[^}\n]*(config|extra)[^}\n]*\}\}\s*$|\bcat +[^<>\s]+ *>> *\S*\.conf\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Addition();
+
+    [GeneratedRegex(@"--cluster[\s""',\\-]+set-timeout\b", RegexOptions.NonBacktracking)]
+    private static partial Regex SetTimeout();
 
     // A script that creates the file only if it is missing.
     [GeneratedRegex(@"(!\s+-[efs]\s+\S*(redis|valkey)[\w-]*\.conf\b)|(-[efs]\s+\S*(redis|valkey)[\w-]*\.conf\b"

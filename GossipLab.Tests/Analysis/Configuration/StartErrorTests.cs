@@ -26,6 +26,12 @@ public sealed class StartErrorTests
     [InlineData("num_tokens: 16\nphi_convict_threshold:13\n", "line 2")]
     [InlineData("num_tokens: 16\nphi_convict_threshold: 13 s\n", "line 2")]
     [InlineData("num_tokens: 16\nphi_convict_treshold: 13\n", "line 2")]
+    [InlineData($"{On}replicaof redis-server 6379\n", "line 2: replicaof")]
+    [InlineData($"SLAVEOF a 6379\npidfile redis-server.pid\n{On}", "line 1: replicaof")]
+    [InlineData($"{Server} --replicaof a 6379", "line 1: replicaof")]
+    [InlineData("akka.cluster.failure-detector.acceptable-heartbeat-pause = 30 sec", "write one of ms, s, m")]
+    [InlineData("akka.cluster.failure-detector.acceptable-heartbeat-pause = 30S", "in lower case")]
+    [InlineData($"{On}cluster-node-timeout 5s\n", "without a unit")]
     public void A_miswritten_setting_is_an_error(string text, string error) =>
         Assert.Contains(error, GossipConfiguration.Read(text).Detector?.Error);
 
@@ -34,6 +40,8 @@ public sealed class StartErrorTests
     [InlineData("cluster-enabled \"YES\"\r\ncluster-node-timeout 5000 \r\n")]
     [InlineData($"{Server}\nredis-cli --cluster rebalance a:1 --cluster-timeout 20000\n")]
     [InlineData("phi_convict_threshold: 13 # For a cloud\r\nnum_tokens: 16\r\n")]
+    [InlineData($"{On}replicaof a 6379\nreplicaof no one\n# replicaof a 6379\n")]
+    [InlineData($"{Server}\nredis-server --replicaof a 6379\n")]
     public void A_similar_text_that_starts_is_none(string text) =>
         Assert.True(GossipConfiguration.Read(text).Detector is { Error: null });
 
@@ -51,4 +59,44 @@ public sealed class StartErrorTests
         Assert.Equal(starts, GossipConfiguration.Read(content).FindNameError(name) is null);
         Assert.Equal(starts, ConsulFolder.Merge([(name, content)], out _) is not null);
     }
+
+    [Theory]
+    [InlineData("memberlist:\n  bind_port: 1\nmemberlist:\n  gossip_nodes: 4\n", 3)]
+    [InlineData("memberlist:\n  gossip_nodes: 2\n  gossip_nodes: 4\n", 3)]
+    [InlineData("memberlist:\n  bind_port: 1\n  bind_port: 1\n", 3)]
+    [InlineData("loki -memberlist.gossip-nodes=2 -memberlist.gossip-nodes=4", null)]
+    public void A_key_of_dskit_must_not_be_repeated_but_a_flag_may(string text, int? line) => Assert.Equal(
+        line, GossipConfiguration.Read(text).Notes.SingleOrDefault(n => n.Kind == ConfigurationNoteKind.Error)?.Line);
+
+    [Fact]
+    public void A_flag_for_a_primary_beside_the_file_of_a_cluster_leaves_no_proof()
+    {
+        const string Compose = "services:\n  a:\n    image: redis\n    command: redis-server /a.conf --replicaof b 1\n"
+            + $"    configs:\n      - source: a\n        target: /a.conf\nconfigs:\n  a:\n    content: |\n      {On}";
+
+        Assert.Contains("replicaof", GossipConfiguration.Read(Compose).Proof.Text);
+    }
+
+    [Theory]
+    [InlineData("--requirepass", false)]
+    [InlineData("--appendonly", false)]
+    [InlineData("--requirepass \"\"", true)]
+    [InlineData("--save", true)]
+    public void A_flag_of_Redis_without_a_value_takes_the_next_flag(string flag, bool starts)
+    {
+        var command = $"{Server} {flag} --cluster-node-timeout 5000\n";
+        var compose = $"services:\n  a:\n    image: redis\n    command: {command}";
+
+        Assert.Equal(starts, GossipConfiguration.Read(compose).CanBeChecked);
+        Assert.Equal(starts, GossipConfiguration.Read(command).Proof.IsGiven);
+    }
+
+    [Theory]
+    [InlineData("akka.cluster.seed-nodes = [\n  \"pekko://s@a:1\"\n]", false)]
+    [InlineData("akka.actor.provider = \"org.apache.pekko.cluster.ClusterActorRefProvider\"", false)]
+    [InlineData("pekko.cluster.seed-nodes = [\"akka://s@a:1\"]", false)]
+    [InlineData("pekko.cluster.seed-nodes = [\"akka://s@a:1\"]\npekko.remote.protocol-name = akka", true)]
+    [InlineData("akka.cluster.seed-nodes = [\"akka://s@pekko:1\"]", true)]
+    public void The_seeds_and_the_provider_must_be_for_the_program_of_the_keys(string text, bool canBeChecked) =>
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
 }

@@ -185,4 +185,28 @@ public sealed class UnseenSourceTests
             {{volume}}
 
         """;
+
+    [Theory]
+    [InlineData("\"redis:${TAG:-8}\"", "", true)]
+    [InlineData("${IMAGE:-redis}:8", "", false)]
+    [InlineData("redis:${TAG:-8}", "${MORE:-}", false)]
+    public void Only_the_tag_of_an_image_may_depend_on_a_variable(string image, string more, bool isProven)
+    {
+        var text = $"services:\n  a:\n    image: {image}\n"
+            + $"    command: redis-server --cluster-enabled yes --cluster-node-timeout 5000 {more}\n";
+
+        Assert.Equal(isProven, GossipConfiguration.Read(text).Proof.IsGiven);
+    }
+
+    [Theory]
+    [InlineData("redis-cli --cluster set-timeout a:6379 500", false)]
+    [InlineData("[valkey-cli, --cluster, set-timeout, 'a:6379', '500']", false)]
+    [InlineData("redis-cli --cluster check a:6379", true)]
+    public void Another_service_can_replace_the_timeout(string command, bool canBeChecked)
+    {
+        var text = $"services:\n  init:\n    image: redis\n    command: {command}\n  a:\n    image: redis\n"
+            + "    command: redis-server --cluster-enabled yes --cluster-node-timeout 5000\n";
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+    }
 }
