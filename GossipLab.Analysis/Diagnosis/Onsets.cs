@@ -345,7 +345,8 @@ internal static class Onsets
     }
 
     private static bool IsOfThirdMember(LogFacts facts, LikelyCause cut, LogEvent found) =>
-        new[] { found.Author, found.Subject }.Except(cut.Members).SelectMany(facts.OutagesOf).Any(outage =>
+        PartitionSides.HangsAcross(facts, found.Subject, cut.Members, cut.From, cut.To)
+        || new[] { found.Author, found.Subject }.Except(cut.Members).SelectMany(facts.OutagesOf).Any(outage =>
             outage is { IsFailed: true, First.IsSecondPool: false } && outage.From <= found.At + Moment
             && found.At <= outage.To + Noticing && outage.Accusers.Except(cut.Members).Count() > 1);
 

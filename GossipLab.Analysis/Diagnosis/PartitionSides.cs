@@ -20,6 +20,12 @@ internal static class PartitionSides
             > own.Max(found => facts.Log.Members[found.Author].Last) + ProbesToVerdict * facts.ProbeInterval);
     }
 
+    /// <summary>Returns whether a member hangs: it is silent, and its machine is reached from the other side.</summary>
+    public static bool HangsAcross(LogFacts facts, int member, IReadOnlyList<int> other, TimeSpan from, TimeSpan to) =>
+        !other.Contains(member) && !facts.By(member, from, to).Any()
+        && facts.About(member, from - facts.ProbeInterval, to).Any(found =>
+            found is { Kind: LogEventKind.ConnectionSilent, IsSync: false } && other.Contains(found.Author));
+
     /// <summary>Returns the members of a side that it had lost for good before a cut, and so did not probe.</summary>
     public static IEnumerable<int> FindExcluded(LogFacts facts, int[] side, TimeSpan from) => side.Where(member =>
         facts.OutagesOf(member).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }

@@ -458,6 +458,7 @@ internal static class Partitions
         [
             .. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. stillFailed,
             .. PartitionSides.FindExcluded(facts, larger, from),
+            .. larger.Where(member => PartitionSides.HangsAcross(facts, member, smaller, from, to)),
         ];
         return new LikelyCause(FaultKind.Partition, smaller)
         {

@@ -12,27 +12,31 @@ internal static class ReportedExits
         + "(journalctl -k): it can show an error, a lack of memory, or who sent a signal.";
 
     private const int MaxTold = 3;
+    private const int MaxIncidents = 50;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
 
     /// <summary>Returns the exits that end no shutdown. Of starts that fail in a row, only the first.</summary>
-    public static List<Crash> Find(LogFacts facts) =>
-    [
-        .. from member in Enumerable.Range(0, facts.MemberCount)
-           from exit in facts.Log.Members[member].Exits
-               .Where(exit => !EndsShutdown(facts, member, exit) && !(exit.At < facts.Log.KeptFrom))
-               .DistinctBy(exit => LastTurn(facts, member, exit))
-           let restart = facts.Next(member, LogEventKind.Started, exit.At + Instant)?.At
-           orderby exit.At
-           select new Crash(member, exit, restart, IsFinal: restart is null && EndsWithExit(facts.Log.Members[member])),
-    ];
+    public static List<Crash> Find(LogFacts facts)
+    {
+        var crashes = (
+            from member in Enumerable.Range(0, facts.MemberCount)
+            from exit in facts.Log.Members[member].Exits
+                .Where(exit => !EndsShutdown(facts, member, exit) && !(exit.At < facts.Log.KeptFrom))
+                .DistinctBy(exit => FindReturn(facts, member, exit))
+            let back = FindReturn(facts, member, exit)
+            orderby exit.At
+            select new Crash(member, exit, back, IsFinal: back is null && EndsWithExit(facts.Log.Members[member]))
+        ).ToList();
+        return [.. crashes.Where((crash, index) => crash.IsFinal || crashes.Count - index <= MaxIncidents)];
+    }
 
     /// <summary>Adds each crash to the incident that is about it, or gives it one of its own.</summary>
     public static List<LikelyCause> AddTo(LogFacts facts, List<LikelyCause> causes)
     {
         var byCause = facts.Crashes.ToLookup(crash => causes.FindIndex(cause => IsAbout(facts, cause, crash)));
         var amended = causes.Select((cause, index) => Amend(facts, cause, [.. byCause[index]])).ToList();
-        foreach (var crash in byCause[-1])
+        foreach (var crash in byCause[-1].TakeLast(MaxIncidents))
         {
             var cause = Explain(facts, crash);
             amended.Add(cause with { Outages = [.. cause.Outages.Except(causes.SelectMany(one => one.Outages))] });
@@ -73,6 +77,16 @@ internal static class ReportedExits
         LastTurn(facts, member, exit) is { Kind: LogEventKind.Stopped } stop && exit.Reason is null
         && !(exit.At - exit.Uptime > stop.At - Moment);
 
+    // Only others show the return if the journal was copied before it, or if the member was started by hand.
+    private static TimeSpan? FindReturn(LogFacts facts, int member, ServiceExit exit)
+    {
+        var start = facts.Next(member, LogEventKind.Started, exit.At + Instant);
+        var join = start is not null ? null : facts.OutagesOf(member)
+            .FirstOrDefault(outage => outage is { IsFailed: true, IsOpen: false, First.IsSecondPool: false }
+                && outage.First.Kind != LogEventKind.Unheard && outage.From > exit.At && !outage.IsEndUnreported);
+        return start?.At ?? join?.ReturnedAt;
+    }
+
     private static bool EndsWithExit(LogMember member) =>
         member.Exits[^1] is { IsRestarted: false } last && !(member.Last > last.At + Moment);
 
@@ -83,7 +97,7 @@ internal static class ReportedExits
 
     private static LikelyCause Explain(LogFacts facts, Crash crash)
     {
-        var sequel = crash.Restart is { } restart ? $" It was started again at {facts.TimeOf(restart)}." : "";
+        var sequel = crash.Restart is { } restart ? $" It ran again at {facts.TimeOf(restart)}." : "";
         var cause = new LikelyCause(FaultKind.StoppedProcess, [crash.Member])
         {
             Title = Describe(facts, [crash]) + sequel,
@@ -170,7 +184,7 @@ internal static class ReportedExits
     /// <summary>The end of a running process without a shutdown.</summary>
     /// <param name="Member">Its member.</param>
     /// <param name="Exit">What systemd reports.</param>
-    /// <param name="Restart">The time of the next start; null if the member reports none.</param>
+    /// <param name="Restart">The first sign of a later process; null if there is none.</param>
     /// <param name="IsFinal">Whether no process has run since, apart from starts that failed.</param>
     internal sealed record Crash(int Member, ServiceExit Exit, TimeSpan? Restart, bool IsFinal)
     {

@@ -37,6 +37,16 @@ public sealed class ContradictedCutTests
     public void A_member_that_misses_its_accuser_at_the_same_time_still_runs(string recording, FaultKind wrong) =>
         Assert.DoesNotContain(Of(recording).Causes, cause => cause.Kind == wrong);
 
+    // n2 was frozen at 14:18:19, and the network was divided at 14:18:36.
+    [Fact]
+    public void A_member_that_hung_before_a_cut_tells_neither_its_start_nor_its_sides()
+    {
+        var diagnosis = Of("consul-tails-of-a-hang-across-a-cut");
+
+        Assert.Contains("14:18:38", diagnosis.Describe(diagnosis.Causes[0]));
+        Assert.Contains("No known line tells the side of n2", diagnosis.Summary);
+    }
+
     // n3 had been removed before it was cut off together with n5.
     [Fact]
     public void A_member_that_nobody_probes_has_no_known_side() =>

@@ -135,6 +135,15 @@ public sealed class JournalTests
     }
 
     [Fact]
+    public void A_member_is_not_down_if_others_see_it_return_after_its_journal_ends()
+    {
+        var diagnosis = Diagnose(Without(Journal("redis-also-to-syslog"), @"^\S+T14:25:\S+ n2 "));
+
+        Assert.Empty(DownIn(diagnosis));
+        Assert.Equal(IncidentStatus.Over, Assert.Single(diagnosis.Incidents).Period.Status);
+    }
+
+    [Fact]
     public void The_exit_of_one_of_several_services_of_the_program_is_only_quoted()
     {
         var diagnosis = Diagnose(Journal("consul-healthy").Replace("backup.service", "consul@second.service"));
