@@ -386,7 +386,7 @@ public sealed record ClusterDiagnosis
         // A stable cluster has no line about its members for weeks, but a full disk or a certificate still shows.
         var facts = new LogFacts(log);
         var state = new EndState(facts.End, [], "");
-        var causes = FindLocalFaults(facts).ConvertAll(Reservations.WithConditionalAdvice);
+        var causes = ReportedExits.AddTo(facts, FindLocalFaults(facts)).ConvertAll(Reservations.WithConditionalAdvice);
         var requests = FailedRequests.Find(facts, causes);
         var effects = Interruption.InOrder(FailedSaves.Find(facts, state).Concat(FailedAppends.Find(facts, state))
             .Concat(requests.Select(one => one.ToInterruption(facts))));

@@ -153,7 +153,7 @@ public sealed class ClusterLogReader
             LacksLevels = _system.LacksLevels,
             OtherServices = _system.DescribeOthers(),
         };
-        return ServiceExit.AddTo(log, exits, _paths.Names);
+        return ServiceExit.AddTo(log, exits, _paths.Names, !log.IsFiltered || (_system.HasStarts && !log.HasGaps));
     }
 
     /// <summary>Adds the rows of a list of members.</summary>
@@ -310,7 +310,7 @@ public sealed class ClusterLogReader
         }
 
         source.Advance(now);
-        source.IsUnfiltered = source.IsUnfiltered || !FilteredLogs.PassesFilter(line);
+        source.Filter.Add(line);
         source.HasKnownForm = source.HasKnownForm || LogForms.IsKnown(line);
         source.HasLineOfCluster |= source.HasKnownForm;
         source.Trail.AddLine(process, now, isNewRole);

@@ -81,7 +81,10 @@ internal sealed class EventStore
         series ??= new Series();
         series.Last = found.At;
         series.Count++;
-        var text = line[..Math.Min(line.Length, MaxTextLength)].Trim().ToString();
+
+        // Go writes the reason of an error last.
+        var length = found.Kind == LogEventKind.StartFailed ? 2 * MaxTextLength : MaxTextLength;
+        var text = line[..Math.Min(line.Length, length)].Trim().ToString();
         _texts.Add(new StoredText(text, label.ToString(), series, series.Count));
         return _texts.Count - 1;
     }

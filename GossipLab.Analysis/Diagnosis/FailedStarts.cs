@@ -97,6 +97,16 @@ internal static class FailedStarts
         .GroupBy(found => found.Author).Where(own => log.Members[own.Key].Last <= own.Last().At + Moment)
         .Select(own => own.LastOf(found => found.Line >= 0)).OfType<LogEvent>();
 
+    /// <summary>Returns the last start of a service if its port was in use, and nobody misses its member.</summary>
+    /// <remarks>systemd starts no second process, so somebody may have started the member by hand.</remarks>
+    public static LogEvent? FindBlocked(LogFacts facts, int member)
+    {
+        var last = facts.By(member).LastOf(found => found.Line >= 0);
+        var isBlocked = last is { Kind: LogEventKind.StartFailed } start && InUse.IsIn(facts.Log.Texts[start.Line])
+            && facts.Log.Members[member].Exits.Count > 0 && !facts.OutagesOf(member).Any(outage => outage.IsOpen);
+        return isBlocked ? last : null;
+    }
+
     /// <summary>Names the members that a further start will not bring back; null if there are none.</summary>
     public static string? DescribeLasting(LogFacts facts)
     {
@@ -141,6 +151,12 @@ internal static class FailedStarts
     // The new process cannot have the port or the files while the old one shuts down.
     private static string? DescribeEarlyStart(LogFacts facts, int member)
     {
+        if (FindBlocked(facts, member) is not null)
+        {
+            return $"Look which process has the port or the files of {facts.NameOf(member)}. It can be that member, "
+                + "started by hand.";
+        }
+
         if (OwnLines.FindFinalShutdown(facts, member) is not { } stop
             || facts.Next(member, LogEventKind.StartFailed, OwnLines.BeginOf(facts, stop).At) is not { } failure)
         {

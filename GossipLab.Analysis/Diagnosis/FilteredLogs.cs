@@ -20,9 +20,14 @@ internal sealed class FilteredLogs
     private const int MinLinesOfOne = 20;
 
     private static readonly string[] Words = ["fail", "err", "warn", " # "];
+    private static readonly PhraseSearch Levels =
+        new([.. MessageCounter.LevelMarks, "[INFO]", "[DEBUG]", "level=", "level\":"]);
 
     private long _lines;
-    private bool _hasOtherLine;
+    private bool _hasLevels;
+
+    /// <summary>Whether there is a line that a filter for trouble would have dropped.</summary>
+    public bool HasOtherLine { get; set; }
 
     /// <summary>Whether a file has the <see cref="Separator"/>.</summary>
     public bool HasGaps { get; set; }
@@ -54,7 +59,7 @@ internal sealed class FilteredLogs
     }
 
     /// <summary>Returns whether a filter for trouble can have kept a line.</summary>
-    public static bool PassesFilter(ReadOnlySpan<char> line)
+    private static bool PassesFilter(ReadOnlySpan<char> line)
     {
         foreach (var word in Words)
         {
@@ -70,17 +75,29 @@ internal sealed class FilteredLogs
     /// <summary>Looks at a line that has a time.</summary>
     public void Add(ReadOnlySpan<char> line)
     {
-        if (_hasOtherLine)
+        if (HasOtherLine && _hasLevels)
         {
             return;
         }
 
-        _lines++;
-        _hasOtherLine = !PassesFilter(line);
+        // A greeting has no level, and is written at each. Only a collector gives it a time.
+        var hasLevel = Levels.IsIn(line) || LogForms.IsKnown(line);
+        if (hasLevel && !_hasLevels)
+        {
+            _hasLevels = true;
+            _lines = 0;
+            HasOtherLine = false;
+        }
+
+        if (hasLevel == _hasLevels && !HasOtherLine)
+        {
+            _lines++;
+            HasOtherLine = !PassesFilter(line);
+        }
     }
 
     /// <summary>Returns whether the lines of some logs seem to be filtered.</summary>
     /// <remarks>A member that misses others can write only accusations, which have the word "failed".</remarks>
     public bool AreFiltered(int logCount, long accusations) =>
-        HasGaps || (!_hasOtherLine && _lines > accusations && (logCount > 1 || _lines >= MinLinesOfOne));
+        HasGaps || (!HasOtherLine && _lines > accusations && (logCount > 1 || _lines >= MinLinesOfOne));
 }

@@ -59,7 +59,8 @@ internal static class LastLines
         var isOutdated = absent.Kind switch
         {
             Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At) && !StaysOut(facts, leave),
-            _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null,
+            _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null
+                || FailedStarts.FindBlocked(facts, absent.Member) is not null,
             _ => !IsWatched(facts, absent.Member, leave.At),
         };
         return isOutdated ? absent with { Kind = Absence.LeftEarlier } : absent;
@@ -108,6 +109,11 @@ internal static class LastLines
     private static string DescribeReturn(LogFacts facts, int member)
     {
         var name = facts.NameOf(member);
+        if (FailedStarts.FindBlocked(facts, member) is { } start)
+        {
+            return $"At {facts.TimeOf(start.At)}, some process had the port or the files of {name}.";
+        }
+
         if (FindLateJoin(facts, member) is { } join)
         {
             return $"{facts.NameOf(join.Author)} listed {name} as alive at {facts.TimeOf(join.At)}, after the end of "
@@ -122,7 +128,10 @@ internal static class LastLines
     // Others can list a member as alive again while it shuts down, but then report its failure.
     private static LogEvent? FindLateJoin(LogFacts facts, int member)
     {
-        var latest = facts.About(member, LastOf(facts, member) + Moment, facts.End).LastOf(found =>
+        var joins = facts.About(member, LastOf(facts, member), facts.End)
+            .Count(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false, IsInferred: false });
+        var margin = joins > 1 && Removals.HasLeftItself(facts, member, facts.End) ? TimeSpan.Zero : Moment;
+        var latest = facts.About(member, LastOf(facts, member) + margin, facts.End).LastOf(found =>
             !found.IsSecondPool && (found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left));
         if (latest is null)
         {

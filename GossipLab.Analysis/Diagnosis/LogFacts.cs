@@ -93,8 +93,8 @@ internal sealed class LogFacts
     /// <summary>For each time in which all members were down, the first start of each after it.</summary>
     public List<List<LogEvent>> StartsAfterTotalOutages => field ??= [.. TotalOutages.FindStarts(this)];
 
-    /// <summary>The crashes that systemd reports, in the order of time.</summary>
-    public List<ReportedExits.Crash> Crashes => field ??= ReportedExits.Find(this);
+    /// <summary>The ends of processes that systemd reports, in the order of time.</summary>
+    public List<ReportedExits.ReportedEnd> ReportedEnds => field ??= ReportedExits.Find(this);
 
     /// <summary>The warnings about lost data.</summary>
     public List<DataWarning> DataWarnings => field ??= DataLosses.Describe(this);

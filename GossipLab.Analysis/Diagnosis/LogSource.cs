@@ -41,8 +41,8 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The log before it in the same file, with the time of its last line; null if there is none.</summary>
     public (LogSource Source, TimeSpan Last)? Follows { get; init; }
 
-    /// <summary>Whether it has a line that a filter for trouble would have dropped.</summary>
-    public bool IsUnfiltered { get; set; }
+    /// <summary>What notices a line that a filter for trouble would have dropped.</summary>
+    public FilteredLogs Filter { get; } = new();
 
     /// <summary>The program of the latest line with a mark; null if no line has one.</summary>
     public LogProgram? LatestProgram { get; set; }
@@ -157,7 +157,7 @@ internal sealed class LogSource(int index, string path)
         HasKnownForm |= later.HasKnownForm;
         _lastEvent ??= later._lastEvent;
         IsVerbose |= later.IsVerbose;
-        IsUnfiltered |= later.IsUnfiltered;
+        Filter.HasOtherLine |= later.Filter.HasOtherLine;
         later.First = TimeSpan.MaxValue;
         later.Last = TimeSpan.MinValue;
         later.HasEmptyFile = false;

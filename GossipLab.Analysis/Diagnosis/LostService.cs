@@ -35,7 +35,7 @@ internal static class LostService
         // A member that the others refuse finds no server, however many run.
         var refused = causes.Where(cause => cause.IsRejection).SelectMany(cause => cause.Affected).ToList();
         var reported = InterruptionSearch.FindReported(facts, state).ToList();
-        var losses = reported
+        var losses = reported.Where(_ => !facts.Log.IsFiltered)
             .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
 
         // A leader that reaches no majority steps down, so beside one that stays only some members miss it.

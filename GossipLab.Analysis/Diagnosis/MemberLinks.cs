@@ -356,7 +356,7 @@ internal sealed partial class MemberLinks(
         Last = logs.Max(log => log.HasTimes ? log.Last : (TimeSpan?)null),
         Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
         IsVerbose = logs.Any(log => log.IsVerbose),
-        IsUnfiltered = logs.Any(log => log.IsUnfiltered),
+        IsUnfiltered = logs.Any(log => log.Filter.HasOtherLine),
         Warnings = [.. logs.SelectMany(log => log.Warnings.All)],
         Unexplained = [.. logs.SelectMany(log => log.Unexplained.All)],
         IsAnonymous = _anonymous.Contains(name) && !_known.Contains(name),

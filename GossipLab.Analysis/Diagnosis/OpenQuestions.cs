@@ -131,8 +131,11 @@ internal static class OpenQuestions
         var blocked = log.RaftTimeouts.LastOrNull() is { Address: >= 0 } late && late.At >= misses[^1].At
             ? $" Connections of {NameOf(late.Author)} to {log.Addresses[late.Address]} timed out, last at "
                 + $"{log.Times.Write(late.At)}: that port may be blocked, or its server down or cut off." : "";
+        var sequel = log.IsFiltered || log.LacksLevels
+            ? " among these lines. They may be only the warnings, which never show one: use all lines."
+            : ". Writes fail there while that lasts.";
         return $"{LogFacts.List(names)} found no leader {log.Times.Between(misses[^1].At, misses[0].At)}, and no "
-            + $"election follows. Writes fail there while that lasts.{others}{refused}{blocked}";
+            + $"election follows{sequel}{others}{refused}{blocked}";
 
         string NameOf(int member) => log.Members[member].Name;
     }

@@ -110,7 +110,7 @@ internal static class OwnLines
         foreach (var index in previous.OfType<int>().Where(index => events[index].Kind == LogEventKind.Exited))
         {
             var member = log.Members[events[index].Author];
-            if (member.Last - events[index].At > Moment)
+            if (member.Last - events[index].At > Moment || member.NewProcesses.Any(at => at > events[index].At))
             {
                 continue;
             }

@@ -114,6 +114,10 @@ internal static class PartialPartitions
         .Concat(facts.Log.RaftTimeouts)
         .Where(found => found.Subject < facts.MemberCount && found.Subject != found.Author);
 
+    // A process that wakes up reads packets from before the cut. Its log can begin with that.
+    private static bool IsOfWaking(LogFacts facts, LogEvent line) => line.Kind == LogEventKind.Refutation
+        && line.At - facts.Log.Members[line.Author].First < Moment;
+
     // A short pause ends a fault only if a leader has reached a server in it.
     private static List<List<LogEvent>> Divide(LogFacts facts, IEnumerable<LogEvent> failures)
     {
@@ -151,7 +155,7 @@ internal static class PartialPartitions
         var members = MembersOf(across);
         var contact = facts.Within(across[0].At, across[^1].At).FirstOf(found => !found.IsSecondPool
             && found.Kind is LogEventKind.Joined or LogEventKind.Refutation && Crosses(side, found)
-            && members.Contains(found.Author) && members.Contains(found.Subject));
+            && members.Contains(found.Author) && members.Contains(found.Subject) && !IsOfWaking(facts, found));
         var unlisted = across.FindAll(found => found.At > contact?.At + DialTimeout / 2
             && !verdicts[found.Author].Concat(verdicts[found.Subject]).Any(outage => Overlaps(outage, found)));
         var bridged = unlisted.FindAll(found => !IsProbe(found));

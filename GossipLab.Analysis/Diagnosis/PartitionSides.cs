@@ -26,6 +26,12 @@ internal static class PartitionSides
         && facts.About(member, from - facts.ProbeInterval, to).Any(found =>
             found is { Kind: LogEventKind.ConnectionSilent, IsSync: false } && other.Contains(found.Author));
 
+    /// <summary>Returns the members of a side that only report a verdict, which can be of an earlier cut.</summary>
+    public static IEnumerable<int> FindUnprobed(int[] side, List<LogEvent> problems) => side
+        .Intersect(problems.Select(found => found.Author))
+        .Except(problems.Where(found => !found.IsFailure).Select(found => found.Author))
+        .Except(problems.Select(found => found.Subject));
+
     /// <summary>Returns the members of a side that it had lost for good before a cut, and so did not probe.</summary>
     public static IEnumerable<int> FindExcluded(LogFacts facts, int[] side, TimeSpan from) => side.Where(member =>
         facts.OutagesOf(member).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }

@@ -457,7 +457,7 @@ internal static class Partitions
         int[] doubted =
         [
             .. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. stillFailed,
-            .. PartitionSides.FindExcluded(facts, larger, from),
+            .. PartitionSides.FindExcluded(facts, larger, from), .. PartitionSides.FindUnprobed(smaller, problems),
             .. larger.Where(member => PartitionSides.HangsAcross(facts, member, smaller, from, to)),
         ];
         return new LikelyCause(FaultKind.Partition, smaller)

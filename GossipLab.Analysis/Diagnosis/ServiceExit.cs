@@ -3,12 +3,12 @@ using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>The end of a process by a signal or with an error, as systemd reports it.</summary>
+/// <summary>The end of a process, as systemd reports it.</summary>
 /// <param name="Path">The number of the path that stands for its host.</param>
 /// <param name="Program">The name of its program.</param>
 /// <param name="At">Its time, on the clock of the lines of that program.</param>
 /// <param name="Report">The line.</param>
-/// <param name="Reason">The line before it that tells why it was killed; null if there is none.</param>
+/// <param name="Reason">The line before it that tells why it has ended; null if there is none.</param>
 internal sealed record ServiceExit(
     int Path, string Program, TimeSpan At, SupervisorReport Report, SupervisorReport? Reason)
 {
@@ -17,8 +17,11 @@ internal sealed record ServiceExit(
     /// <summary>Whether the members write to the journal, and this is the only such service of its host.</summary>
     public bool IsOfMember { get; init; }
 
-    /// <summary>Whether the journal shows a process after the last exit of the service.</summary>
-    public bool IsRestarted { get; init; }
+    /// <summary>The time until the next process; null if the journal shows none.</summary>
+    public TimeSpan? Downtime { get; init; }
+
+    /// <summary>Whether somebody had told systemd to stop it.</summary>
+    public bool IsRequested => Reason?.Kind == SupervisorEvent.Stopping;
 
     /// <summary>The time since the start of the process; null if the journal does not have that.</summary>
     public TimeSpan? Uptime { get; init; }
@@ -28,6 +31,9 @@ internal sealed record ServiceExit(
     {
         SupervisorEvent.OutOfMemory => $"{Report.Outcome} for lack of memory",
         SupervisorEvent.StopTimedOut => $"did not stop on request, and {Report.Outcome}",
+        SupervisorEvent.StartTimedOut => "did not report in time that it was ready, and got stopped",
+        SupervisorEvent.NotExecuted => "could not be executed",
+        SupervisorEvent.Stopping => "stopped on request",
         _ => Report.Outcome,
     };
 
@@ -38,22 +44,24 @@ internal sealed record ServiceExit(
     /// <param name="log">The log.</param>
     /// <param name="exits">The exits of all services.</param>
     /// <param name="paths">The paths, by their number.</param>
-    public static ClusterLog AddTo(ClusterLog log, List<ServiceExit> exits, IReadOnlyList<string> paths)
+    /// <param name="hasStarts">False if a filter may have dropped the start that follows an exit.</param>
+    public static ClusterLog AddTo(ClusterLog log, List<ServiceExit> exits, IReadOnlyList<string> paths, bool hasStarts)
     {
         var owners = log.Members.SelectMany(member => member.Paths.Distinct().Select(path => (path, member.Name)))
             .ToLookup(one => one.path, one => one.Name);
         var byMember = exits.Where(exit => exit.IsOfMember || IsOfProgram(exit)).OrderBy(exit => exit.At)
             .ToLookup(OwnerOf);
-        var untied = byMember[null].Reverse().DistinctBy(exit => exit.Path).Take(MaxUntied).Select(exit =>
+        var untied = byMember[null].Where(exit => !exit.IsRequested || exit.Downtime is null).Reverse()
+            .DistinctBy(exit => exit.Path).Take(MaxUntied);
+        var notes = untied.Select(exit =>
             $"A process {exit.Outcome}, which the rest of this answer does not take into account: "
             + $"\"{exit.Report.Text}\". Look whether that service runs.");
-        return log with { Members = [.. log.Members.Select(WithExits)], Omissions = [.. untied] };
+        return log with { Members = [.. log.Members.Select(WithExits)], Omissions = [.. notes] };
 
         bool IsOfProgram(ServiceExit exit) => ProgramCatalog.Find(exit.Program)?.Log is { } own
             && (log.Events.Count == 0 || own.Programs.Any(one => one.Name == log.Program.Name));
 
-        // A filter can drop the start that follows.
-        string? OwnerOf(ServiceExit exit) => exit.IsOfMember && log.Events.Count > 0 && !log.IsFiltered
+        string? OwnerOf(ServiceExit exit) => exit.IsOfMember && hasStarts
             && owners[paths[exit.Path]].ToList() is [var only] ? only : null;
 
         LogMember WithExits(LogMember member) => member with

@@ -81,7 +81,7 @@ internal static class Witnesses
         var own = facts.Log.Members[one.Member].Last;
         var dated = one with { RanUntil = own - charges.Max(found => found.At) > Moment ? own : null };
 
-        if (IsOwnWitness(facts, one) || charges.Count >= MaxComplete
+        if (IsOwnWitness(facts, one, absent) || charges.Count >= MaxComplete
             || charges.Exists(found => Runs(facts, found.Author, absent)) || StillRefuses(facts, one.Member)
             || LastEvidence.IsAmongRefusing(facts, one, absent))
         {
@@ -157,7 +157,7 @@ internal static class Witnesses
         && !MajorityLosses.WasUnavailable(facts.By(author), TimeSpan.MaxValue);
 
     // A member that cannot send, or that is cut off and misses several others, tells of that itself.
-    private static bool IsOwnWitness(LogFacts facts, AbsentMember one)
+    private static bool IsOwnWitness(LogFacts facts, AbsentMember one, List<AbsentMember> absent)
     {
         if (facts.By(one.Member, facts.End - MaxAge, facts.End).Any(found => found.Kind == LogEventKind.SendRefused))
         {
@@ -172,9 +172,12 @@ internal static class Witnesses
             return true;
         }
 
-        var missed = facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member));
+        // It would miss those that are down without a cut too.
+        var missed = facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member)).ToList();
+        var down = absent.Where(other => other.Kind == Absence.Down).Select(other => other.Member);
         return one.Kind == Absence.Unreached && facts.End - facts.Log.Members[one.Member].Last <= MaxAge
-            && missed.DistinctBy(outage => outage.Member).Count() > 1 && !HearsMajority(facts, one);
+            && missed.DistinctBy(outage => outage.Member).Count() > 1
+            && missed.ExceptBy(down, outage => outage.Member).Any() && !HearsMajority(facts, one);
     }
 
     // Without probes, a verdict needs a majority. Only a takeover gives one to a side that is still cut off.

@@ -10,14 +10,13 @@ internal sealed class HostService(int path, string program)
 
     private static readonly TimeSpan MaxFailedStart = TimeSpan.FromSeconds(5);
 
-    // The kernel needs seconds to free the memory of a large process.
+    // The kernel needs seconds to free the memory of a large process. A shutdown can take any time.
     private static readonly TimeSpan MaxTeardown = TimeSpan.FromSeconds(10);
 
     private readonly List<(ServiceExit Exit, HeaderClock? Clock)> _exits = [];
     private SupervisorReport? _reason;
     private string? _unit;
-    private string _process = "";
-    private TimeSpan? _startedAt; // The latest sign of a new process, by the time in its header.
+    private TimeSpan? _startedAt; // By the time in a header, like those of the exits.
 
     public int Path => path;
 
@@ -41,18 +40,12 @@ internal sealed class HostService(int path, string program)
     /// <summary>Whether it logs to syslog too. The journal then has each message again, without a time.</summary>
     public bool HasCopies { get; set; }
 
+    /// <summary>The process that last wrote about the cluster; null once systemd has reported a change.</summary>
+    public string? MemberProcess { get; set; }
+
     /// <summary>Records a line of the program. Returns its time; null if only its header has one.</summary>
     public TimeSpan? Add(SyslogLine line)
     {
-        if (!line.Process.SequenceEqual(_process))
-        {
-            _process = line.Process.ToString();
-            if (HasLines || _exits.Count > 0)
-            {
-                AddStart(line.At);
-            }
-        }
-
         HasLines = true;
         if (!LogTime.TryFind(line.Message, out var own, out _) || !LogTime.HasYear(own))
         {
@@ -67,20 +60,44 @@ internal sealed class HostService(int path, string program)
     /// <summary>Records a line about the program.</summary>
     public void Add(SupervisorReport report)
     {
-        if (report.Kind is SupervisorEvent.OutOfMemory or SupervisorEvent.StopTimedOut)
+        MemberProcess = null;
+        if (report.Kind != SupervisorEvent.OutOfMemory)
         {
-            _reason = report;
-            return;
+            _unit ??= report.Unit;
+            HasOneUnit &= _unit == report.Unit;
         }
 
-        _unit ??= report.Unit;
-        HasOneUnit &= _unit == report.Unit;
-        if (report.Kind == SupervisorEvent.Started)
+        switch (report.Kind)
         {
-            AddStart(report.At);
-            return;
+            case SupervisorEvent.Started:
+                AddStart(report.At);
+                break;
+            case SupervisorEvent.Exited:
+            case SupervisorEvent.Deactivated when _reason is not null || _startedAt is not null:
+                AddExit(report);
+                break;
+            case not SupervisorEvent.Deactivated:
+                _reason = report;
+                break;
         }
+    }
 
+    /// <summary>Returns the ends of its processes, on the clock of its lines.</summary>
+    /// <param name="other">The clock of another host, for a program that has written nothing.</param>
+    public IEnumerable<ServiceExit> FindExits(HeaderClock? other) => _exits.Select(one =>
+        one.Exit with { At = (one.Clock ?? Clock ?? other)?.TimeOf(one.Exit.At) ?? one.Exit.At });
+
+    private void AddStart(TimeSpan at)
+    {
+        _startedAt = at;
+        if (_exits is [.., ({ Downtime: null } exit, var clock)] && exit.At <= at)
+        {
+            _exits[^1] = (exit with { Downtime = at - exit.At }, clock);
+        }
+    }
+
+    private void AddExit(SupervisorReport report)
+    {
         if (_exits.Count == MaxExits)
         {
             _exits.Sort((one, other) => one.Exit.At.CompareTo(other.Exit.At));
@@ -88,31 +105,14 @@ internal sealed class HostService(int path, string program)
             _exits.RemoveAt(Math.Max(0, repetition));
         }
 
-        var isExplained = (report.At - _reason?.At)?.Duration() <= MaxTeardown;
-        var exit = new ServiceExit(path, program, report.At, report, isExplained ? _reason : null)
+        var isStale = _reason?.At < _startedAt
+            || (_reason?.Kind == SupervisorEvent.OutOfMemory && report.At - _reason.At > MaxTeardown);
+        var exit = new ServiceExit(path, program, report.At, report, isStale ? null : _reason)
         {
             Uptime = _startedAt <= report.At ? report.At - _startedAt : null,
         };
         _exits.Add((exit, Clock));
         _reason = null;
-        if (_startedAt <= report.At)
-        {
-            _startedAt = null;
-        }
-    }
-
-    /// <summary>Returns the ends of its processes, on the clock of its lines.</summary>
-    /// <param name="other">The clock of another host, for a program that has written nothing.</param>
-    public IEnumerable<ServiceExit> FindExits(HeaderClock? other) =>
-        from one in _exits
-        let at = (one.Clock ?? Clock ?? other)?.TimeOf(one.Exit.At) ?? one.Exit.At
-        select one.Exit with { At = at, IsRestarted = _startedAt >= one.Exit.At };
-
-    private void AddStart(TimeSpan at)
-    {
-        if (!(_startedAt > at))
-        {
-            _startedAt = at;
-        }
+        _startedAt = null;
     }
 }

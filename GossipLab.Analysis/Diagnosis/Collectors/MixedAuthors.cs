@@ -30,7 +30,7 @@ internal static class MixedAuthors
 
         return $"The text that was read as the log of {log.Members[author].Name} has lines of several members: {sign}. "
             + "They cannot be separated, because the lines do not tell who wrote them. Give one file per member, or "
-            + "let the collector write the name of the pod or host before each line.";
+            + "let the collector write the name of the pod or host before each line. For a journal, use \"-o json\".";
     }
 
     private static (int Author, string Sign)? FindNoticed(ClusterLog log)

@@ -6,6 +6,18 @@ internal enum SupervisorEvent
     /// <summary>Its main process has ended by a signal or with an error.</summary>
     Exited,
 
+    /// <summary>All its processes have ended. An exit without an error has no other line.</summary>
+    Deactivated,
+
+    /// <summary>Somebody has told systemd to stop or restart it.</summary>
+    Stopping,
+
+    /// <summary>It has not told systemd in time that it is ready.</summary>
+    StartTimedOut,
+
+    /// <summary>Its program could not be started, for example because the file is missing.</summary>
+    NotExecuted,
+
     /// <summary>One of its processes was killed for lack of memory.</summary>
     OutOfMemory,
 
@@ -23,7 +35,7 @@ internal enum SupervisorEvent
 /// <param name="Text">The line.</param>
 internal sealed record SupervisorReport(SupervisorEvent Kind, string Unit, TimeSpan At, string Text)
 {
-    /// <summary>How the process has ended, as in "n1 ended with exit code 1"; empty for other events.</summary>
+    /// <summary>How the process has ended, as in "n1 ended with exit code 1".</summary>
     public string Outcome { get; init; } = "";
 }
 
@@ -36,11 +48,16 @@ internal static class SupervisorLines
     private const int MaxLength = 300;
     private const string Service = ".service";
 
+    /// <summary>Returns whether they write under a tag. A process has its name in parentheses until it runs.</summary>
+    public static bool HaveTag(ReadOnlySpan<char> tag) =>
+        tag is Tag or "init.scope" or SyslogLine.Kernel or ['(', .., ')'];
+
     /// <summary>Returns what a line reports; null if that is none of the known events.</summary>
     public static SupervisorReport? Read(SyslogLine line)
     {
         var message = line.Message;
-        var unit = line.Tag is Tag ? FindUnit(message) : LogName.At(message[(message.IndexOf('(') + 1)..]);
+        var unit = line.Tag is SyslogLine.Kernel ? LogName.At(message[(message.IndexOf('(') + 1)..])
+            : FindUnit(message);
         if (unit.IsEmpty || KindOf(message) is not { } kind)
         {
             return null;
@@ -49,7 +66,7 @@ internal static class SupervisorLines
         var text = line.Text[..Math.Min(line.Text.Length, MaxLength)].ToString();
         return new SupervisorReport(kind, unit.ToString(), line.At, text)
         {
-            Outcome = kind == SupervisorEvent.Exited ? DescribeOutcome(message) : "",
+            Outcome = kind == SupervisorEvent.Exited ? DescribeOutcome(message) : "ended",
         };
     }
 
@@ -65,6 +82,11 @@ internal static class SupervisorLines
         _ when Has(message, "out of memory: killed process") => SupervisorEvent.OutOfMemory,
         _ when Has(message, "has been killed by the OOM killer") => SupervisorEvent.OutOfMemory,
         _ when Has(message, "'stop-sigterm' timed out") => SupervisorEvent.StopTimedOut,
+        _ when Has(message, "start operation timed out") => SupervisorEvent.StartTimedOut,
+        _ when Has(message, ": Failed at step ") => SupervisorEvent.NotExecuted,
+        _ when Has(message, ": Failed with result ") || Has(message, ": Deactivated ") => SupervisorEvent.Deactivated,
+        _ when Has(message, ": Scheduled restart job") => SupervisorEvent.Started,
+        _ when message.StartsWith("Stopping ") => SupervisorEvent.Stopping,
         _ when message.StartsWith("Started ") || message.StartsWith("Starting ") => SupervisorEvent.Started,
         _ => null,
     };

@@ -16,6 +16,7 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     public const int MaxServices = 50_000;
 
     private const int MaxUntimed = 100;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly string[] Roles = ["server", "agent", "client", "cluster", "node", "service"];
     private static readonly PhraseSearch Libraries = new(MessageCounter.Libraries);
     private static readonly PhraseSearch Marks =
@@ -26,6 +27,7 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     private readonly Dictionary<string, List<ServiceLine>> _held = []; // By program.
     private readonly Dictionary<string, HeaderClock?> _clocks = []; // By program, from any host.
     private readonly List<ServiceLine> _untimed = [];
+    private readonly Dictionary<int, SupervisorReport> _latestReports = []; // By path.
     private int _heldLength;
 
     /// <summary>The hosts that the lines have named.</summary>
@@ -33,6 +35,9 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
 
     /// <summary>Whether a member's lines all lack their time and level, as they do if it logs to syslog.</summary>
     public bool LacksLevels => Writers.Any(service => IsMember(service) && !_clocks.ContainsKey(service.Program));
+
+    /// <summary>Whether systemd reports starts or stops, which a filter for trouble would have dropped.</summary>
+    public bool HasStarts { get; private set; }
 
     private IEnumerable<HostService> Writers => _services.Values.Where(service => service.HasLines);
 
@@ -44,17 +49,19 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
             Hosts.Add(line.Host);
         }
 
-        if (line.Tag is SupervisorLines.Tag or SyslogLine.Kernel)
+        if (SupervisorLines.HaveTag(line.Tag))
         {
             if (SupervisorLines.Read(line) is { } report)
             {
-                ServiceOf(path, report.Unit)?.Add(report);
+                ServiceOf(path, ProgramOf(report.Unit))?.Add(report);
+                _latestReports[path] = report;
+                HasStarts |= report.Kind is SupervisorEvent.Started or SupervisorEvent.Stopping;
             }
 
             return;
         }
 
-        if (ServiceOf(path, line.Tag) is not { } service)
+        if (WriterOf(path, line) is not { } service)
         {
             return;
         }
@@ -123,9 +130,30 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
 
     private bool IsMember(HostService service) => _memberPrograms.Contains(service.Program);
 
-    private HostService? ServiceOf(int path, ReadOnlySpan<char> name)
+    // A cache beside a member has the same tag. It begins to write when a unit such as "redis-cache" starts or stops.
+    private HostService? WriterOf(int path, SyslogLine line)
     {
-        var program = ProgramOf(name);
+        var program = ProgramOf(line.Tag);
+        var service = ServiceOf(path, program);
+        var second = $"{program} (process {line.Process})";
+        var isSecond = service?.MemberProcess is { } process && !line.Process.SequenceEqual(process)
+            && _latestReports.TryGetValue(path, out var report) && (line.At - report.At).Duration() <= Moment
+            && ProgramOf(report.Unit).StartsWith($"{program}-", StringComparison.Ordinal);
+        if (isSecond || _services.ContainsKey((path, second)))
+        {
+            return ServiceOf(path, second);
+        }
+
+        if (service is not null && !line.Process.SequenceEqual(service.MemberProcess) && IsAboutCluster(line.Message))
+        {
+            service.MemberProcess = line.Process.ToString();
+        }
+
+        return service;
+    }
+
+    private HostService? ServiceOf(int path, string program)
+    {
         if (_services.TryGetValue((path, program), out var service))
         {
             return service;

@@ -129,6 +129,7 @@ internal static class RedisLog
             OfAuthor("Slow script detected: ", LogEventKind.SlowScript),
             OfAuthor("script killed by user", LogEventKind.ScriptKilled),
             OfAuthor("Failed listening on port", LogEventKind.StartFailed),
+            OfAuthor(" in order to acquire a lock: ", LogEventKind.StartFailed),
             OfAuthor(UnreadableState, LogEventKind.StartFailed),
             OfAuthor("is already used by a different", LogEventKind.StartFailed),
             OfAuthor("Unresolved Configuration(s) Detected", LogEventKind.StartFailed),

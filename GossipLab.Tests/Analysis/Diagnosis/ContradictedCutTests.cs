@@ -47,6 +47,19 @@ public sealed class ContradictedCutTests
         Assert.Contains("No known line tells the side of n2", diagnosis.Summary);
     }
 
+    [Fact]
+    public void Nothing_shows_that_a_cut_lasts_once_all_of_the_other_side_are_down() => Assert.Equal(
+        IncidentStatus.Unknown, Of("consul-other-side-ends-before-the-repair").Incidents[0].Period.Status);
+
+    // The cut of n6 had been repaired 15 s before that of n3.
+    [Fact]
+    public void A_verdict_alone_does_not_tell_the_side_of_its_author() =>
+        Assert.StartsWith("The network was divided: n3 on one side", Of("consul-verdict-of-the-cut-before").Summary);
+
+    [Fact]
+    public void A_refutation_on_waking_does_not_show_that_gossip_crosses_a_cut() => Assert.DoesNotContain(
+        Of("consul-log-begins-on-waking-behind-a-cut").Causes, cause => cause.Kind == FaultKind.PartialPartition);
+
     // n3 had been removed before it was cut off together with n5.
     [Fact]
     public void A_member_that_nobody_probes_has_no_known_side() =>

@@ -131,7 +131,7 @@ public sealed class JournalTests
         var diagnosis = Diagnose(journal);
 
         Assert.Empty(DownIn(diagnosis));
-        Assert.Equal(IncidentStatus.Unknown, Assert.Single(diagnosis.Incidents).Period.Status);
+        Assert.Equal(IncidentStatus.Over, Assert.Single(diagnosis.Incidents).Period.Status);
     }
 
     [Fact]

@@ -45,7 +45,8 @@ public sealed class SeveralDaysTests
         let log = Parse(File.ReadAllText(path))
         where log.Members.All(member => member.First is not { } first || LogTime.HasYear(first))
         from line in DiagnosisReport.Write(ClusterDiagnosis.Of(log with { Times = TimeFormat.Dated })).Split('\n')
-        where !IsQuoted(line) && Regex.IsMatch(line, @"(?<!\d{4}[-/]\d\d[-/]\d\d )\b\d\d:\d\d:\d\d\b(?!\.\d)")
+        where !IsQuoted(line)
+            && Regex.IsMatch(line, @"(?<!\d{4}[-/]\d\d[-/]\d\d |""[A-Z][a-z]{2} \d\d )\b\d\d:\d\d:\d\d\b(?!\.\d)")
         select $"{Path.GetFileName(path)}: {line}");
 
     [Fact]
