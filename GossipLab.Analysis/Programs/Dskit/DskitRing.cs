@@ -26,6 +26,11 @@ internal static partial class DskitRing
     // No ring has a shorter default period. Loki's block "common" has its own, and gives it to all rings.
     private static readonly TimeSpan MinDefaultPeriod = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CommonPeriod = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan MimirPeriod = TimeSpan.FromSeconds(15);
+
+    // Source: ring/ring.go of dskit, and modules/ingester/config.go of Tempo. No ring has a longer default than that.
+    private static readonly TimeSpan UsualTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan TempoTimeout = TimeSpan.FromMinutes(5);
 
     // Mimir has other names for the ring of the ingesters than Loki and Cortex.
     private static readonly Dictionary<string, (string Ring, string Key)> Flags = new()
@@ -43,16 +48,21 @@ internal static partial class DskitRing
 
     /// <summary>Returns an error for each ring whose heartbeats expire before the next one is sent.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
-    public static IEnumerable<ConfigurationNote> FindShortTimeouts(List<SettingReading> members) =>
-        from settings in VariantsOf(members)
-        from ring in settings.Select(setting => setting.Key.Ring).Distinct()
-        let timeout = Find(settings, ring, Timeout)
-        let limit = DurationOf(timeout)
-        let period = PeriodOf(settings, ring)
-        where limit > TimeSpan.Zero && limit <= period // The duration 0 turns either off.
-        select new ConfigurationNote(timeout.Line, timeout.Column, ConfigurationNoteKind.Error, Timeout,
-            $"must be longer than {Period}: now healthy instances count as unhealthy in the ring, with any gossip "
-            + "settings. Raise it first");
+    public static IEnumerable<ConfigurationNote> FindShortTimeouts(List<SettingReading> members)
+    {
+        var defaults = DefaultsOf(members[0].Found);
+        return
+            from settings in VariantsOf(members)
+            from ring in settings.Select(setting => setting.Key.Ring).Distinct()
+            let timeout = Find(settings, ring, Timeout)
+            let given = timeout ?? Find(settings, ring, Period)
+            let limit = timeout is null ? defaults.Timeout : DurationOf(timeout)
+            let period = PeriodOf(settings, ring, defaults.Period)
+            where given is not null && limit > TimeSpan.Zero && limit <= period // The duration 0 turns either off.
+            select new ConfigurationNote(given.Line, given.Column, ConfigurationNoteKind.Error, Timeout,
+                $"must be longer than {Period}, also if one has its default: now healthy instances count as unhealthy "
+                + "in the ring, with any gossip settings. Raise it first");
+    }
 
     /// <summary>Returns a warning if the ring of the ingesters is kept outside of the gossip; otherwise null.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
@@ -81,6 +91,31 @@ internal static partial class DskitRing
             + "ingester.lifecycler.ring.kvstore.store or -ring.store to memberlist");
     }
 
+    // The shortest period and the longest timeout that a ring can have if none was read. Null stands for any.
+    private static (TimeSpan Period, TimeSpan? Timeout) DefaultsOf(FoundConfiguration found)
+    {
+        var plain = CommentMask.Apply(found.Text.Whole);
+        var isFlags = found.Syntax == ConfigurationSyntax.Flags;
+        var hasOtherSource = isFlags
+            ? plain.Contains("-config.file", StringComparison.Ordinal) : FlagOrAlias().IsMatch(plain);
+        if (hasOtherSource || found.Syntax == ConfigurationSyntax.Code)
+        {
+            return (MinDefaultPeriod, null);
+        }
+
+        var name = found.Choice.Key?.ToLowerInvariant() ?? (ProgramsIn(plain) is [var only] ? only : null);
+        var period = name == "mimir" ? MimirPeriod : MinDefaultPeriod;
+        if (found.Root.Key.Length > 0 || DskitChart.FindMain(found) is not null)
+        {
+            return (period, null); // A chart can set a longer timeout.
+        }
+
+        var isNotTempo = name is "loki" or "mimir" or "cortex"
+            || found.Root.Entries.Any(entry => entry.Key is "schema_config" or "limits_config" or "blocks_storage"
+                or Common);
+        return (period, isNotTempo && found.Format != DskitFormat.Tempo ? UsualTimeout : TempoTimeout);
+    }
+
     // Loki has no blocks_storage, and Mimir has neither auth_enabled nor a lifecycler.
     private static bool IsCortex(FoundConfiguration found)
     {
@@ -88,8 +123,11 @@ internal static partial class DskitRing
         var isNotMimir = root.Named("auth_enabled").Any() || root.ItemsOf(Ingester).Any(one => one.Key == "lifecycler");
         return "cortex".Equals(found.Choice.Key, StringComparison.OrdinalIgnoreCase)
             || (isNotMimir && root.Named("blocks_storage").Any())
-            || CortexStart().IsMatch(CommentMask.Apply(found.Text.Whole));
+            || ProgramsIn(CommentMask.Apply(found.Text.Whole)).Contains("cortex");
     }
+
+    private static List<string> ProgramsIn(string plain) =>
+        [.. AnyStart().Matches(plain).Select(start => start.Groups["name"].Value).Distinct()];
 
     // A flag can be given to only some members, so the settings of each file count with the flags and without them.
     private static IEnumerable<ILookup<(string Ring, string Key), Setting>> VariantsOf(List<SettingReading> members)
@@ -135,7 +173,7 @@ internal static partial class DskitRing
     private static Setting? Find(ILookup<(string Ring, string Key), Setting> settings, string ring, string key) =>
         settings[(ring, key)].LastOrDefault() ?? settings[(Common, key)].LastOrDefault();
 
-    private static TimeSpan? PeriodOf(ILookup<(string Ring, string Key), Setting> settings, string ring)
+    private static TimeSpan? PeriodOf(ILookup<(string Ring, string Key), Setting> settings, string ring, TimeSpan usual)
     {
         if (Find(settings, ring, Period) is { } period)
         {
@@ -143,15 +181,19 @@ internal static partial class DskitRing
         }
 
         var hasCommon = settings.Contains((Common, Store)) || settings.Contains((Common, Timeout));
-        return hasCommon ? CommonPeriod : MinDefaultPeriod;
+        return hasCommon ? CommonPeriod : usual;
     }
 
     private static TimeSpan? DurationOf(Setting? setting) =>
         setting is not null && GoDuration.TryParse(setting.Value, out var span) ? span : null;
 
-    [GeneratedRegex(@"cortexproject/cortex(?:[:@\s""']|$)|^(?:[\w./]*/)?cortex[\s\\]+-",
+    [GeneratedRegex(@"(?:\bgrafana/|\bcortexproject/)(?<name>loki|mimir|tempo|cortex)(?:[:@\s""']|$)"
+        + @"|^(?:[\w./]*/)?(?<name>loki|mimir|tempo|cortex)[\s\\]+-",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
-    private static partial Regex CortexStart();
+    private static partial Regex AnyStart();
+
+    [GeneratedRegex(@"\.heartbeat-(?:period|timeout)\b|(?:<<|ring|lifecycler): +\[?\*", RegexOptions.NonBacktracking)]
+    private static partial Regex FlagOrAlias();
 
     private sealed record Setting(string Ring, string Key, string Value, int Line, int Column);
 }

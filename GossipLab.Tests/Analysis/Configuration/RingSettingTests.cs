@@ -10,6 +10,7 @@ public sealed class RingSettingTests
     private const string Merged = "  structuredConfig:\n    memberlist: {gossip_nodes: 4}\n";
     private const string Ring = "ring: {heartbeat_timeout: 10s}";
     private const string Lifecycler = $"lifecycler: {{heartbeat_period: 15s, {Ring}}}";
+    private const string Slow = "ingester:\n  lifecycler:\n    heartbeat_period: ";
     private const string Faster = "lifecycler: {heartbeat_period: 2s}";
 
     [Theory]
@@ -67,4 +68,20 @@ public sealed class RingSettingTests
     [InlineData("cortex -memberlist.join=a -ring.store=memberlist", null, false)]
     public void Cortex_keeps_its_ring_elsewhere_by_default(string text, string? key, bool isOut) =>
         Assert.Equal(isOut, GossipConfiguration.Read(text, key: key).Unread.Count > 0);
+
+    [Theory]
+    [InlineData($"{Gossip}ingester:\n  {Ring}\n", "mimir", false)]
+    [InlineData($"{Gossip}ruler:\n  {Ring}\n", "cortex", true)]
+    [InlineData($"{Gossip}{Slow}1m\n", "cortex", false)]
+    [InlineData($"{Gossip}{Slow}59s\n", "cortex", true)]
+    [InlineData($"{Gossip}{Slow}2m\nschema_config: {{}}\n", null, false)]
+    [InlineData($"{Gossip}{Slow}2m\n", null, true)]
+    [InlineData($"{Gossip}{Slow}2m\n", "tempo", true)]
+    [InlineData($"{Gossip}{Slow}5m\n", null, false)]
+    [InlineData($"{Gossip}ruler:\n  ring: &r\n    heartbeat_timeout: 9m\n{Slow}2m\n    ring: *r\n", "loki", true)]
+    [InlineData($"mimir:\n{Merged}    ingester:\n      ring: {{heartbeat_period: 2m}}\n", "mimir", true)]
+    [InlineData("mimir -memberlist.join=a -ingester.ring.heartbeat-period=2m", null, false)]
+    [InlineData("mimir -memberlist.join=a -ingester.ring.heartbeat-period=2m -config.file=a.yaml", null, true)]
+    public void A_default_counts_as_far_as_the_program_is_known(string text, string? key, bool isValid) =>
+        Assert.Equal(isValid, GossipConfiguration.Read(text, key: key).IsValid);
 }
