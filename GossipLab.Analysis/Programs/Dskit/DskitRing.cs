@@ -20,6 +20,7 @@ internal static partial class DskitRing
     private const string Common = "common";
     private const string Ingester = "ingester";
     private const string Store = "store";
+    private const string Primary = "primary";
     private const string Period = "heartbeat_period";
     private const string Timeout = "heartbeat_timeout";
 
@@ -36,12 +37,15 @@ internal static partial class DskitRing
     private static readonly Dictionary<string, (string Ring, string Key)> Flags = new()
     {
         ["common.storage.ring.store"] = (Common, Store),
+        ["common.storage.ring.multi.primary"] = (Common, Primary),
         ["common.storage.ring.heartbeat-period"] = (Common, Period),
         ["common.storage.ring.heartbeat-timeout"] = (Common, Timeout),
         ["ring.store"] = (Ingester, Store),
+        ["multi.primary"] = (Ingester, Primary),
         ["ring.heartbeat-timeout"] = (Ingester, Timeout),
         ["ingester.heartbeat-period"] = (Ingester, Period),
         ["ingester.ring.store"] = (Ingester, Store),
+        ["ingester.ring.multi.primary"] = (Ingester, Primary),
         ["ingester.ring.heartbeat-period"] = (Ingester, Period),
         ["ingester.ring.heartbeat-timeout"] = (Ingester, Timeout),
     };
@@ -64,14 +68,18 @@ internal static partial class DskitRing
                 + "in the ring, with any gossip settings. Raise it first");
     }
 
-    /// <summary>Returns a warning if the ring of the ingesters is kept outside of the gossip; otherwise null.</summary>
+    /// <summary>Returns a warning if the ring of the ingesters has another store than gossip; otherwise null.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
     public static ConfigurationNote? FindOtherStore(List<SettingReading> members)
     {
-        var stores = VariantsOf(members).Select(settings => Find(settings, Ingester, Store));
-        var other = stores.FirstOrDefault(store => store is { Value: "consul" or "etcd" or "dynamodb" or "inmemory" });
-        return other is null ? null : new(other.Line, 1, ConfigurationNoteKind.Warning, $"{Store}: {other.Value}",
-            "keeps the ring of the ingesters without gossip, so these settings do not affect it");
+        var other = VariantsOf(members).Select(StoreOf).FirstOrDefault(store => store is { Value: not "memberlist" });
+        if (other is null)
+        {
+            return null;
+        }
+
+        return new(other.Line, 1, ConfigurationNoteKind.Warning, other.Key, "is not memberlist, so the ring of the "
+            + "ingesters can be kept without gossip, and these settings then do not affect it");
     }
 
     /// <summary>Returns a warning if Cortex is left with its default store, Consul; otherwise null.</summary>
@@ -155,7 +163,7 @@ internal static partial class DskitRing
     private static IEnumerable<Setting> SettingsIn(EmbeddedText text, ConfigurationEntry? root) =>
         from component in root?.Entries ?? []
         from entry in EntriesOf(component)
-        where entry.Key is Store or Period or Timeout
+        where entry.Key is Store or Primary or Period or Timeout
         let ring = component.Key == "commonConfig" ? Common : component.Key
         let place = text.PlaceOf(entry.KeyAt)
         select new Setting(ring, entry.Key, entry.Value, place.Line, place.Column);
@@ -166,12 +174,20 @@ internal static partial class DskitRing
         var lifecyclers = component.Named("lifecycler").ToList();
         var rings = lifecyclers.Append(component).SelectMany(parent => parent.Entries)
             .Where(entry => entry.Key is "ring" or "sharding_ring").ToList();
-        var stores = rings.SelectMany(ring => ring.Named("kvstore"));
-        return lifecyclers.Concat(rings).Concat(stores).SelectMany(block => block.Entries);
+        var stores = rings.SelectMany(ring => ring.Named("kvstore")).ToList();
+        var multis = stores.SelectMany(store => store.Named("multi"));
+        return lifecyclers.Concat(rings).Concat(stores).Concat(multis).SelectMany(block => block.Entries);
     }
 
     private static Setting? Find(ILookup<(string Ring, string Key), Setting> settings, string ring, string key) =>
         settings[(ring, key)].LastOrDefault() ?? settings[(Common, key)].LastOrDefault();
+
+    // The store "multi" reads only from its primary.
+    private static Setting? StoreOf(ILookup<(string Ring, string Key), Setting> settings)
+    {
+        var store = Find(settings, Ingester, Store);
+        return store is { Value: "multi" } ? Find(settings, Ingester, Primary) ?? store : store;
+    }
 
     private static TimeSpan? PeriodOf(ILookup<(string Ring, string Key), Setting> settings, string ring, TimeSpan usual)
     {

@@ -84,4 +84,18 @@ public sealed class RingSettingTests
     [InlineData("mimir -memberlist.join=a -ingester.ring.heartbeat-period=2m -config.file=a.yaml", null, true)]
     public void A_default_counts_as_far_as_the_program_is_known(string text, string? key, bool isValid) =>
         Assert.Equal(isValid, GossipConfiguration.Read(text, key: key).IsValid);
+
+    [Theory]
+    [InlineData("multi", "consul", true)]
+    [InlineData("multi", "memberlist", false)]
+    [InlineData("\"memberlist\"", "consul", false)]
+    [InlineData("membrlist", "memberlist", true)]
+    public void The_store_or_its_primary_must_be_memberlist(string store, string primary, bool isOut)
+    {
+        var file = $"{Gossip}ingester:\n  ring:\n    kvstore: {{store: {store}, multi: {{primary: {primary}}}}}\n";
+        var command = $"cortex -memberlist.join=a -ring.store={store} -multi.primary={primary}";
+
+        Assert.Equal(isOut, GossipConfiguration.Read(file).Unread.Count > 0);
+        Assert.Equal(isOut, GossipConfiguration.Read(command).Unread.Count > 0);
+    }
 }
