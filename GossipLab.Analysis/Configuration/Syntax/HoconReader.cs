@@ -24,7 +24,7 @@ internal sealed class HoconReader(string text)
                 continue;
             }
 
-            var name = ReadUntil("=:{[}],\n").Replace("\"", "", StringComparison.Ordinal).TrimEnd('+', ' ');
+            var name = Unquote(ReadUntil("=:{[}],\n")).TrimEnd('+', ' ');
             var key = blocks.Peek().Length + name.Length > MaxKeyLength ? "?" : blocks.Peek() + name;
             var isAssigned = _at < text.Length && text[_at] is '=' or ':';
             if (isAssigned)
@@ -45,6 +45,41 @@ internal sealed class HoconReader(string text)
             }
         }
     }
+
+    /// <summary>Returns the first bracket without a partner, or a comment as in C; null if there is neither.</summary>
+    public (int At, string Text)? FindError()
+    {
+        var open = new Stack<int>();
+        while (SkipBlanks())
+        {
+            if (IsAt("/*"))
+            {
+                return (_at, "/* begins no comment. Write # before each line");
+            }
+
+            if (text[_at] is '{' or '[')
+            {
+                open.Push(_at);
+            }
+            else if (text[_at] is not ('}' or ']'))
+            {
+                ReadUntil("{[}] \t\n");
+                continue;
+            }
+            else if (!open.TryPop(out var start) || (text[start], text[_at]) is not (('{', '}') or ('[', ']')))
+            {
+                return (_at, $"{text[_at]} has no opening bracket");
+            }
+
+            _at++;
+        }
+
+        return open.TryPeek(out var last) ? (last, $"{text[last]} is not closed") : null;
+    }
+
+    // A dot within quotes does not separate names. Such a name keeps its quotes, so it equals no path.
+    private static string Unquote(string name) => string.Concat(
+        name.Split('"').Select((part, index) => index % 2 == 1 && part.Contains('.') ? $"\"{part}\"" : part));
 
     // The key has the names of the blocks around it, joined by dots. The value is as it is written.
     private static ConfigurationEntry Entry(string key, int start, string value) =>

@@ -66,6 +66,12 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
         return changed.FirstOrDefault();
     }
 
+    // A script or a template around the settings has other rules, and never gets a proof.
+    public override string? FindSyntaxError(FoundConfiguration found) =>
+        IsWholeFile([found], HoconLine()) && !TemplateMask.HasDirectives(CommentMask.Apply(found.Text.Text))
+        && new HoconReader(found.Text.Text).FindError() is { } error
+            ? $"Line {found.Text.PlaceOf(error.At).Line} is not valid HOCON: {error.Text}." : null;
+
     public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
     {
         var entries = members.SelectMany(found => new HoconReader(found.Text.Text).Read()).ToList();

@@ -99,4 +99,24 @@ public sealed class StartErrorTests
     [InlineData("akka.cluster.seed-nodes = [\"akka://s@pekko:1\"]", true)]
     public void The_seeds_and_the_provider_must_be_for_the_program_of_the_keys(string text, bool canBeChecked) =>
         Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+
+    [Theory]
+    [InlineData("akka {\n  a = 1\n", "Line 1 is not valid HOCON: { is not closed.")]
+    [InlineData("akka.a = 1\n}\n", "Line 2 is not valid HOCON: } has no opening bracket.")]
+    [InlineData("akka {\n  a = [1\n}\n", "Line 3 is not valid HOCON: } has no opening bracket.")]
+    [InlineData("/*\nakka.a = 1\n*/\n", "Line 1 is not valid HOCON: /* begins no comment. Write # before each line.")]
+    [InlineData("akka { # {\n  \"/*\" = \"[\" // ]\n  b = ${a} {\n    c = [{}]\n  }\n}\n", null)]
+    public void HOCON_has_paired_brackets_and_no_block_comments(string text, string? error) =>
+        Assert.Equal(error, GossipConfiguration.Read(text).Detector?.Error);
+
+    [Theory]
+    [InlineData("\"akka.cluster.failure-detector.acceptable-heartbeat-pause\" = 9s", "3 s")]
+    [InlineData("akka.\"cluster.failure-detector\" { acceptable-heartbeat-pause = 9s }", "3 s")]
+    [InlineData("\"akka\".\"cluster\".failure-detector { \"acceptable-heartbeat-pause\" = 9s }", "9 s")]
+    public void A_quoted_key_with_dots_is_no_path(string line, string pause)
+    {
+        var read = GossipConfiguration.Read($"akka.actor.provider = cluster\n{line}\n").Detector;
+
+        Assert.Equal(pause, read?.ValueOf(read.Node));
+    }
 }
