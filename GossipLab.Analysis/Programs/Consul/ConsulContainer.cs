@@ -48,6 +48,11 @@ internal static partial class ConsulContainer
                 + "start. Write it as a key with a colon, or put the quotes around the whole item");
         }
 
+        if (OldImage().Match(plain) is { Success: true } old)
+        {
+            yield return Warn(old.Groups["image"], "has neither gossip_lan nor gossip_wan. Use Consul 1.2.2 or later");
+        }
+
         ConfigurationNote Warn(Group sign, string text) =>
             new(whole.PlaceOf(sign.Index).Line, 1, ConfigurationNoteKind.Warning, sign.Value, text);
     }
@@ -88,6 +93,11 @@ internal static partial class ConsulContainer
     [GeneratedRegex("""(?:^ *- +["']?|[\[,]\s*["'])(?<name>CONSUL_LOCAL_CONFIG)=\\?["']+\s*\{""",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex QuotedItem();
+
+    // The tag 1.2 stands for the last of its versions. Other makers have tags of their own.
+    [GeneratedRegex("""(?:[\s"']|(?:library|hashicorp|docker\.io)/)(?<image>consul(?:-enterprise)?:"""
+        + @"(?:\$\{\w+:?-)?v?(?:(?:0\.\d+|1\.[01])(?:\.\d+)?|1\.2\.[01])\b\}?)", RegexOptions.NonBacktracking)]
+    private static partial Regex OldImage();
 
     [GeneratedRegex("^services:", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Compose();

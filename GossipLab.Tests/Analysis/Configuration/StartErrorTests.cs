@@ -119,4 +119,21 @@ public sealed class StartErrorTests
 
         Assert.Equal(pause, read?.ValueOf(read.Node));
     }
+
+    [Theory]
+    [InlineData("consul:0.9.4", false)]
+    [InlineData("library/consul:1.1", false)]
+    [InlineData("hashicorp/consul:1.2.1", false)]
+    [InlineData("consul:${TAG:-1.0.7}", false)]
+    [InlineData("consul:1.2.2", true)]
+    [InlineData("consul:1.2", true)]
+    [InlineData("hashicorp/consul:1.10.1", true)]
+    public void An_old_agent_has_no_gossip_settings(string image, bool hasSettings)
+    {
+        var read = GossipConfiguration.Read($"services:\n  a:\n    image: {image}\n    command: agent -server\n"
+            + $"    environment:\n      CONSUL_LOCAL_CONFIG: '{Json}'\n");
+
+        Assert.Equal(hasSettings, read.CanBeChecked);
+        Assert.Equal(hasSettings, read.Write(read.Options with { GossipNodes = 5 }) is not null);
+    }
 }
