@@ -57,9 +57,23 @@ internal sealed partial class ContainerProof(
             return SettingsProof.Missing("It is not known which files and variables this program prefers", Remedy);
         }
 
+        if (pods.SelectMany(NonStringsOf).ToList() is [var place, ..])
+        {
+            return SettingsProof.Missing($"Line {EmbeddedText.Of(whole).PlaceOf(place).Line} has a number or a Boolean "
+                + "as an argument, and Kubernetes takes only strings", "Put it in quotes");
+        }
+
         var computation = new ProgramFiles(members[0], files);
         return new ContainerProof(members, syntax, isJudged).Prove(pods.ConvertAll(computation.RunAll), groups);
     }
+
+    // Returns positions in the whole text. A container with a key is a service of a compose file.
+    private static IEnumerable<int> NonStringsOf(Pod pod) =>
+        from container in pod.InitContainers.Concat(pod.Containers)
+        where container.Entry.Key.Length == 0
+        from item in container.Entry.ItemsOf("command").Concat(container.Entry.ItemsOf("args"))
+        where item.Kind != ConfigurationKind.Text && NonString().IsMatch(item.Value)
+        select container.Offset + item.Start;
 
     // The name of an image without its registry and its maker.
     private static string ShortImageOf(ContainerRun run) =>
@@ -272,6 +286,11 @@ internal sealed partial class ContainerProof(
                 || run.Files.Has(words[0]) || (run.Image.Length > 0 && ProgramArguments.IsOfImage(words[0])),
         };
     }
+
+    // Kubernetes reads YAML 1.1, in which "yes" is a Boolean.
+    [GeneratedRegex(@"^(?:[-+]?[0-9]+(?:\.[0-9]*)?|true|false|yes|no|on|off)$",
+        RegexOptions.NonBacktracking | RegexOptions.IgnoreCase)]
+    private static partial Regex NonString();
 
     // A variable with a default or a replacement, for which only one case is computed.
     [GeneratedRegex(@"\$\{\w+:?[-+]", RegexOptions.NonBacktracking)]

@@ -136,4 +136,17 @@ public sealed class StartErrorTests
         Assert.Equal(hasSettings, read.CanBeChecked);
         Assert.Equal(hasSettings, read.Write(read.Options with { GossipNodes = 5 }) is not null);
     }
+
+    [Theory]
+    [InlineData("'yes'", "'5000'", true)]
+    [InlineData("'yes'", "5000", false)]
+    [InlineData("yes", "'5000'", false)]
+    public void The_arguments_of_a_pod_must_be_strings(string mode, string timeout, bool starts)
+    {
+        const string Pod = "kind: Pod\nspec:\n  containers:\n  - image: redis\n    command:";
+        string[] words = ["redis-server", "--cluster-enabled", mode, "--cluster-node-timeout", timeout];
+        string[] lists = [$" [{string.Join(", ", words)}]", string.Concat(words.Select(word => $"\n    - {word}"))];
+
+        Assert.All(lists, list => Assert.Equal(starts, GossipConfiguration.Read($"{Pod}{list}\n").Proof.IsGiven));
+    }
 }
