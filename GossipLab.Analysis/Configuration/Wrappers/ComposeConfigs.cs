@@ -90,7 +90,9 @@ internal static class ComposeConfigs
         var shown = configs.Select(config => config.Path).ToHashSet();
         return
             from service in root.ItemsOf("services")
-            let container = new ContainerMounts(service, 0, [.. MountsOf(service, shown)])
+            let isZero = service.ValueOf("scale") == "0"
+                || service.Named("deploy").LastOrDefault()?.ValueOf("replicas") == "0"
+            let container = new ContainerMounts(service, 0, [.. MountsOf(service, shown)]) { IsScaledToZero = isZero }
             select new Pod(service.KeyAt) { Containers = [container], Files = configs };
     }
 

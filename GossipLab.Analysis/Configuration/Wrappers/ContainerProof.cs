@@ -110,11 +110,16 @@ internal sealed partial class ContainerProof(
                     return SettingsProof.Missing($"In {LabelOf(run)}, {gap}", Remedy);
                 }
 
-                if (run.Calls.Exists(start => !start.IsOutside))
+                if (!run.Mounts.IsScaledToZero && run.Calls.Exists(start => !start.IsOutside))
                 {
                     proven.Add(LabelOf(run));
                 }
             }
+        }
+
+        if (proven is [] && runs.Exists(run => run.Mounts.IsScaledToZero && ShowsProgram(run)))
+        {
+            return SettingsProof.Missing("All members are scaled to 0", "Check the text with which they run");
         }
 
         if (proven is [])

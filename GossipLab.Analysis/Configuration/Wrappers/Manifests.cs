@@ -69,7 +69,10 @@ internal static partial class Manifests
         {
             if (IsWrittenOut(part) && Read(whole, part) is { } root && root.FindParent("containers") is { } pod)
             {
-                yield return Pod.Of(pod, part.Start, NamespaceOf(root), stored);
+                var read = Pod.Of(pod, part.Start, NamespaceOf(root), stored);
+                var isZero = root.Named("spec").LastOrDefault()?.ValueOf("replicas") == "0";
+                var containers = read.Containers.ConvertAll(one => one with { IsScaledToZero = isZero });
+                yield return read with { Containers = containers };
             }
             else if (!Job().IsMatch(part.Text) && configured.Exists(part.Uses))
             {

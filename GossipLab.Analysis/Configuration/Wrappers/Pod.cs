@@ -94,6 +94,9 @@ internal sealed record StoredFile(string Owner, string? Namespace, string Key, T
 /// <param name="Mounts">Its mounts.</param>
 internal sealed record ContainerMounts(ConfigurationEntry Entry, int Offset, List<Mount> Mounts)
 {
+    /// <summary>Whether its workload or its service has 0 replicas. Default false.</summary>
+    public bool IsScaledToZero { get; init; }
+
     /// <summary>Returns whether a configuration stands in the command or the variables of the container.</summary>
     public bool Holds(FoundConfiguration found) =>
         found.Place - Offset > Entry.KeyAt && found.Place - Offset < EndOf(Entry);

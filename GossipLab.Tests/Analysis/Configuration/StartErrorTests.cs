@@ -13,6 +13,9 @@ public sealed class StartErrorTests
     private const string Server = "redis-server --cluster-enabled yes";
     private const string Hcl = "gossip_lan { gossip_nodes = 4 }";
     private const string Json = """{"gossip_lan": {"gossip_nodes": 4}}""";
+    private const string Service = $"    image: redis\n    command: {Server}\n";
+    private const string Workload = "kind: StatefulSet\nspec:\n  template:\n    spec:\n      containers:\n"
+        + "      - image: redis\n        command: [redis-server, --cluster-enabled, 'yes']\n";
 
     [Theory]
     [InlineData($"{On}cluster-node-timeout 20000 ms\n", "line 2: cluster-node-timeout takes one whole number")]
@@ -148,5 +151,18 @@ public sealed class StartErrorTests
         string[] lists = [$" [{string.Join(", ", words)}]", string.Concat(words.Select(word => $"\n    - {word}"))];
 
         Assert.All(lists, list => Assert.Equal(starts, GossipConfiguration.Read($"{Pod}{list}\n").Proof.IsGiven));
+    }
+
+    [Theory]
+    [InlineData($"services:\n  a:\n{Service}    scale: 0\n", false)]
+    [InlineData($"services:\n  a:\n{Service}    deploy:\n      replicas: 0\n  b:\n    image: nginx\n", false)]
+    [InlineData($"services:\n  a:\n{Service}    scale: 0\n  b:\n{Service}", true)]
+    [InlineData($"{Workload}  replicas: 0\n", false)]
+    [InlineData($"{Workload}  replicas: 0\n---\n{Workload}  replicas: 3\n", true)]
+    public void Not_all_members_may_be_scaled_to_zero(string text, bool starts)
+    {
+        var proof = GossipConfiguration.Read(text).Proof;
+
+        Assert.Equal((starts, !starts), (proof.IsGiven, proof.Text.Contains("scaled to 0", StringComparison.Ordinal)));
     }
 }
