@@ -29,6 +29,9 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
     /// <summary>Says whether the flag with a name takes even another flag as its value. By default none does.</summary>
     public Func<string, bool> NeedsValue { get; init; } = _ => false;
 
+    /// <summary>The names of those among these flags that need no value as the last argument.</summary>
+    public string[] FinalFlags { get; init; } = [];
+
     /// <summary>Says whether the value of a setting has a form that the program takes.</summary>
     public Func<string, bool> IsValue { get; init; } = value => !value.AsSpan().ContainsAny(" \n\"'\\");
 
@@ -81,11 +84,12 @@ internal sealed partial record CommandSyntax(string[] Names, Func<string, bool> 
         return settings;
     }
 
-    /// <summary>Returns whether the argument at an index is a flag that takes the next flag as its value.</summary>
+    /// <summary>Returns whether the argument at an index is a flag without the value that it needs.</summary>
     public bool LacksValue(List<string> arguments, int index) =>
         arguments[index].StartsWith(Dashes, StringComparison.Ordinal) && SplitLine(arguments[index]) is [var flag]
         && !flag.Contains('=') && NeedsValue(flag.TrimStart('-'))
-        && arguments.ElementAtOrDefault(index + 1)?.StartsWith(Dashes, StringComparison.Ordinal) == true;
+        && (index + 1 < arguments.Count ? arguments[index + 1].StartsWith(Dashes, StringComparison.Ordinal)
+            : !FinalFlags.Contains(flag.TrimStart('-')));
 
     /// <summary>Returns the arguments of a command that calls the program directly; null for any other.</summary>
     public List<string>? ArgumentsOf(List<string> command)

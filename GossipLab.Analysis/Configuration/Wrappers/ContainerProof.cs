@@ -234,6 +234,11 @@ internal sealed partial class ContainerProof(
         }
 
         List<string> arguments = [.. start.Arguments, .. added];
+        if (Enumerable.Range(0, arguments.Count).Any(index => syntax.LacksValue(arguments, index)))
+        {
+            return "a flag lacks its value";
+        }
+
         if (_format.Files.FindClusterOff(arguments, start.Read.ConvertAll(part => part.Text)) is { } off)
         {
             return off;

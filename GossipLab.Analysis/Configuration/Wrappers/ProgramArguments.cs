@@ -223,7 +223,7 @@ internal sealed partial class ProgramArguments(CommandSyntax syntax, ContainerRu
         [ConfigurationScanner.Unknown, ..] =>
             "a variable adds arguments that are not known, and can override this flag. Put it before the flag",
         _ when syntax.LacksValue(arguments, index) => $"argument {index + 1} is a flag without a value, so the "
-            + "program takes the next flag as its value. Give it a value, or remove it",
+            + "program takes the next flag as its value, or does not start. Give it a value, or remove it",
         _ => $"the program does not take argument {index + 1} of the {arguments.Count} that it gets here. Make each "
             + "flag one argument, without comments, backslashes or further words",
     };

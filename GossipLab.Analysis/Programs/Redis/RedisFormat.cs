@@ -36,6 +36,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         Dashes = "--",
         TakesLines = true,
         NeedsValue = name => name is not ("" or "save" or "sentinel"),
+        FinalFlags = ["bind", "help", "version"],
         MaxValues = name => name is "save" or "bind" or "replicaof" or "slaveof" or "loadmodule" or "user"
             or "rename-command" or "client-output-buffer-limit" or "oom-score-adj-values" or "shutdown-on-sigint"
             or "shutdown-on-sigterm" or "latency-tracking-info-percentiles" or "rdma-bind" ? int.MaxValue : 1,

@@ -165,4 +165,21 @@ public sealed class StartErrorTests
 
         Assert.Equal((starts, !starts), (proof.IsGiven, proof.Text.Contains("scaled to 0", StringComparison.Ordinal)));
     }
+
+    [Theory]
+    [InlineData("--requirepass", false)]
+    [InlineData("--requirepass \"\"", true)]
+    [InlineData("--requirepass $SECRET", true)]
+    [InlineData("--save", true)]
+    [InlineData("--bind", true)]
+    public void The_last_flag_of_Redis_needs_its_value_too(string flag, bool starts)
+    {
+        const string Compose = "services:\n  a:\n    image: redis\n    command: ";
+        var withFile = $"{Compose}redis-server /a.conf {flag}\n"
+            + $"    configs:\n      - source: a\n        target: /a.conf\nconfigs:\n  a:\n    content: |\n      {On}";
+
+        Assert.Equal(starts, GossipConfiguration.Read($"{Compose}{Server} {flag}\n").CanBeChecked);
+        Assert.Equal(starts, GossipConfiguration.Read($"{Server} {flag}\n").Proof.IsGiven);
+        Assert.Equal(starts, GossipConfiguration.Read(withFile).Proof.IsGiven);
+    }
 }
