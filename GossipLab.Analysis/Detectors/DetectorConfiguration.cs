@@ -129,6 +129,9 @@ public sealed partial class DetectorConfiguration
     /// <summary>Whether the text sets up replicas, but no cluster.</summary>
     internal bool IsReplication => _format.IsReplication(CommentMask.Apply(Text));
 
+    /// <summary>The numbers of replicas per primary that the text names.</summary>
+    internal IEnumerable<int> NamedReplicas => _format.ReplicasIn(CommentMask.Apply(Text));
+
     /// <summary>Why a container may not read the file with the timeout; null if nothing suggests that.</summary>
     internal Doubt? FileDoubt => _use.Doubt;
 

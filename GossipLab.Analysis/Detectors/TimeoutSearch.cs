@@ -287,6 +287,11 @@ public sealed class TimeoutSearch
             _ => $" with {_replicas} replicas each",
         };
         var origin = _replicas > 0 && Configuration.LacksReplicas ? ", as set for this search" : "";
+        if (Configuration.NamedReplicas.FirstOrDefault(count => count != _replicas) is > 0 and var named)
+        {
+            origin = $", but the text gives each {named}: search again with that number of replicas";
+        }
+
         var size = Configuration.IsReplication ? $"The runs simulate a cluster of {_trial.Nodes} nodes instead."
             : $"This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}{origin}.";
         var time = Seconds(best.Failover ?? best.Detection);

@@ -347,6 +347,19 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Contains("for 3 primaries without replicas", $"{_out}", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(1, "with 1 replica each.")]
+    [InlineData(2, "with 1 replica each, but the text gives each 2")]
+    public async Task The_answer_names_another_number_of_replicas_in_the_text(int replicas, string words)
+    {
+        var script = $"redis-server --cluster-enabled yes\nredis-cli --cluster-replicas {replicas}\n";
+        await File.WriteAllTextAsync(_file, script, TestContext.Current.CancellationToken);
+
+        await RunAsync("--pause", "1");
+
+        Assert.Contains(words, $"{_out}", StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Settings_that_may_not_be_in_effect_are_not_called_yours_in_the_table()
     {

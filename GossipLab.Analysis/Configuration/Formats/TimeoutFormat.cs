@@ -61,6 +61,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>Returns whether a text without comments creates its cluster without replicas.</summary>
     public virtual bool LacksReplicas(string text) => false;
 
+    /// <summary>Returns each number of replicas per primary that a text without comments names.</summary>
+    public virtual IEnumerable<int> ReplicasIn(string text) => [];
+
     /// <summary>Returns a sentence if a replica that takes over cannot take writes; otherwise null.</summary>
     /// <param name="text">The whole text without its comments.</param>
     /// <param name="replicas">Number of replicas of each primary.</param>

@@ -79,6 +79,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
     public override bool LacksReplicas(string text) => RedisTopology.LacksReplicas(text);
 
+    public override IEnumerable<int> ReplicasIn(string text) => RedisTopology.ReplicasIn(text);
+
     public override string? FindSyntaxError(FoundConfiguration found) => RedisSyntax.FindError(found);
 
     public override string? FindFailoverObstacle(string text)

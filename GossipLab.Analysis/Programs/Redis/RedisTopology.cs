@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace GossipLab.Analysis.Programs.Redis;
@@ -16,12 +17,17 @@ internal static partial class RedisTopology
 
     /// <summary>Returns whether the text creates its cluster without replicas, as redis-cli does by default.</summary>
     public static bool LacksReplicas(string text) =>
-        NoReplicas().IsMatch(text) || (Creation().IsMatch(text) && !AddedReplicas().IsMatch(text));
+        ReplicasIn(text).Contains(0) || (Creation().IsMatch(text) && !AddedReplicas().IsMatch(text));
+
+    /// <summary>Returns each number of replicas per primary that the text names.</summary>
+    public static IEnumerable<int> ReplicasIn(string text) =>
+        Replicas().Matches(text).Select(found => int.Parse(found.Groups["count"].Value, CultureInfo.InvariantCulture));
 
     // The flag of redis-cli, the variable of Bitnami's image, or the value of its chart.
-    [GeneratedRegex(@"cluster[-_]replicas[\s""',:=]+0\b|^cluster: *\r?\n(( .*|\r?)\n)*  replicas: +0\b",
+    [GeneratedRegex(@"(cluster[-_]replicas[\s""',:=]+|^cluster: *\r?\n(( .*|\r?)\n)*  replicas: +)"
+        + @"(?<count>[0-9]{1,3})\b",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
-    private static partial Regex NoReplicas();
+    private static partial Regex Replicas();
 
     // A text with a port or a primary is a whole configuration, and not only some of its lines.
     // So is a command that names no file before its flags.
