@@ -20,48 +20,66 @@ internal static partial class DskitRing
     private const string Common = "common";
     private const string Ingester = "ingester";
     private const string Store = "store";
+    private const string Primary = "primary";
     private const string Period = "heartbeat_period";
     private const string Timeout = "heartbeat_timeout";
 
     // No ring has a shorter default period. Loki's block "common" has its own, and gives it to all rings.
     private static readonly TimeSpan MinDefaultPeriod = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CommonPeriod = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan MimirPeriod = TimeSpan.FromSeconds(15);
+
+    // Source: ring/ring.go of dskit, and modules/ingester/config.go of Tempo. No ring has a longer default than that.
+    private static readonly TimeSpan UsualTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan TempoTimeout = TimeSpan.FromMinutes(5);
 
     // Mimir has other names for the ring of the ingesters than Loki and Cortex.
     private static readonly Dictionary<string, (string Ring, string Key)> Flags = new()
     {
         ["common.storage.ring.store"] = (Common, Store),
+        ["common.storage.ring.multi.primary"] = (Common, Primary),
         ["common.storage.ring.heartbeat-period"] = (Common, Period),
         ["common.storage.ring.heartbeat-timeout"] = (Common, Timeout),
         ["ring.store"] = (Ingester, Store),
+        ["multi.primary"] = (Ingester, Primary),
         ["ring.heartbeat-timeout"] = (Ingester, Timeout),
         ["ingester.heartbeat-period"] = (Ingester, Period),
         ["ingester.ring.store"] = (Ingester, Store),
+        ["ingester.ring.multi.primary"] = (Ingester, Primary),
         ["ingester.ring.heartbeat-period"] = (Ingester, Period),
         ["ingester.ring.heartbeat-timeout"] = (Ingester, Timeout),
     };
 
     /// <summary>Returns an error for each ring whose heartbeats expire before the next one is sent.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
-    public static IEnumerable<ConfigurationNote> FindShortTimeouts(List<SettingReading> members) =>
-        from settings in VariantsOf(members)
-        from ring in settings.Select(setting => setting.Key.Ring).Distinct()
-        let timeout = Find(settings, ring, Timeout)
-        let limit = DurationOf(timeout)
-        let period = PeriodOf(settings, ring)
-        where limit > TimeSpan.Zero && limit <= period // The duration 0 turns either off.
-        select new ConfigurationNote(timeout.Line, timeout.Column, ConfigurationNoteKind.Error, Timeout,
-            $"must be longer than {Period}: now healthy instances count as unhealthy in the ring, with any gossip "
-            + "settings. Raise it first");
+    public static IEnumerable<ConfigurationNote> FindShortTimeouts(List<SettingReading> members)
+    {
+        var defaults = DefaultsOf(members[0].Found);
+        return
+            from settings in VariantsOf(members)
+            from ring in settings.Select(setting => setting.Key.Ring).Distinct()
+            let timeout = Find(settings, ring, Timeout)
+            let given = timeout ?? Find(settings, ring, Period)
+            let limit = timeout is null ? defaults.Timeout : DurationOf(timeout)
+            let period = PeriodOf(settings, ring, defaults.Period)
+            where given is not null && limit > TimeSpan.Zero && limit <= period // The duration 0 turns either off.
+            select new ConfigurationNote(given.Line, given.Column, ConfigurationNoteKind.Error, Timeout,
+                $"must be longer than {Period}, also if one has its default: now healthy instances count as unhealthy "
+                + "in the ring, with any gossip settings. Raise it first");
+    }
 
-    /// <summary>Returns a warning if the ring of the ingesters is kept outside of the gossip; otherwise null.</summary>
+    /// <summary>Returns a warning if the ring of the ingesters has another store than gossip; otherwise null.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
     public static ConfigurationNote? FindOtherStore(List<SettingReading> members)
     {
-        var stores = VariantsOf(members).Select(settings => Find(settings, Ingester, Store));
-        var other = stores.FirstOrDefault(store => store is { Value: "consul" or "etcd" or "dynamodb" or "inmemory" });
-        return other is null ? null : new(other.Line, 1, ConfigurationNoteKind.Warning, $"{Store}: {other.Value}",
-            "keeps the ring of the ingesters without gossip, so these settings do not affect it");
+        var other = VariantsOf(members).Select(StoreOf).FirstOrDefault(store => store is { Value: not "memberlist" });
+        if (other is null)
+        {
+            return null;
+        }
+
+        return new(other.Line, 1, ConfigurationNoteKind.Warning, other.Key, "is not memberlist, so the ring of the "
+            + "ingesters can be kept without gossip, and these settings then do not affect it");
     }
 
     /// <summary>Returns a warning if Cortex is left with its default store, Consul; otherwise null.</summary>
@@ -81,6 +99,31 @@ internal static partial class DskitRing
             + "ingester.lifecycler.ring.kvstore.store or -ring.store to memberlist");
     }
 
+    // The shortest period and the longest timeout that a ring can have if none was read. Null stands for any.
+    private static (TimeSpan Period, TimeSpan? Timeout) DefaultsOf(FoundConfiguration found)
+    {
+        var plain = CommentMask.Apply(found.Text.Whole);
+        var isFlags = found.Syntax == ConfigurationSyntax.Flags;
+        var hasOtherSource = isFlags
+            ? plain.Contains("-config.file", StringComparison.Ordinal) : FlagOrAlias().IsMatch(plain);
+        if (hasOtherSource || found.Syntax == ConfigurationSyntax.Code)
+        {
+            return (MinDefaultPeriod, null);
+        }
+
+        var name = found.Choice.Key?.ToLowerInvariant() ?? (ProgramsIn(plain) is [var only] ? only : null);
+        var period = name == "mimir" ? MimirPeriod : MinDefaultPeriod;
+        if (found.Root.Key.Length > 0 || DskitChart.FindMain(found) is not null)
+        {
+            return (period, null); // A chart can set a longer timeout.
+        }
+
+        var isNotTempo = name is "loki" or "mimir" or "cortex"
+            || found.Root.Entries.Any(entry => entry.Key is "schema_config" or "limits_config" or "blocks_storage"
+                or Common);
+        return (period, isNotTempo && found.Format != DskitFormat.Tempo ? UsualTimeout : TempoTimeout);
+    }
+
     // Loki has no blocks_storage, and Mimir has neither auth_enabled nor a lifecycler.
     private static bool IsCortex(FoundConfiguration found)
     {
@@ -88,8 +131,11 @@ internal static partial class DskitRing
         var isNotMimir = root.Named("auth_enabled").Any() || root.ItemsOf(Ingester).Any(one => one.Key == "lifecycler");
         return "cortex".Equals(found.Choice.Key, StringComparison.OrdinalIgnoreCase)
             || (isNotMimir && root.Named("blocks_storage").Any())
-            || CortexStart().IsMatch(CommentMask.Apply(found.Text.Whole));
+            || ProgramsIn(CommentMask.Apply(found.Text.Whole)).Contains("cortex");
     }
+
+    private static List<string> ProgramsIn(string plain) =>
+        [.. AnyStart().Matches(plain).Select(start => start.Groups["name"].Value).Distinct()];
 
     // A flag can be given to only some members, so the settings of each file count with the flags and without them.
     private static IEnumerable<ILookup<(string Ring, string Key), Setting>> VariantsOf(List<SettingReading> members)
@@ -117,7 +163,7 @@ internal static partial class DskitRing
     private static IEnumerable<Setting> SettingsIn(EmbeddedText text, ConfigurationEntry? root) =>
         from component in root?.Entries ?? []
         from entry in EntriesOf(component)
-        where entry.Key is Store or Period or Timeout
+        where entry.Key is Store or Primary or Period or Timeout
         let ring = component.Key == "commonConfig" ? Common : component.Key
         let place = text.PlaceOf(entry.KeyAt)
         select new Setting(ring, entry.Key, entry.Value, place.Line, place.Column);
@@ -128,14 +174,22 @@ internal static partial class DskitRing
         var lifecyclers = component.Named("lifecycler").ToList();
         var rings = lifecyclers.Append(component).SelectMany(parent => parent.Entries)
             .Where(entry => entry.Key is "ring" or "sharding_ring").ToList();
-        var stores = rings.SelectMany(ring => ring.Named("kvstore"));
-        return lifecyclers.Concat(rings).Concat(stores).SelectMany(block => block.Entries);
+        var stores = rings.SelectMany(ring => ring.Named("kvstore")).ToList();
+        var multis = stores.SelectMany(store => store.Named("multi"));
+        return lifecyclers.Concat(rings).Concat(stores).Concat(multis).SelectMany(block => block.Entries);
     }
 
     private static Setting? Find(ILookup<(string Ring, string Key), Setting> settings, string ring, string key) =>
         settings[(ring, key)].LastOrDefault() ?? settings[(Common, key)].LastOrDefault();
 
-    private static TimeSpan? PeriodOf(ILookup<(string Ring, string Key), Setting> settings, string ring)
+    // The store "multi" reads only from its primary.
+    private static Setting? StoreOf(ILookup<(string Ring, string Key), Setting> settings)
+    {
+        var store = Find(settings, Ingester, Store);
+        return store is { Value: "multi" } ? Find(settings, Ingester, Primary) ?? store : store;
+    }
+
+    private static TimeSpan? PeriodOf(ILookup<(string Ring, string Key), Setting> settings, string ring, TimeSpan usual)
     {
         if (Find(settings, ring, Period) is { } period)
         {
@@ -143,15 +197,19 @@ internal static partial class DskitRing
         }
 
         var hasCommon = settings.Contains((Common, Store)) || settings.Contains((Common, Timeout));
-        return hasCommon ? CommonPeriod : MinDefaultPeriod;
+        return hasCommon ? CommonPeriod : usual;
     }
 
     private static TimeSpan? DurationOf(Setting? setting) =>
         setting is not null && GoDuration.TryParse(setting.Value, out var span) ? span : null;
 
-    [GeneratedRegex(@"cortexproject/cortex(?:[:@\s""']|$)|^(?:[\w./]*/)?cortex[\s\\]+-",
+    [GeneratedRegex(@"(?:\bgrafana/|\bcortexproject/)(?<name>loki|mimir|tempo|cortex)(?:[:@\s""']|$)"
+        + @"|^(?:[\w./]*/)?(?<name>loki|mimir|tempo|cortex)[\s\\]+-",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
-    private static partial Regex CortexStart();
+    private static partial Regex AnyStart();
+
+    [GeneratedRegex(@"\.heartbeat-(?:period|timeout)\b|(?:<<|ring|lifecycler): +\[?\*", RegexOptions.NonBacktracking)]
+    private static partial Regex FlagOrAlias();
 
     private sealed record Setting(string Ring, string Key, string Value, int Line, int Column);
 }

@@ -36,6 +36,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         Dashes = "--",
         TakesLines = true,
         NeedsValue = name => name is not ("" or "save" or "sentinel"),
+        FinalFlags = ["bind", "help", "version"],
         MaxValues = name => name is "save" or "bind" or "replicaof" or "slaveof" or "loadmodule" or "user"
             or "rename-command" or "client-output-buffer-limit" or "oom-score-adj-values" or "shutdown-on-sigint"
             or "shutdown-on-sigterm" or "latency-tracking-info-percentiles" or "rdma-bind" ? int.MaxValue : 1,
@@ -77,6 +78,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override bool IsReplication(string text) => RedisTopology.IsReplication(text);
 
     public override bool LacksReplicas(string text) => RedisTopology.LacksReplicas(text);
+
+    public override IEnumerable<int> ReplicasIn(string text) => RedisTopology.ReplicasIn(text);
 
     public override string? FindSyntaxError(FoundConfiguration found) => RedisSyntax.FindError(found);
 

@@ -13,6 +13,9 @@ public sealed class StartErrorTests
     private const string Server = "redis-server --cluster-enabled yes";
     private const string Hcl = "gossip_lan { gossip_nodes = 4 }";
     private const string Json = """{"gossip_lan": {"gossip_nodes": 4}}""";
+    private const string Service = $"    image: redis\n    command: {Server}\n";
+    private const string Workload = "kind: StatefulSet\nspec:\n  template:\n    spec:\n      containers:\n"
+        + "      - image: redis\n        command: [redis-server, --cluster-enabled, 'yes']\n";
 
     [Theory]
     [InlineData($"{On}cluster-node-timeout 20000 ms\n", "line 2: cluster-node-timeout takes one whole number")]
@@ -99,4 +102,84 @@ public sealed class StartErrorTests
     [InlineData("akka.cluster.seed-nodes = [\"akka://s@pekko:1\"]", true)]
     public void The_seeds_and_the_provider_must_be_for_the_program_of_the_keys(string text, bool canBeChecked) =>
         Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+
+    [Theory]
+    [InlineData("akka {\n  a = 1\n", "Line 1 is not valid HOCON: { is not closed.")]
+    [InlineData("akka.a = 1\n}\n", "Line 2 is not valid HOCON: } has no opening bracket.")]
+    [InlineData("akka {\n  a = [1\n}\n", "Line 3 is not valid HOCON: } has no opening bracket.")]
+    [InlineData("/*\nakka.a = 1\n*/\n", "Line 1 is not valid HOCON: /* begins no comment. Write # before each line.")]
+    [InlineData("akka { # {\n  \"/*\" = \"[\" // ]\n  b = ${a} {\n    c = [{}]\n  }\n}\n", null)]
+    public void HOCON_has_paired_brackets_and_no_block_comments(string text, string? error) =>
+        Assert.Equal(error, GossipConfiguration.Read(text).Detector?.Error);
+
+    [Theory]
+    [InlineData("\"akka.cluster.failure-detector.acceptable-heartbeat-pause\" = 9s", "3 s")]
+    [InlineData("akka.\"cluster.failure-detector\" { acceptable-heartbeat-pause = 9s }", "3 s")]
+    [InlineData("\"akka\".\"cluster\".failure-detector { \"acceptable-heartbeat-pause\" = 9s }", "9 s")]
+    public void A_quoted_key_with_dots_is_no_path(string line, string pause)
+    {
+        var read = GossipConfiguration.Read($"akka.actor.provider = cluster\n{line}\n").Detector;
+
+        Assert.Equal(pause, read?.ValueOf(read.Node));
+    }
+
+    [Theory]
+    [InlineData("consul:0.9.4", false)]
+    [InlineData("library/consul:1.1", false)]
+    [InlineData("hashicorp/consul:1.2.1", false)]
+    [InlineData("consul:${TAG:-1.0.7}", false)]
+    [InlineData("consul:1.2.2", true)]
+    [InlineData("consul:1.2", true)]
+    [InlineData("hashicorp/consul:1.10.1", true)]
+    public void An_old_agent_has_no_gossip_settings(string image, bool hasSettings)
+    {
+        var read = GossipConfiguration.Read($"services:\n  a:\n    image: {image}\n    command: agent -server\n"
+            + $"    environment:\n      CONSUL_LOCAL_CONFIG: '{Json}'\n");
+
+        Assert.Equal(hasSettings, read.CanBeChecked);
+        Assert.Equal(hasSettings, read.Write(read.Options with { GossipNodes = 5 }) is not null);
+    }
+
+    [Theory]
+    [InlineData("'yes'", "'5000'", true)]
+    [InlineData("'yes'", "5000", false)]
+    [InlineData("yes", "'5000'", false)]
+    public void The_arguments_of_a_pod_must_be_strings(string mode, string timeout, bool starts)
+    {
+        const string Pod = "kind: Pod\nspec:\n  containers:\n  - image: redis\n    command:";
+        string[] words = ["redis-server", "--cluster-enabled", mode, "--cluster-node-timeout", timeout];
+        string[] lists = [$" [{string.Join(", ", words)}]", string.Concat(words.Select(word => $"\n    - {word}"))];
+
+        Assert.All(lists, list => Assert.Equal(starts, GossipConfiguration.Read($"{Pod}{list}\n").Proof.IsGiven));
+    }
+
+    [Theory]
+    [InlineData($"services:\n  a:\n{Service}    scale: 0\n", false)]
+    [InlineData($"services:\n  a:\n{Service}    deploy:\n      replicas: 0\n  b:\n    image: nginx\n", false)]
+    [InlineData($"services:\n  a:\n{Service}    scale: 0\n  b:\n{Service}", true)]
+    [InlineData($"{Workload}  replicas: 0\n", false)]
+    [InlineData($"{Workload}  replicas: 0\n---\n{Workload}  replicas: 3\n", true)]
+    public void Not_all_members_may_be_scaled_to_zero(string text, bool starts)
+    {
+        var proof = GossipConfiguration.Read(text).Proof;
+
+        Assert.Equal((starts, !starts), (proof.IsGiven, proof.Text.Contains("scaled to 0", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("--requirepass", false)]
+    [InlineData("--requirepass \"\"", true)]
+    [InlineData("--requirepass $SECRET", true)]
+    [InlineData("--save", true)]
+    [InlineData("--bind", true)]
+    public void The_last_flag_of_Redis_needs_its_value_too(string flag, bool starts)
+    {
+        const string Compose = "services:\n  a:\n    image: redis\n    command: ";
+        var withFile = $"{Compose}redis-server /a.conf {flag}\n"
+            + $"    configs:\n      - source: a\n        target: /a.conf\nconfigs:\n  a:\n    content: |\n      {On}";
+
+        Assert.Equal(starts, GossipConfiguration.Read($"{Compose}{Server} {flag}\n").CanBeChecked);
+        Assert.Equal(starts, GossipConfiguration.Read($"{Server} {flag}\n").Proof.IsGiven);
+        Assert.Equal(starts, GossipConfiguration.Read(withFile).Proof.IsGiven);
+    }
 }
