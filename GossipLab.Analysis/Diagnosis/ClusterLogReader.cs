@@ -139,7 +139,7 @@ public sealed class ClusterLogReader
         {
             Lines = Lines,
             KnownLines = KnownLines,
-            SkippedEvents = log.SkippedEvents + _unread,
+            SkippedEvents = log.SkippedEvents + _unread + _system.Skipped,
             Messages = _messages.Seen,
             UnknownWarnings = _messages.Unknown,
             Program = _configuration is { IsValid: true } ? program with { Options = _configuration.Options } : program,

@@ -19,8 +19,9 @@ internal readonly record struct RepeatedWarning(string Text, long Count, TimeSpa
     /// <summary>Returns whether a line at a time comes after so long a pause that it is about another fault.</summary>
     public bool HasEndedBy(TimeSpan at)
     {
-        var maxPause = Count == 1 ? TimeSpan.FromHours(2) : 10 * (Last - First) / (Count - 1);
-        return at - Last > maxPause && at - Last > ProblemPeriod.Pause;
+        var pause = at - Last;
+        var isUnusual = Count == 1 ? pause > TimeSpan.FromHours(2) : pause / 10 > (Last - First) / (Count - 1);
+        return isUnusual && pause > ProblemPeriod.Pause;
     }
 }
 

@@ -12,8 +12,8 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     /// <summary>Maximum number of characters that are held back.</summary>
     public const int MaxHeld = 8_000_000;
 
-    /// <summary>Maximum number of other programs, each counted once for each host.</summary>
-    public const int MaxServices = 50_000;
+    /// <summary>Maximum number of other programs, each counted once for each host. Members get as many.</summary>
+    public const int MaxServices = 4_000;
 
     private const int MaxUntimed = 100;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
@@ -39,6 +39,9 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     /// <summary>Whether systemd reports starts or stops, which a filter for trouble would have dropped.</summary>
     public bool HasStarts { get; private set; }
 
+    /// <summary>Number of lines about a cluster whose program had no room.</summary>
+    public long Skipped { get; private set; }
+
     private IEnumerable<HostService> Writers => _services.Values.Where(service => service.HasLines);
 
     /// <summary>Reads a line, or holds it back.</summary>
@@ -63,6 +66,11 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
 
         if (WriterOf(path, line) is not { } service)
         {
+            if (IsAboutCluster(line.Message))
+            {
+                Skipped++;
+            }
+
             return;
         }
 
@@ -160,7 +168,8 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
         }
 
         var isKnown = ProgramCatalog.Find(program) is not null;
-        if (_services.Count < MaxServices || isKnown)
+        var limit = isKnown || _memberPrograms.Contains(program) ? 2 * MaxServices : MaxServices;
+        if (_services.Count < limit)
         {
             service = new HostService(path, program) { MayBeMember = isKnown };
             _services.Add((path, program), service);
@@ -198,6 +207,7 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     {
         var service = line.Service;
         service.MayBeMember = service.MayBeMember || LogForms.IsKnown(line.Message)
+            || Marks.IsIn(line.Message) || (Libraries.IsIn(line.Message) && MessageGuide.Find(line.Message) >= 0)
             || (KnownPhrases.TryFind(line.Message, out var message) && message.Form == SubjectForm.Name);
         _held.TryAdd(service.Program, []);
         _held[service.Program].Add(line);

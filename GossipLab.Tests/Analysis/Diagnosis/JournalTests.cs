@@ -174,6 +174,10 @@ public sealed class JournalTests
     }
 
     [Fact]
+    public void A_single_line_of_an_unknown_program_is_still_explained() => Assert.Single(LogSamples
+        .Parse("Jan 02 14:00:00 n1 shop[7]: [WARN] memberlist: handler queue full, dropping message (3)").Messages);
+
+    [Fact]
     public void Any_number_of_other_programs_hides_no_member()
     {
         var padding = new string('x', SystemLog.MaxHeld / SystemLog.MaxServices);

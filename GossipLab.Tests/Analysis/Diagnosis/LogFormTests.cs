@@ -107,6 +107,14 @@ public sealed class LogFormTests
         Assert.Equal(ClaimsOf(Of(recording)), ClaimsOf(Diagnose(TextOf(lines))));
     }
 
+    [Fact]
+    public void A_warning_with_a_damaged_year_is_read_like_any_other()
+    {
+        int[] years = [9998, 2027, 2027];
+
+        Assert.Equal(3, Diagnose(years.Select(year => $"{year}/01/02 14:00:00 [WARN] agent: unknown\n")).Log.Lines);
+    }
+
     private static string ClaimsOf(ClusterDiagnosis diagnosis)
     {
         var incidents = diagnosis.Incidents.Select(one => $"{one.Kind} {string.Join('+', one.Members)} {one.Period}");
