@@ -310,7 +310,7 @@ internal static class LastEvidence
         var same = AbsenceSentences.DescribeSame(facts, absent.Where(one =>
             suspicions.Exists(found => AbsenceSentences.CanBeSame(facts, one, found.Subject))));
         var at = facts.Between(suspicions.Min(found => found.At), suspicions.Max(found => found.At));
-        var was = suspicions.Count == 1 ? "was" : "were";
+        var was = suspicions.Count == 1 ? "was" : "were last";
         return $"{names}{same} {was} called \"possibly failing\" {at}, which can last or end without a line";
 
         bool IsOld(LogEvent suspicion) => !MajorityLosses.WasUnavailable(facts.By(suspicion.Author), TimeSpan.MaxValue)

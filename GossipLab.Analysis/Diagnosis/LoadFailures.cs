@@ -68,9 +68,10 @@ internal static class LoadFailures
         {
             Title = $"{facts.NameOf(member)} failed to start at {facts.TimeOf(first.At)}, because it could not load "
                 + $"its {file}." + (from < first.At ? " It had been missed before that." : ""),
-            Advice = $"The quoted line has the reason. Keep a copy of the file, and check it with {tool}. If a replica "
-                + "has taken over, the node can start without the file and copy the data. Otherwise restore a backup: "
-                + "a primary that starts empty makes its replicas drop their data.",
+            Advice = $"The quoted line has the reason. Keep a copy of the file, and check it with {tool}. If the node "
+                + "is a replica of a running primary, or a replica has taken over, it can start without the file and "
+                + "copy the data. Otherwise restore a backup: a primary that starts empty makes its replicas drop "
+                + "their data.",
             IsStated = true,
             Period = new IncidentPeriod(from, restart?.At),
             For = [facts.Cite("It says so itself.", lines.Contains)],

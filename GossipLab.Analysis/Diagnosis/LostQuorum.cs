@@ -29,7 +29,34 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         }
 
         return FindByMissingServers(facts, causes, state) ?? FindByFailedStores(facts, causes, state)
-            ?? FindByFailedElections(facts, causes, state);
+            ?? FindByFailedElections(facts, causes, state) ?? FindByEndedServers(facts, state);
+    }
+
+    /// <summary>Returns the loss if no server is left to report it, and the logs of most show their end.</summary>
+    public static LostQuorum? FindByEndedServers(LogFacts facts, EndState state)
+    {
+        var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left or Absence.Removed)
+            .Where(one => facts.Servers.Contains(one.Member)).ToList();
+        var ended = gone.FindAll(one =>
+            OwnLines.FindFinalShutdown(facts, one.Member) is not null || ReportedExits.IsDown(facts, one.Member));
+        if (gone.Count < Math.Max(facts.Servers.Count, RaftServers.UsualMinimum) || 2 * ended.Count <= gone.Count)
+        {
+            return null;
+        }
+
+        var last = ended.Max(one => one.Since.At);
+        if (facts.Log.Elections.Any(found => found.IsElection && found.At > last)
+            || gone.Except(ended).Any(one => facts.Log.Members[one.Member].Last > last))
+        {
+            return null;
+        }
+
+        var byRemoval = facts.Servers.ToLookup(server => WasRemovedBy(facts, server, last - MaxRemoval));
+        var order = byRemoval.Count < 2 ? "" : AdviseStart(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
+        return new LostQuorum(
+            $"The servers have lost their quorum{ConditionOf(facts)}: writes fail.",
+            $"All of the servers {facts.NamesOf(facts.Servers)} are missing.{order}",
+            IsCertain: true);
     }
 
     // A server is removed from the voters by a write, so only a removal before the first failed write counts.

@@ -35,18 +35,24 @@ internal static class LostService
         // A member that the others refuse finds no server, however many run.
         var refused = causes.Where(cause => cause.IsRejection).SelectMany(cause => cause.Affected).ToList();
         var reported = InterruptionSearch.FindReported(facts, state).ToList();
-        var losses = reported.Where(_ => !facts.Log.IsFiltered)
+        var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At;
+        var losses = reported.Where(one => !facts.Log.IsFiltered && (one.IsOngoing || !(one.LastMiss < elected)))
             .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
 
         // A leader that reaches no majority steps down, so beside one that stays only some members miss it.
         var hasLeader = facts.Servers.Except(state.Absent.Select(one => one.Member))
             .Where(server => facts.End - facts.Log.Members[server].Last < MaxElection)
             .Any(server => RaftServers.Leads(facts, server));
+        var haveAllEnded = LostQuorum.FindByEndedServers(facts, state) is not null;
         return causes.ConvertAll(cause => cause with
         {
             Advice = AdviseAfterRestart(causes, cause) ?? AdviseOnLaterFailure(facts, causes, cause, IsLost(cause))
-                ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
+                ?? AdviseOnEndOfAll(cause) ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
         });
+
+        string? AdviseOnEndOfAll(LikelyCause cause) => haveAllEnded && !IsLost(cause) && Consistency.IsEnd(cause)
+            && cause.Period.Until is null && cause.Members.Any(facts.Servers.Contains)
+            ? "All servers are missing. Start them with their data, first those that ran last." : null;
 
         bool IsLost(LikelyCause cause) => losses.Exists(loss => !(loss.From > cause.Period.Until + MaxElection))
             || (IsLastingEnd(cause) && RaftServers.FindSilentMajority(facts, state).Length > 0);

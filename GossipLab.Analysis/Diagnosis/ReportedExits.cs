@@ -149,9 +149,11 @@ internal static class ReportedExits
             return EndFreeze(facts, cause);
         }
 
+        var isAfterShutdown = cause.Kind == FaultKind.Shutdown && ends[0].Exit.Reason is null;
+        var source = isAfterShutdown ? "After a new start" : "According to systemd";
         var amended = cause with
         {
-            Title = $"{cause.Title} According to systemd, {Describe(facts, ends)}",
+            Title = $"{cause.Title} {source}, {Describe(facts, ends)}",
             Advice = cause.Advice == StoppedProcesses.Advice || cause.Kind == FaultKind.Shutdown
                 ? AdviceOn(ends) : cause.Advice,
             For = [Cite(ends), .. cause.For],

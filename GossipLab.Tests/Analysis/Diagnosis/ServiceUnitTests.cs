@@ -61,6 +61,29 @@ public sealed class ServiceUnitTests
     public void A_member_that_was_started_outside_its_unit_is_not_down(string recording, string until) =>
         Assert.Contains("n4 may be back", Journal(recording, until).State?.Headline);
 
+    [Theory]
+    [InlineData("consul-all-servers-stopped")]
+    [InlineData("consul-last-voters-stopped")]
+    public void The_quorum_is_lost_although_no_server_is_left_to_report_it(string recording)
+    {
+        var diagnosis = Journal(recording);
+
+        Assert.True(diagnosis.State?.HasLostQuorum);
+        Assert.StartsWith("All servers are missing.", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    [Fact]
+    public void An_election_outdates_what_a_dead_server_last_saw() => Assert.DoesNotContain(
+        Journal("consul-recovered-with-one-voter").Incidents, one => one.Advice.Contains("no known line ends that"));
+
+    [Fact]
+    public void A_replica_needs_no_backup_for_a_damaged_file() => Assert.Contains(
+        "is a replica of a running primary", Journal("redis-replica-with-a-damaged-file").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void The_times_of_several_suspicions_are_those_of_the_last_ones() =>
+        Assert.Contains("were last called", Journal("valkey-two-primaries-lose-power").State?.Text);
+
     private static ClusterDiagnosis Journal(string recording, string until = "24:00:00") =>
         Diagnose(TextOf(LinesOf($"journals/{recording}")
             .Where(line => string.CompareOrdinal(Regex.Match(line.Text, @"\d\d:\d\d:\d\d").Value, until) < 0)));
