@@ -24,8 +24,9 @@ internal static class AbsenceSentences
 
         static long? SecondOf(TimeSpan? time) => time?.Ticks / TimeSpan.TicksPerSecond;
 
-        string IdsOf(IEnumerable<AbsentMember> same) => DescribeSame(facts, absent
-            .Where(id => id.Kind <= Absence.ListedAsFailed && same.Any(log => CanBeSame(facts, log, id.Member))));
+        string IdsOf(IEnumerable<AbsentMember> same) => facts.Log.Program.ReportsProbes ? "" : DescribeSame(facts,
+            absent.Where(id => id.Kind <= Absence.ListedAsFailed
+                && same.Any(log => CanBeSame(facts, log, id.Member))));
     }
 
     /// <summary>Returns whether a log can be that of a node that has only an id, which this log never names.</summary>

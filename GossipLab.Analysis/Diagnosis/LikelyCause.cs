@@ -154,8 +154,12 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     public IReadOnlyList<int> Returned { get; init; } = [];
 
     /// <summary>The members for which it is still going on; empty if it is not known to last.</summary>
-    public IReadOnlyList<int> Affected =>
-        Period.Status == IncidentStatus.Ongoing ? [.. Members.Except(Returned)] : [];
+    public IReadOnlyList<int> Affected => Period.Status switch
+    {
+        IncidentStatus.Ongoing when Returned.Count == 0 => Members,
+        IncidentStatus.Ongoing => [.. Members.Except(Returned)],
+        _ => [],
+    };
 
     /// <summary>Whether it is no fault.</summary>
     public bool IsHarmless => Kind is FaultKind.StrayTraffic or FaultKind.PlannedFailover or FaultKind.SingleInstance;

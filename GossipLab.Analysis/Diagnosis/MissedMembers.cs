@@ -70,7 +70,8 @@ internal static class MissedMembers
     /// <remarks>If all nodes have reported that loss, all ran, and no side had a majority for a verdict.</remarks>
     public static LogEvent? FindLossBeforeTakeover(LogFacts facts, LogOutage outage)
     {
-        var isForced = facts.Within(outage.From - MaxUnnoticed, outage.From + Moment)
+        var isForced = !facts.Log.Program.ReportsProbes && facts
+            .Within(outage.From - MaxUnnoticed, outage.From + Moment)
             .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true } && found.Author != outage.Member);
         if (!isForced || outage.First.Kind == LogEventKind.Unheard)
         {

@@ -297,10 +297,10 @@ internal static class SilentMembers
     private static bool HasStoppedTrying(LogFacts facts, int member, TimeSpan last) => facts.End - last > Settling
         && facts.By(member, last, last).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
-    private static bool IsStillUnheard(LogFacts facts, int member, TimeSpan last) => facts.AllOutages.Any(outage =>
-        outage.Member == member && outage.First.Kind == LogEventKind.Unheard && last < outage.From
-        && MayStillBeMissing(facts, outage)
-        && !facts.About(member, outage.From, facts.End).Any(found => found.Kind == LogEventKind.Failed));
+    private static bool IsStillUnheard(LogFacts facts, int member, TimeSpan last) => facts.OutagesOf(member)
+        .Any(outage => outage.First.Kind == LogEventKind.Unheard && last < outage.From
+            && MayStillBeMissing(facts, outage)
+            && !facts.About(member, outage.From, facts.End).Any(found => found.Kind == LogEventKind.Failed));
 
     // Every node reports a verdict that is new to it, the end of one that it knows, and the loss of the majority.
     private static bool IsOwed(LogFacts facts, int member, LogEvent found) => found.Kind switch

@@ -31,6 +31,7 @@ internal static class StaleReplicas
         where replica.Kind is Absence.Down or Absence.Unreached or Absence.ListedAsFailed
         where !HasEnded(causes, replica.Member)
         let followed = FindPrimary(facts, replica.Member, facts.End)
+        where followed is not null
         from primary in state.Absent
         where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member)
             || (primary.Kind == Absence.Down && primary.Since.At - replica.Since.At > MaxSpread))

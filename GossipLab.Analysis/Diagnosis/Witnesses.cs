@@ -172,11 +172,15 @@ internal static class Witnesses
             return true;
         }
 
+        if (one.Kind != Absence.Unreached || !(facts.End - facts.Log.Members[one.Member].Last <= MaxAge))
+        {
+            return false;
+        }
+
         // It would miss those that are down without a cut too.
         var missed = facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member)).ToList();
         var down = absent.Where(other => other.Kind == Absence.Down).Select(other => other.Member);
-        return one.Kind == Absence.Unreached && facts.End - facts.Log.Members[one.Member].Last <= MaxAge
-            && missed.DistinctBy(outage => outage.Member).Count() > 1
+        return missed.DistinctBy(outage => outage.Member).Count() > 1
             && missed.ExceptBy(down, outage => outage.Member).Any() && !HearsMajority(facts, one);
     }
 
