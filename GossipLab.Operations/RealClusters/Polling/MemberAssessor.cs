@@ -46,7 +46,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
         // No client is sent to a primary without slots, and each new node is one that has yet to learn the slots.
         var isOnlyIdle = outage is { IsIdle: true } && answers.Sum(answer => answer.OwnShare) is 1;
-        var isTranslated = IsBehindAddressTranslation(observers);
+        var isTranslated = Redirects.AreTranslated(cluster, observers);
         return (members, new ClusterFacts
         {
             Expected = Expected,
@@ -74,7 +74,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                     .Select(one => one.Name)]
                 : [],
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
-            Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : DescribeRedirects(answers))
+            Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : Redirects.Describe(answers))
                 ?? DescribeNonMembers(members, now) ?? DescribeHiddenShortage(members)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
             Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
@@ -110,31 +110,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
-
-    private static string? DescribeRedirects(List<PollAnswer> answers)
-    {
-        var misses = answers.FindAll(answer => answer.Redirect is RedirectCheck.Missed);
-        if (misses is not [{ Redirect: RedirectCheck.Missed missed } first, ..])
-        {
-            return answers.Exists(answer => answer.Redirect is RedirectCheck.Pending)
-                ? "The addresses in redirects are being tried." : null;
-        }
-
-        var others = misses.Count == 1 ? ""
-            : $" Nor does it reach {ClusterVerdict.Join([.. misses.Skip(1).Select(one => $"{one.Self}")])} at theirs.";
-        return $"{first.Self} gives clients {missed.Address} as its address, where GossipLab does not reach it: "
-            + $"{missed.Reason}.{others} If clients do not either, requests fail: check what it announces. Otherwise "
-            + "run GossipLab where the clients are, or, behind address translation, enter the addresses of all nodes.";
-    }
-
-    // The operator has entered every address, and the announced ones are all of another network.
-    private bool IsBehindAddressTranslation(int[] observers)
-    {
-        var checks = observers.Select(member => cluster.AnswerOf(member)?.Redirect).OfType<RedirectCheck>().ToList();
-        return checks.Count > 0 && checks.TrueForAll(check => check is RedirectCheck.Missed { LeadsToOther: false })
-            && Array.TrueForAll(observers, member => cluster.HasFixedAddress(member)
-                && $"{cluster.AnswerOf(member)?.Announced}" != cluster.Member(member).Address);
-    }
 
     // A node that has forgotten all others tells nothing about them.
     private int[] FindWitnesses(int[] observers)
