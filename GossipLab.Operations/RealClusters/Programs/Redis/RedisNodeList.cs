@@ -200,6 +200,12 @@ internal sealed class RedisNodeList(string address)
                 + "failover can lose writes. INFO replication there names it.";
         }
 
+        if (Trend is { StalledReplica: null, LateReplica: { } late })
+        {
+            return $"The replica at {late} is behind {name} by more than {RedisTrend.MaxDelaySeconds} s, so a "
+                + "failover can lose writes.";
+        }
+
         return Trend.StalledReplica is not { } replica ? null
             : $"The replica at {replica} is behind {name} and has applied nothing for more than "
                 + $"{RedisTrend.MaxLagSeconds} s, so a failover can fail or lose writes.";
@@ -245,7 +251,8 @@ internal sealed class RedisNodeList(string address)
             _ when UsesMoreThan(percent: 100) && !CanEvict() =>
                 $"{name} has reached maxmemory and evicts nothing, so it refuses writes that need memory (OOM).",
             _ when Trend.WriteError is { } error =>
-                $"{name} has just refused writes of its clients, as INFO errorstats shows ({error}).",
+                $"{name} has just refused writes of its clients, perhaps only a large one or in a script, as INFO "
+                    + $"errorstats shows ({error}).",
             _ => null,
         };
     }

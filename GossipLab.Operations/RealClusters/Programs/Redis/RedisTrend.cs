@@ -1,7 +1,7 @@
 namespace GossipLab.Operations.RealClusters.Programs.Redis;
 
 /// <summary>
-/// Compares the consecutive answers of one node: a growing count of refused writes, and a replica that stands still.
+/// Compares the consecutive answers of one node: a growing count of refused writes, and a replica that falls behind.
 /// Its clock is the uptime of the node. Not thread-safe.
 /// </summary>
 internal sealed class RedisTrend
@@ -9,12 +9,16 @@ internal sealed class RedisTrend
     /// <summary>Time after which a replica has stalled, in seconds. It confirms its offset every second.</summary>
     public const int MaxLagSeconds = 5;
 
+    /// <summary>Age of a write that a replica must have, in seconds: the default of min-replicas-max-lag.</summary>
+    public const int MaxDelaySeconds = 10;
+
     // Clients do not write between any two answers.
     private const int ErrorLifetimeSeconds = 5;
 
     private static readonly string[] WriteErrors = ["OOM", "NOREPLICAS", "MISCONF"];
 
     private readonly Dictionary<string, long> _counts = [];
+    private readonly List<(long AtSeconds, long Offset)> _ownOffsets = [];
     private Dictionary<(string Address, long Offset), long> _behindSinceSeconds = [];
     private string? _runId;
     private long _errorAtSeconds;
@@ -28,6 +32,9 @@ internal sealed class RedisTrend
     /// <summary>The address of a replica that is behind and applies nothing; null if none is known.</summary>
     public string? StalledReplica { get; private set; }
 
+    /// <summary>The address of a replica that lacks old writes, even if it advances; null if none is known.</summary>
+    public string? LateReplica { get; private set; }
+
     /// <summary>Adds the next answer of the node.</summary>
     /// <param name="facts">The replies to INFO.</param>
     /// <param name="replies">All replies. The node counts their errors too, after it has replied to INFO.</param>
@@ -38,12 +45,14 @@ internal sealed class RedisTrend
             _runId = facts.Find("run_id");
             _counts.Clear();
             _behindSinceSeconds.Clear();
+            _ownOffsets.Clear();
             WriteError = null;
         }
 
         var nowSeconds = facts.Number("uptime_in_seconds");
         CompareErrors(facts, replies, nowSeconds);
         CompareOffsets(facts, nowSeconds);
+        CompareWithOldOffset(facts, nowSeconds);
     }
 
     private void CompareErrors(RedisFacts facts, IReadOnlyList<RedisReply> replies, long nowSeconds)
@@ -87,6 +96,21 @@ internal sealed class RedisTrend
         _behindSinceSeconds = behind.ToDictionary(
             one => one, one => _behindSinceSeconds.GetValueOrDefault(one, nowSeconds));
         StalledReplica = behind.Where(one => nowSeconds - _behindSinceSeconds[one] > MaxLagSeconds)
+            .Select(one => one.Address).FirstOrDefault();
+    }
+
+    // The list has one offset for each of the last seconds, and one that is older. A full copy can lower the offset.
+    private void CompareWithOldOffset(RedisFacts facts, long nowSeconds)
+    {
+        var ownOffset = facts.Number("master_repl_offset");
+        _ownOffsets.RemoveAll(one => one.AtSeconds >= nowSeconds || one.Offset > ownOffset);
+        _ownOffsets.Add((nowSeconds, ownOffset));
+        var old = _ownOffsets.FindLastIndex(one => nowSeconds - one.AtSeconds > MaxDelaySeconds);
+        var dueOffset = old < 0 ? 0 : _ownOffsets[old].Offset;
+        _ownOffsets.RemoveRange(0, Math.Max(0, old));
+
+        // A new replica has the offset 0 until its first confirmation.
+        LateReplica = facts.Replicas.Select(PositionOf).Where(one => one.Offset > 0 && one.Offset < dueOffset)
             .Select(one => one.Address).FirstOrDefault();
     }
 

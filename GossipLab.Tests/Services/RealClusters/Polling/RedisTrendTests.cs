@@ -60,6 +60,25 @@ public sealed class RedisTrendTests
         Assert.Equal(isNamed ? "The replica at 10.0.0.4:6379" : null, doubt?.Split(" is behind")[0]);
     }
 
+    [Theory]
+    [InlineData(50, "The replica at 10.0.0.4:6379 is behind 11111111 by more than 10 s")]
+    [InlineData(90, null)]
+    public void A_replica_that_applies_writes_ever_later_rules_out_health(int bytesPerSecond, string? doubt)
+    {
+        var answers = Enumerable.Range(1, 30).Select(second => Answer(second, $"master_repl_offset:{100 * second} "
+            + $"slave0:ip=10.0.0.4,port=6379,state=online,lag=0,offset={bytesPerSecond * second}")).ToList();
+
+        Assert.Equal(doubt, answers[^1].Doubt?.Split(',')[0]);
+    }
+
+    [Fact]
+    public void A_counted_error_is_not_said_to_affect_all_writes()
+    {
+        Answer(100, "errorstat_OOM:count=7");
+
+        Assert.Contains("perhaps only a large one or in a script", Answer(101, "errorstat_OOM:count=8").Doubt);
+    }
+
     private PollAnswer Answer(int uptimeSeconds, string facts, string run = "a", string pong = "+PONG")
     {
         var nodes = $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383";
