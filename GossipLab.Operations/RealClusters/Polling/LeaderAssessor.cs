@@ -45,6 +45,8 @@ internal sealed class LeaderAssessor
         {
             { } problem when isLasting => problem,
             not null => new(VerdictKind.Unknown, $"The servers{_place} may be electing a leader."),
+            _ when IsMajorityStalled() && CanOthersCommit() => new(VerdictKind.Unknown,
+                $"Many servers{_place} store no new Raft entries. Writes fail if these have a vote."),
             _ when IsMajorityStalled() =>
                 new(VerdictKind.Down, $"Too few servers{_place} store new Raft entries. Writes fail."),
             _ when _stalled.Count > 0 => new(VerdictKind.Unknown, $"Not all servers{_place} store new Raft entries."),
@@ -67,7 +69,7 @@ internal sealed class LeaderAssessor
         string?[] notes =
         [
             .. _answering.GroupBy(server => server.Leader).Take(ClusterVerdict.MaxNames).Select(AnswerNote),
-            PeersNote(), StalledNote(), LossesNote(), UncheckedNote(),
+            PeersNote(), StalledNote(), VotesNote(), LossesNote(), UncheckedNote(),
         ];
         return finding with
         {
@@ -104,6 +106,10 @@ internal sealed class LeaderAssessor
     private bool IsMajorityStalled() =>
         _stalled.Count(server => server.Answer?.LastIndex > 0) is > 0 and var stalled && _peers.Count > 0
         && 2 * stalled >= _peers.Count;
+
+    // Peers beyond bootstrap_expect can lack a vote, as read replicas and new servers do.
+    private bool CanOthersCommit() =>
+        2 * (_peers.Count - _stalled.Count) > Math.Min(_peers.Count, _running.Max(server => server.ExpectedServers));
 
     // A new server can have the address of one that is gone.
     private ServerReading? Find(string address) =>
@@ -143,6 +149,8 @@ internal sealed class LeaderAssessor
         : $"The Raft log of {NamesOf(_stalled)} stays behind that of the leader, and does not grow. Check the free "
             + "disk space there, and the network from the leader.";
 
+    private string? VotesNote() => IsMajorityStalled() ? "Which servers have a vote was not checked." : null;
+
     private string? LossesNote() => Losses <= MaxLosses ? null
         : $"A leader{_place} that kept running has lost the leadership {Losses:N0} times in the last "
             + $"{RaftHistory.LossLifetime.TotalMinutes:N0} minutes. Check the free disk space, the load and the "
@@ -172,6 +180,9 @@ internal sealed class LeaderAssessor
 /// <param name="Answer">Its fresh answer, or why it cannot be asked; null while an answer is awaited.</param>
 internal sealed record ServerReading(MemberReading Member, string Address, LeaderAnswer? Answer)
 {
+    /// <summary>Its bootstrap_expect; 0 if it has none.</summary>
+    public int ExpectedServers { get; init; }
+
     /// <summary>Its Raft log, compared with that of its leader.</summary>
     public LogProgress Log { get; init; }
 

@@ -91,7 +91,10 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
     private List<ServerReading> ReadServers(List<int> numbers, IReadOnlyList<MemberReading> members, Instant now)
     {
         var servers = numbers.ConvertAll(number => new ServerReading(
-            members[number], $"{cluster.Member(number).Rpc?.Address}", FreshAnswerOf(number, now)));
+            members[number], $"{cluster.Member(number).Rpc?.Address}", FreshAnswerOf(number, now))
+        {
+            ExpectedServers = cluster.Member(number).Servers?.Expected ?? 0,
+        });
         var leaders = servers.FindAll(server => server.Leader == server.Address);
         foreach (var (place, number) in numbers.Index())
         {

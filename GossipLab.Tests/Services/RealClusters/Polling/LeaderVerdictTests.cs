@@ -87,8 +87,21 @@ public sealed class LeaderVerdictTests
         Assert.Equal((VerdictKind.Unknown, true), (first.Kind, first.IsLeaderPending));
         Assert.Equal("Down: Too few servers store new Raft entries. Writes fail. The leader is n0 according to n0, n1, "
             + "n2. The Raft log of n1, n2 stays behind that of the leader, and does not grow. Check the free disk "
-            + "space there, and the network from the leader.", Lasting(Stored(13), Stored(11), Stored(11)));
+            + "space there, and the network from the leader. Which servers have a vote was not checked.",
+            Lasting(Stored(13), Stored(11), Stored(11)));
         Assert.Equal(VerdictKind.Healthy, After(1, Stored(14), Stored(14), Stored(14)).Kind);
+    }
+
+    [Fact]
+    public void Stalled_servers_beyond_the_expected_number_may_have_no_vote()
+    {
+        for (var number = 0; number < _members.Length; number++)
+        {
+            _members[number] = Server(number) with { Servers = new ServerGroup("dc1", 1) };
+        }
+
+        Assert.StartsWith("Unknown: Many servers store no new Raft entries. Writes fail if these have a vote.",
+            Lasting(Stored(13), Stored(11), Stored(11)));
     }
 
     [Theory]
