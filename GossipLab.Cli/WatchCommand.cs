@@ -154,7 +154,7 @@ internal static class WatchCommand
             }
             else if (IsComplete(report) || poller.Now.Seconds > MaxFirstRound.TotalSeconds)
             {
-                shown = report.Verdict;
+                shown = isOnce ? report.Verdict.AsSingleCheck() : report.Verdict;
                 writer.WriteBeliefs(poller.Cluster, shown, poller.Now);
                 if (isOnce)
                 {

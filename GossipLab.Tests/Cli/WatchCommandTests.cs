@@ -39,6 +39,16 @@ public sealed class WatchCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_healthy_single_check_names_what_it_cannot_see()
+    {
+        using var agents = await SerfAgents.StartAsync(1, "-profile=local");
+
+        await ChildNode.UntilAsync(async () => await RunAsync("watch", agents.AddressOf(0), "--once") == ExitCode.Done);
+
+        Assert.Matches("HEALTHY: .* Blocked UDP .* A single check misses", $"{_out}");
+    }
+
+    [Fact]
     public async Task A_server_without_a_leader_is_healthy_only_in_a_check_of_the_gossip()
     {
         using var agents = await SerfAgents.StartAsync(

@@ -60,6 +60,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Whether a member leaves the list only by a command, and never because it has failed.</summary>
     public bool RemovesOnlyByCommand { get; init; }
 
+    /// <summary>Whether members gossip over UDP, which a question over TCP does not test.</summary>
+    public bool GossipsOverUdp { get; init; }
+
     /// <summary>Whether the program has clients that gossip, and work only with servers.</summary>
     public bool NeedsServers { get; init; }
 

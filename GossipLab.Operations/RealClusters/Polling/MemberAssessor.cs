@@ -12,6 +12,10 @@ namespace GossipLab.Operations.RealClusters.Polling;
 /// <param name="cluster">The answers.</param>
 internal sealed class MemberAssessor(PolledCluster cluster)
 {
+    // Members that are found together have formed the cluster. One that joined long before a failure has enlarged it.
+    private static readonly TimeSpan MinSeniority = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxHandover = TimeSpan.FromMinutes(15);
+
     private readonly List<Memory> _memories = [];
     private int _failures;
 
@@ -25,7 +29,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     public (IReadOnlyList<MemberReading> Members, ClusterFacts Facts) Read(Instant now)
     {
         var all = Enumerable.Range(0, cluster.Count).ToArray();
-        Array.ForEach(all, Remember);
+        Array.ForEach(all, member => Remember(member, now));
         var observers = Array.FindAll(all, member => cluster.IsFresh(member, now)
             && cluster.BeliefOf(member, member).Belief == ObservedBelief.Alive);
         observers = Array.FindAll(observers, member => !WasRemovedFromRedis(member, observers));
@@ -39,8 +43,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             tallies[lone].HasOtherRole = true;
         }
 
-        Array.ForEach(all, member => Update(_memories[member], tallies[member], answers));
-        Replace(tallies, answers.Exists(answer => answer.RemembersFailures));
+        Array.ForEach(all, member => Update(_memories[member], tallies[member], answers, now));
+        Replace(tallies, answers);
         var members = Array.ConvertAll(all, member => ReadingOf(member, tallies[member], now));
         var outage = answers.Where(answer => answer.Outage is not null).MinBy(answer => answer.IsIdle);
 
@@ -81,8 +85,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             IsBehindAddressTranslation = isTranslated,
             MayRefuseWrites = answers.Exists(answer => answer.MayRefuseWrites),
             RefusesWrites = answers.Exists(answer => answer.RefusesWrites),
-            AreAllSlotsServed = answers.TrueForAll(answer => answer.Outage is null)
-                && answers.Sum(answer => answer.OwnShare) is 1,
+            AreAllSlotsServed = ServeAllSlots(answers),
+            GossipsOverUdp = answers.Exists(answer => answer.GossipsOverUdp),
             Outsider = IsContactForgotten(observers) ? Contact : null,
             StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)
                 ? [.. all.Where(member => IsStale(member, tallies)).Select(member => members[member].Name)]
@@ -111,6 +115,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
 
+    private static bool ServeAllSlots(List<PollAnswer> answers) =>
+        answers.TrueForAll(answer => answer.Outage is null) && answers.Sum(answer => answer.OwnShare) is 1;
+
     // A node that has forgotten all others tells nothing about them.
     private int[] FindWitnesses(int[] observers)
     {
@@ -126,8 +133,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     // Its successor can have joined before it was stopped, which looks like a failure after a growth of the cluster.
     private bool MayBeRetired(int member, Tally[] tallies, List<PollAnswer> answers) =>
         _memories[member].Fate == Fate.Failed && IsRemoved(tallies[member])
-        && answers.Exists(answer => answer is { RemembersFailures: true, RemovesOnlyByCommand: false }
-            || answer.LeftNames.Contains(_memories[member].Name))
+        && !answers.Exists(answer => answer.RemovesOnlyByCommand)
+        && (answers.Exists(answer => answer.RemembersFailures || answer.LeftNames.Contains(_memories[member].Name))
+            || _memories.Exists(other => other.MaySucceed(_memories[member])))
         && (cluster.Member(member).Servers is not { } group
             || Answering(tallies).Count(other => other.Servers?.Name == group.Name) >= group.Expected);
 
@@ -144,15 +152,15 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             ? sides.ConvertAll(side => side.Select(member => cluster.Member(member).Name).ToArray()) : [];
     }
 
-    private void Remember(int member)
+    private void Remember(int member, Instant now)
     {
         if (member == _memories.Count)
         {
-            _memories.Add(new Memory(cluster.Member(member).Name, _failures));
+            _memories.Add(new Memory(cluster.Member(member).Name, _failures, now));
         }
         else if (_memories[member].Name != cluster.Member(member).Name)
         {
-            _memories[member] = new Memory(cluster.Member(member).Name, _failures);
+            _memories[member] = new Memory(cluster.Member(member).Name, _failures, now);
         }
 
         _memories[member].WasServer |= cluster.Member(member).Servers is not null;
@@ -223,7 +231,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         return tally;
     }
 
-    private void Update(Memory memory, Tally tally, List<PollAnswer> answers)
+    private void Update(Memory memory, Tally tally, List<PollAnswer> answers, Instant now)
     {
         if (answers.Count == 0)
         {
@@ -243,7 +251,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             { Suspect: > 0 } => memory.Fate == Fate.Failed ? Fate.Failed : Fate.Suspected,
             { Alive: > 0 } => memory.Fate is Fate.Failed or Fate.Suspected && tally.Alive < tally.Others
                 ? memory.Fate : Fate.Present,
-            _ when memory.Fate is Fate.Failed or Fate.Suspected => Fate.Failed,
+
+            // The operator has removed it from every list, and the cluster works without it.
+            _ when memory.Fate is Fate.Failed or Fate.Suspected =>
+                answers[0].RemovesOnlyByCommand && ServeAllSlots(answers) ? Fate.Unlisted : Fate.Failed,
 
             // Old versions of memberlist list a member that left as they list one that failed and was removed.
             { Removed: > 0 } => memory.Fate == Fate.Present ? Fate.Left : Fate.Unseen,
@@ -259,14 +270,16 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         if (fate == Fate.Failed && memory.Fate != Fate.Failed)
         {
             memory.FailureNumber = ++_failures;
+            memory.FailedAt = now;
         }
 
         memory.Fate = fate;
     }
 
     // A failed member is no longer expected when the cluster has given it up, and another has taken its place.
-    private void Replace(Tally[] tallies, bool remembersFailures)
+    private void Replace(Tally[] tallies, List<PollAnswer> answers)
     {
+        var remembersFailures = answers.Exists(answer => answer.RemembersFailures);
         var answering = Enumerable.Range(0, tallies.Length).Where(member => tallies[member].Answers).ToList();
         foreach (var (member, memory) in _memories.Index().Where(one => one.Item.Fate is Fate.Failed or Fate.Unseen))
         {
@@ -284,6 +297,12 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             {
                 heir = peers.FindIndex(
                     other => !_memories[other].IsHeir && _memories[other].FailuresBefore >= memory.FailureNumber);
+            }
+
+            if (heir < 0 && remembersFailures && MayBeRetired(member, tallies, answers))
+            {
+                heir = peers.FindIndex(other => _memories[other].MaySucceed(memory)
+                    && memory.FailedAt - _memories[other].FoundAt <= MaxHandover);
             }
 
             if (heir >= 0)
@@ -453,8 +472,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     /// <summary>What earlier answers showed of a member.</summary>
     /// <param name="Name">The name of the member.</param>
     /// <param name="FailuresBefore">Number of failures in the cluster before it was found.</param>
-    private sealed record Memory(string Name, int FailuresBefore)
+    /// <param name="FoundAt">The time at which it was first listed.</param>
+    private sealed record Memory(string Name, int FailuresBefore, Instant FoundAt)
     {
+        public Instant FailedAt { get; set; }
+
         public Fate Fate { get; set; }
 
         public int FailureNumber { get; set; }
@@ -462,5 +484,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         public bool WasServer { get; set; }
 
         public bool IsHeir { get; set; }
+
+        public bool MaySucceed(Memory old) => !IsHeir && Fate == Fate.Present && FoundAt - old.FoundAt >= MinSeniority;
     }
 }

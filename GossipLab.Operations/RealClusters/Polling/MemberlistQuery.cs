@@ -212,6 +212,7 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
                 && list.Members.Any(member => SerfTags.Read(member.Meta).Any(tag => tag.Name == clientTag)),
             Bytes = list.State.Length,
             RemembersFailures = serf is not null,
+            GossipsOverUdp = true,
             LeftNames = left,
             FailedNames =
             [

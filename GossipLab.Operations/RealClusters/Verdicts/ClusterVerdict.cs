@@ -29,6 +29,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private const string OutOfSight = "The node that answers is no member of any cluster: it knows no other node and "
         + "has no slots. The state of the cluster is unknown from here. Ask another node.";
 
+    private const string RefusedWrites = "A primary refuses writes or holds them back.";
+
     private const string GossipOnlyHint = "To check only the membership, use --gossip-only. In the dashboard, choose "
         + "\"Check only the gossip\" below \"Agent logs and settings\" when you start watching.";
 
@@ -128,7 +130,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts is { Outage: not null, IsOutageUnanimous: false } && members.Count(one => one.Answers) > 1 =>
                 (VerdictKind.Down, "Some members cannot serve all requests."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
-            _ when facts.RefusesWrites => (VerdictKind.Down, "A primary refuses writes or holds them back."),
+            _ when facts.RefusesWrites => (VerdictKind.Down, RefusedWrites),
             _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary may refuse writes."),
             _ when leader is { Kind: VerdictKind.Disagree } => (leader.Kind, leader.Headline),
             { Silent.Count: > 0 and var silent } =>
@@ -145,7 +147,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return verdict with
         {
             Kind = kind,
-            Headline = down > 0 && leader is { Kind: VerdictKind.Down } ? $"{headline} {leader.Headline}" : headline,
+            Headline = $"{headline} {verdict.FindFailingWrites(facts, leader, down)}".TrimEnd(),
             Notes = [.. notes, .. limits],
             IsLeaderPending = facts.Leaders.Any(finding => finding.IsPending),
         };
@@ -154,6 +156,26 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     /// <summary>Returns the first names of a list, and the number of the others.</summary>
     public static string Join(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNames))
         + (names.Count > MaxNames ? $" and {names.Count - MaxNames:N0} more" : "");
+
+    /// <summary>Returns the verdict of a check that ends now. "Healthy" then says what only time can show.</summary>
+    public ClusterVerdict AsSingleCheck() => Kind != VerdictKind.Healthy ? this : this with
+    {
+        Notes =
+        [
+            .. Notes,
+            "A single check misses what shows only over time, such as a lag or changing leaders, and without --expect "
+                + "a member that was removed.",
+        ],
+    };
+
+    // A headline about members must not hide that writes fail.
+    private string? FindFailingWrites(ClusterFacts facts, LeaderFinding? leader, int down) => facts switch
+    {
+        _ when down > 0 && leader is { Kind: VerdictKind.Down } => leader.Headline,
+        { HasOnlyClients: true } when down > 0 => "Those that answer list no server, so their writes fail.",
+        { RefusesWrites: true, IsOutageUnanimous: false } when down + Disputed.Count > 0 => RefusedWrites,
+        _ => null,
+    };
 
     private string[] WithAddresses(IReadOnlyList<string> names) =>
         [.. names.Select(name => Addresses?[name].FirstOrDefault() is { } address ? $"{name} ({address})" : name)];
@@ -214,6 +236,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         if (kind == VerdictKind.Healthy && facts.HasServers)
         {
             limits.Add(Sentence("Not counted, as they have left or were replaced:", gone));
+        }
+
+        if (kind == VerdictKind.Healthy && (facts.HasServers || facts.GossipsOverUdp))
+        {
             limits.Add("Blocked UDP shows only in the logs, since members then probe over TCP.");
         }
 

@@ -81,6 +81,9 @@ public sealed record ClusterFacts
     /// <summary>The group in which fewest of the configured servers answer; null if none lacks any.</summary>
     public ServerShortage? Shortage { get; init; }
 
+    /// <summary>Whether members gossip over UDP, which a question over TCP does not test.</summary>
+    public bool GossipsOverUdp { get; init; }
+
     /// <summary>Whether a member is a server of Consul or Nomad.</summary>
     public bool HasServers { get; init; }
 
