@@ -20,6 +20,7 @@ internal static partial class DskitRing
     private const string Common = "common";
     private const string Ingester = "ingester";
     private const string Store = "store";
+    private const string UnknownStore = "*";
     private const string Primary = "primary";
     private const string Period = "heartbeat_period";
     private const string Timeout = "heartbeat_timeout";
@@ -78,7 +79,8 @@ internal static partial class DskitRing
             return null;
         }
 
-        return new(other.Line, 1, ConfigurationNoteKind.Warning, other.Key, "is not memberlist, so the ring of the "
+        var finding = other.Value == UnknownStore ? "is behind an anchor that is not read" : "is not memberlist";
+        return new(other.Line, 1, ConfigurationNoteKind.Warning, other.Key, $"{finding}, so the ring of the "
             + "ingesters can be kept without gossip, and these settings then do not affect it");
     }
 
@@ -89,7 +91,7 @@ internal static partial class DskitRing
         // Cortex's chart sets the store itself, and code can import it.
         var found = members[0].Found;
         if (found.Root.Key.Length > 0 || found.Syntax == ConfigurationSyntax.Code || !IsCortex(found)
-            || VariantsOf(members).Any(settings => settings.Contains((Ingester, Store))))
+            || HaveStores(members))
         {
             return null;
         }
@@ -98,6 +100,30 @@ internal static partial class DskitRing
             + "ingesters. Cortex then keeps it in Consul, so these settings do not affect it. Set "
             + "ingester.lifecycler.ring.kvstore.store or -ring.store to memberlist");
     }
+
+    // Without a store in a file, each command needs the flag.
+    private static bool HaveStores(List<SettingReading> members)
+    {
+        var hasStore = VariantsOf(members).Any(settings => settings.Contains((Ingester, Store)));
+        if (members[0].Found.Syntax == ConfigurationSyntax.Flags)
+        {
+            return hasStore && !members.Exists(one => !NamesFile(one.Root) && LacksStore(one.Root));
+        }
+
+        var commands = Container.FindAll(members[0].Found.Text.Whole.ReplaceLineEndings("\n").Split('\n'))
+            .Where(container => container.ImageName.Contains("cortex", StringComparison.Ordinal))
+            .Select(container => FlagReader.Read(string.Join(' ', container.Words)));
+        var isInFile = members.SelectMany(one => SettingsIn(one.Found.Text, one.Root))
+            .Any(setting => setting is { Ring: Ingester, Key: Store });
+        return isInFile || (hasStore && !commands.Where(NamesFile).Any(LacksStore));
+
+        static bool NamesFile(ConfigurationEntry flags) => flags.Named("config.file").Any();
+    }
+
+    // Other targets, such as the query frontend, may not use the ring of the ingesters.
+    private static bool LacksStore(ConfigurationEntry flags) =>
+        !flags.Entries.Any(flag => flag.Key is "ring.store" or "ingester.ring.store")
+        && flags.ValueOf("target") is null or "all" or Ingester or "distributor" or "querier";
 
     // The shortest period and the longest timeout that a ring can have if none was read. Null stands for any.
     private static (TimeSpan Period, TimeSpan? Timeout) DefaultsOf(FoundConfiguration found)
@@ -142,9 +168,12 @@ internal static partial class DskitRing
     {
         var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
         var chart = DskitChart.FindMain(members[0].Found);
-        var fromValues = SettingsIn(whole, chart).ToList();
-        var merged = SettingsIn(whole, chart?.Named("structuredConfig").LastOrDefault()).ToList();
-        var flags = FlagsIn(whole).ToList();
+        var fromValues = SettingsIn(whole, chart);
+        var merged = SettingsIn(whole, chart?.Named("structuredConfig").LastOrDefault());
+
+        // The last flag counts. Members can have different ones, so those for another store come last.
+        var flags = FlagsIn(whole).Concat(RuntimeSettingsIn(whole))
+            .OrderBy(flag => flag is { Key: Store or Primary, Value: not "memberlist" }).ToList();
         foreach (var member in members)
         {
             List<Setting> file = [.. fromValues, .. SettingsIn(member.Found.Text, member.Root), .. merged];
@@ -159,24 +188,60 @@ internal static partial class DskitRing
         let place = whole.PlaceOf(flag.KeyAt)
         select new Setting(Flags[flag.Key].Ring, Flags[flag.Key].Key, flag.Value, place.Line, place.Column);
 
-    // Loki's chart renders commonConfig as the block "common".
-    private static IEnumerable<Setting> SettingsIn(EmbeddedText text, ConfigurationEntry? root) =>
-        from component in root?.Entries ?? []
-        from entry in EntriesOf(component)
-        where entry.Key is Store or Primary or Period or Timeout
-        let ring = component.Key == "commonConfig" ? Common : component.Key
-        let place = text.PlaceOf(entry.KeyAt)
-        select new Setting(ring, entry.Key, entry.Value, place.Line, place.Column);
+    // A runtime configuration can switch the primary of the store "multi".
+    private static IEnumerable<Setting> RuntimeSettingsIn(EmbeddedText whole) =>
+        from found in RuntimePrimary().Matches(CommentMask.Apply(whole.Text))
+        let place = whole.PlaceOf(found.Groups["store"].Index)
+        select new Setting(Ingester, Primary, found.Groups["store"].Value, place.Line, place.Column);
+
+    private static List<Setting> SettingsIn(EmbeddedText text, ConfigurationEntry? root)
+    {
+        if (root is null)
+        {
+            return [];
+        }
+
+        var document = text.Text.Contains('*') ? ConfigurationFinder.ReadYaml(TemplateMask.Apply(text.Text)) : null;
+        var anchors = new YamlAnchors(document ?? root);
+        var settings = new List<Setting>();
+        var components = anchors.EntriesOf(root);
+        AddUnknownStore(Common);
+        foreach (var component in components)
+        {
+            // Loki's chart renders commonConfig as the block "common".
+            var ring = component.Key == "commonConfig" ? Common : component.Key;
+            var entries = EntriesOf(component, anchors);
+            AddUnknownStore(ring);
+            settings.AddRange(entries.Where(entry => entry.Key is Store or Primary or Period or Timeout)
+                .Select(entry => At(entry, ring, entry.Key, anchors.ValueOf(entry))));
+        }
+
+        return settings;
+
+        void AddUnknownStore(string ring)
+        {
+            settings.AddRange(anchors.Unresolved.Take(1).Select(block => At(block, ring, Store, UnknownStore)));
+            anchors.Unresolved.Clear();
+        }
+
+        Setting At(ConfigurationEntry entry, string ring, string key, string value)
+        {
+            var place = text.PlaceOf(entry.KeyAt);
+            return new(ring, key, value, place.Line, place.Column);
+        }
+    }
 
     // A lifecycler has the period itself, and the timeout in its ring.
-    private static IEnumerable<ConfigurationEntry> EntriesOf(ConfigurationEntry component)
+    private static List<ConfigurationEntry> EntriesOf(ConfigurationEntry component, YamlAnchors anchors)
     {
-        var lifecyclers = component.Named("lifecycler").ToList();
-        var rings = lifecyclers.Append(component).SelectMany(parent => parent.Entries)
-            .Where(entry => entry.Key is "ring" or "sharding_ring").ToList();
-        var stores = rings.SelectMany(ring => ring.Named("kvstore")).ToList();
-        var multis = stores.SelectMany(store => store.Named("multi"));
-        return lifecyclers.Concat(rings).Concat(stores).Concat(multis).SelectMany(block => block.Entries);
+        var own = anchors.EntriesOf(component);
+        var lifecycler = Within(own, "lifecycler");
+        var ring = Within([.. lifecycler, .. own], "ring", "sharding_ring");
+        var store = Within(ring, "kvstore");
+        return [.. lifecycler, .. ring, .. store, .. Within(store, "multi")];
+
+        List<ConfigurationEntry> Within(List<ConfigurationEntry> entries, params string[] keys) =>
+            [.. entries.Where(entry => keys.Contains(entry.Key)).SelectMany(anchors.EntriesOf)];
     }
 
     private static Setting? Find(ILookup<(string Ring, string Key), Setting> settings, string ring, string key) =>
@@ -210,6 +275,10 @@ internal static partial class DskitRing
 
     [GeneratedRegex(@"\.heartbeat-(?:period|timeout)\b|(?:<<|ring|lifecycler): +\[?\*", RegexOptions.NonBacktracking)]
     private static partial Regex FlagOrAlias();
+
+    [GeneratedRegex("""\bmulti_kv_config:[\s{]+(?:mirror.enabled: +\w+[\s,]+)?primary: +["']?(?<store>\w+)""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex RuntimePrimary();
 
     private sealed record Setting(string Ring, string Key, string Value, int Line, int Column);
 }

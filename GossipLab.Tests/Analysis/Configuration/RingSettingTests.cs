@@ -86,6 +86,63 @@ public sealed class RingSettingTests
         Assert.Equal(isValid, GossipConfiguration.Read(text, key: key).IsValid);
 
     [Theory]
+    [InlineData("ring: *ring")]
+    [InlineData("ring:\n    <<: *ring")]
+    [InlineData("ring:\n    <<: [*ring]")]
+    [InlineData("ring:\n    kvstore: *kv")]
+    [InlineData("ring: {kvstore: *kv}")]
+    [InlineData("ring:\n    kvstore:\n      store: *store")]
+    public void A_store_behind_an_alias_is_read(string ring)
+    {
+        const string Ruler = $"{Gossip}ruler:\n  ring: &ring\n    kvstore: &kv\n      store: &store";
+
+        Assert.StartsWith("is not", GossipConfiguration.Read($"{Ruler} consul\ningester:\n  {ring}\n").Unread[0].Text);
+        Assert.Empty(GossipConfiguration.Read($"{Ruler} memberlist\ningester:\n  {ring}\n").Unread);
+    }
+
+    [Theory]
+    [InlineData("*missing")]
+    [InlineData("&r {kvstore: {store: consul}}")]
+    [InlineData("&r\n    <<: [*r, *r, *r, *r, *r, *r, *r, *r, *r, *r, *r, *r, *r, *r, *r, *r]")]
+    public void A_store_behind_an_alias_that_cannot_be_followed_is_unknown(string ring) => Assert.StartsWith(
+        "is behind an anchor", GossipConfiguration.Read($"{Gossip}ingester:\n  ring: {ring}\n").Unread[0].Text);
+
+    [Theory]
+    [InlineData("-ring.store=consul", true)]
+    [InlineData("-target=ingester", true)]
+    [InlineData("-target=query-frontend", false)]
+    [InlineData("-ring.store=memberlist", false)]
+    public void The_flag_of_one_member_does_not_set_the_store_of_another(string flag, bool isOut)
+    {
+        var text = $"cortex -memberlist.join=a {flag}\ncortex -memberlist.join=a -ring.store=memberlist\n";
+
+        Assert.Equal(isOut, GossipConfiguration.Read(text).Unread.Count > 0);
+    }
+
+    [Theory]
+    [InlineData("", "", true)]
+    [InlineData("-ring.store=memberlist", "", false)]
+    [InlineData("-ring.store=multi -multi.primary=memberlist", "memberlist", false)]
+    [InlineData("-ring.store=multi -multi.primary=memberlist", "consul", true)]
+    public void Each_container_needs_the_store_also_at_runtime(string flags, string primary, bool isOut)
+    {
+        const string Service = "    image: cortexproject/cortex\n    configs: [c]\n"
+            + "    entrypoint: cortex -config.file=/c";
+        var text = $"services:\n  a:\n{Service} {flags}\n  b:\n{Service} -ring.store=memberlist\n"
+            + "configs:\n  c:\n    content: |\n      memberlist:\n        gossip_nodes: 4\n"
+            + $"  r:\n    content: |\n      multi_kv_config:\n        primary: {primary}\n";
+
+        Assert.Equal(isOut, GossipConfiguration.Read(text).Unread.Count > 0);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("write:\n  replicas: 3\n", false)]
+    public void A_pass_says_if_the_number_of_members_is_left_to_the_chart(string more, bool isSaid) => Assert.Equal(
+        isSaid,
+        GossipConfiguration.Read(Values + Merged + more).Proof.Text.Contains("for 0", StringComparison.Ordinal));
+
+    [Theory]
     [InlineData("multi", "consul", true)]
     [InlineData("multi", "memberlist", false)]
     [InlineData("\"memberlist\"", "consul", false)]
