@@ -56,6 +56,11 @@ internal sealed partial class ProofSearch(
             return SettingsProof.Missing("A template or a variable can add or remove lines", "Check the rendered text");
         }
 
+        if (RepeatedKeys.Find(_first) is { } line)
+        {
+            return SettingsProof.Missing($"Line {line} repeats a key, which YAML forbids", "Keep one of them");
+        }
+
         if (ComposeAliases.AreResolved(whole))
         {
             return ComposeAliases.FindResolved(whole) is { } resolved
@@ -72,14 +77,25 @@ internal sealed partial class ProofSearch(
             return document;
         }
 
-        return AreCalls(plain)
-            ? new(IsGiven: true, "This is about the command line as it is written.") : SettingsProof.Unevaluated;
+        var commands = ShellScript.CommandsOf(plain.ReplaceLineEndings("\n"), []);
+        if (!AreCalls(plain, commands))
+        {
+            return SettingsProof.Unevaluated;
+        }
+
+        return commands.Exists(StartsOutside) && commands.Count > 1
+            ? SettingsProof.Missing("A line starts the program without a cluster", "Correct it, or leave it out")
+            : new(IsGiven: true, "This is about the command line as it is written.");
     }
 
+    private bool StartsOutside(ShellCommand command) =>
+        _first.Format.CommandLine?.ArgumentsOf(command.Words) is { } arguments
+        && _first.Format.Files.PathsOf(image: "", arguments) is []
+        && _first.Format.Files.IsOutside(image: "", arguments, texts: []);
+
     // The text has nothing but calls of the program and of its tools, or nothing but its flags.
-    private bool AreCalls(string plain)
+    private bool AreCalls(string plain, List<ShellCommand> commands)
     {
-        var commands = ShellScript.CommandsOf(plain.ReplaceLineEndings("\n"), []);
         if (_first.Format.CommandLine is not { } syntax || Shell().IsMatch(plain)
             || commands.Exists(command => command.FollowsBranch))
         {

@@ -12,7 +12,7 @@ public sealed record SettingsProof(bool IsGiven, string Text)
     public const string Condition = "If these settings are in effect:";
 
     /// <summary>The sentences that end an answer with a proof: what it covers, and what it does not.</summary>
-    public string Scope => $"{Text} Keys other than the gossip settings were not validated.";
+    public string Scope => $"{Text} Other keys, other flags and the syntax of the whole text were not validated.";
 
     /// <summary>The proof for a file of the program itself.</summary>
     internal static SettingsProof OwnFile { get; } = new(IsGiven: true,

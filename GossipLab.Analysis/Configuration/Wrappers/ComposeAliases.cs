@@ -114,6 +114,11 @@ internal sealed partial class ComposeAliases
         }
 
         var resolved = Alias().Replace(_resolved.ToString(), ResolveItem);
+        if (!_text.EndsWith('\n') && root.Entries is [.., { Key: "configs" }])
+        {
+            resolved = resolved.TrimEnd('\n'); // The file in the last block has no final line break either.
+        }
+
         return IsTooLarge || FindFirst(CommentMask.Apply(resolved)) is not null ? null : resolved;
     }
 

@@ -90,8 +90,8 @@ internal static class ComposeConfigs
         var shown = configs.Select(config => config.Path).ToHashSet();
         return
             from service in root.ItemsOf("services")
-            let isZero = service.ValueOf("scale") == "0"
-                || service.Named("deploy").LastOrDefault()?.ValueOf("replicas") == "0"
+            let counts = service.Named("deploy").SelectMany(one => one.Named("replicas")).Concat(service.Named("scale"))
+            let isZero = counts.Any(count => IsZero(whole.Substring(count.Start, count.Length)))
             let container = new ContainerMounts(service, 0, [.. MountsOf(service, shown)]) { IsScaledToZero = isZero }
             select new Pod(service.KeyAt) { Containers = [container], Files = configs };
     }
@@ -110,6 +110,9 @@ internal static class ComposeConfigs
         .. members.Select(member => root.PathTo(member.Place)).Where(path => path is ["configs", _, ..])
             .Select(path => path[1]),
     ];
+
+    // The number, or the default of a variable.
+    private static bool IsZero(string count) => count.Trim('"', '\'') is "0" or ['$', '{', .., '-', '0', '}'];
 
     private static bool IsWhole(ConfigurationEntry service) =>
         service.Entries.Any(key => key.Key is "image" or "build" or "extends");

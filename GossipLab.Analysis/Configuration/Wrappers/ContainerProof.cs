@@ -60,7 +60,7 @@ internal sealed partial class ContainerProof(
         if (pods.SelectMany(NonStringsOf).ToList() is [var place, ..])
         {
             return SettingsProof.Missing($"Line {EmbeddedText.Of(whole).PlaceOf(place).Line} has a number or a Boolean "
-                + "as an argument, and Kubernetes takes only strings", "Put it in quotes");
+                + "as an argument, and Compose and Kubernetes take only strings", "Put it in quotes");
         }
 
         var computation = new ProgramFiles(members[0], files);
@@ -70,9 +70,11 @@ internal sealed partial class ContainerProof(
     // Returns positions in the whole text. A container with a key is a service of a compose file.
     private static IEnumerable<int> NonStringsOf(Pod pod) =>
         from container in pod.InitContainers.Concat(pod.Containers)
-        where container.Entry.Key.Length == 0
-        from item in container.Entry.ItemsOf("command").Concat(container.Entry.ItemsOf("args"))
+        let isService = container.Entry.Key.Length > 0
+        from item in container.Entry.ItemsOf("command")
+            .Concat(container.Entry.ItemsOf(isService ? "entrypoint" : "args"))
         where item.Kind != ConfigurationKind.Text && NonString().IsMatch(item.Value)
+        where !isService || item.Value.ToLowerInvariant() is not ("yes" or "no" or "on" or "off")
         select container.Offset + item.Start;
 
     // The name of an image without its registry and its maker.
@@ -206,6 +208,11 @@ internal sealed partial class ContainerProof(
             return "a variable that the text does not have can add settings";
         }
 
+        if (start.IsOutside && run.Calls.Exists(other => !other.IsOutside))
+        {
+            return "one call starts the program without a cluster";
+        }
+
         if (start.IsOutside)
         {
             return IsNamedAsMember(run)
@@ -297,7 +304,7 @@ internal sealed partial class ContainerProof(
         };
     }
 
-    // Kubernetes reads YAML 1.1, in which "yes" is a Boolean.
+    // Kubernetes reads YAML 1.1, in which "yes" is a Boolean. For Compose it is a string.
     [GeneratedRegex(@"^(?:[-+]?[0-9]+(?:\.[0-9]*)?|true|false|yes|no|on|off)$",
         RegexOptions.NonBacktracking | RegexOptions.IgnoreCase)]
     private static partial Regex NonString();

@@ -124,7 +124,11 @@ internal sealed record TextFile(string Text, List<FoundConfiguration> Members)
     {
         var start = offset + entry.Start;
         var value = whole.Substring(start, entry.Length).ReplaceLineEndings("\n");
-        return new(string.Concat(YamlValue.Read(value).Items),
+        var text = string.Concat(YamlValue.Read(value).Items);
+
+        // A block at the end of the whole text has a last line break only if that text has one.
+        var lacksBreak = start + entry.Length == whole.Length && value is ['|' or '>', .., not '\n'];
+        return new(lacksBreak ? text.TrimEnd('\n') : text,
             [.. members.Where(member => member.Place >= start && member.Place < start + entry.Length)]);
     }
 }

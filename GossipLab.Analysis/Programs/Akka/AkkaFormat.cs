@@ -128,7 +128,19 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
             return null;
         }
 
-        var variable = Settings.Skip(1).SelectMany(setting => members[0].Root.Named(setting.Key))
+        var found = members[0];
+        if (JvmOption().Match(CommentMask.Apply(found.Text.Text)) is { Success: true } option)
+        {
+            return SettingsProof.Missing($"Line {found.Text.PlaceOf(option.Index).Line} overrides the file from "
+                + "outside, and is not read", "Check a copy that has its value as a key instead");
+        }
+
+        if (found.Root.ValueOf($"{root}.actor.provider") is { } provider && LoneProvider().IsMatch(provider))
+        {
+            return SettingsProof.Missing($"This {root}.actor.provider starts no cluster", "Set it to cluster");
+        }
+
+        var variable = Settings.Skip(1).SelectMany(setting => found.Root.Named(setting.Key))
             .FirstOrDefault(entry => entry.Value.Contains("${", StringComparison.Ordinal));
         return variable is null ? SettingsProof.OwnFile
             : SettingsProof.Missing($"A variable can replace {variable.Key}", "Check a copy with its value");
@@ -148,6 +160,13 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
             select entry;
         return providers.Concat(seeds).FirstOrDefault()?.Key;
     }
+
+    // A property of the JVM, or a variable for config.override_with_env_vars.
+    [GeneratedRegex(@"-D(?:akka|pekko|config)\.|\bCONFIG_FORCE_", RegexOptions.NonBacktracking)]
+    private static partial Regex JvmOption();
+
+    [GeneratedRegex(@"^""?(?:local|remote)""?$|\.(?:Local|Remote)ActorRefProvider\b", RegexOptions.NonBacktracking)]
+    private static partial Regex LoneProvider();
 
     // A key, an item of a list, a bracket or an include. A line of a script or a program begins with two words.
     [GeneratedRegex("""^\s*(?:[\[\]{}"$,]|include\s|[\w."/*-]+\s*(?:[=:{,\]]|\+=|$))""",
