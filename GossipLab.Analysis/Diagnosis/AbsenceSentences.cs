@@ -144,6 +144,10 @@ internal static class AbsenceSentences
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.NotRejoined when same.Exists(absent => facts.Restarts.All(one => one.Author != absent.Member)) =>
                 ("has started, but has not joined", "have started, but have not joined"),
+
+            // Redis writes no line for CLUSTER MEET.
+            Absence.NotRejoined when !facts.Log.Program.ReportsProbes =>
+                ("was started again, but may not have rejoined", "were started again, but may not have rejoined"),
             Absence.NotRejoined =>
                 ("was started again, but has not rejoined", "were started again, but have not rejoined"),
             Absence.Suspected => ($"may still be suspected{byWhom}", $"may still be suspected{byWhom}"),

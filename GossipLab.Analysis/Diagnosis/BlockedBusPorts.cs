@@ -29,9 +29,14 @@ internal static class BlockedBusPorts
     private static bool IsExplained(LogFacts facts, List<LikelyCause> causes, LogEvent first, TimeSpan until) =>
         facts.AllOutages.Any(outage => outage.From <= until && (outage.IsOpen || outage.End >= first.At))
         || facts.Log.ForgetRequests.Any(found => found.At <= until && found.At >= first.At - MaxPause)
-        || causes.Exists(cause => cause.Members.Contains(first.Author) && cause.From <= until
+        || causes.Exists(cause => CanBeAbout(facts, cause, first.Author) && cause.From <= until
             && !(cause.Period.Until < first.At))
         || SlowLoads.IsAnyAt(facts, until);
+
+    // After a rotation, the node that announces a wrong address is known only by its id.
+    private static bool CanBeAbout(LogFacts facts, LikelyCause cause, int author) => cause.Members.Contains(author)
+        || (cause is { Kind: FaultKind.WrongAddress, Members: [var id] } && !facts.Log.Members[id].HasFile
+            && facts.Log.Members[author].IsAnonymous && facts.By(author).All(found => found.Subject != id));
 
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> lines)
     {

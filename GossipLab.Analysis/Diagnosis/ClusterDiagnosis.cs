@@ -299,7 +299,8 @@ public sealed record ClusterDiagnosis
         var amended = LostService.Amend(facts, causes.ConvertAll(cause => NewIdentities.Amend(facts, cause)), state);
         amended = amended.ConvertAll(cause => LeaderVacancy.WithSuccessor(facts, FailedStarts.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => OwnReports.WithPanics(facts, StoppedProcesses.WithFirewall(cause)));
-        return amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
+        amended = amended.ConvertAll(cause => Removals.Amend(facts, EmptyServers.Amend(facts, cause)));
+        return amended.ConvertAll(cause => Reboots.Amend(facts, cause));
     }
 
     private static List<LikelyCause> FindOthers(
@@ -322,6 +323,8 @@ public sealed record ClusterDiagnosis
         others.AddRange(LastTimeouts.Find(facts, state, [.. causes, .. others]));
         others.AddRange(CommonLosses.Find(facts, [.. causes, .. others]));
         others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
+        others.AddRange(StalledReplications.Find(facts, state, [.. causes, .. others]));
+        others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
     }
 
     // What happened beside the incidents.
@@ -414,8 +417,17 @@ public sealed record ClusterDiagnosis
     private static ClusterDiagnosis WithoutCluster(LogFacts facts)
     {
         var diagnosis = WithoutEvents(facts.Log);
-        string?[] sentences = [OwnLines.DescribeShutdowns(facts), ReplicaCauses.DescribeRefused(facts)];
-        return diagnosis with { Summary = string.Join(' ', sentences.OfType<string>().Append(diagnosis.Summary)) };
+        var fault = ReplicaCauses.DescribeRefused(facts)
+            ?? ReplicationPeers.DescribeUnreachedPrimary(facts, new EndState(facts.End, [], ""));
+        string?[] sentences = [OwnLines.DescribeShutdowns(facts), fault, diagnosis.Summary];
+
+        // After a rotation, a broken replication can be all that the nodes of a cluster report.
+        var mayBeCluster = fault is not null && facts.MemberCount > 1 && facts.Log.StandaloneStarts.Count == 0;
+        return diagnosis with
+        {
+            Verdict = mayBeCluster ? DiagnosisVerdict.Unclear : diagnosis.Verdict,
+            Summary = string.Join(' ', sentences.OfType<string>()),
+        };
     }
 
     private static string SummaryOf(IEnumerable<LikelyCause> causes) =>

@@ -89,7 +89,7 @@ public sealed record ClusterLog
     internal IReadOnlyList<LogEvent> Candidacies => Side.Of(LogEventKind.VotesAwaited);
 
     /// <summary>The lines in which replicas get an answer from their primary. They are not among the events.</summary>
-    internal IReadOnlyList<LogEvent> PrimaryReplies => Side.Of(LogEventKind.PrimaryReplied);
+    internal IReadOnlyList<LogEvent> PrimaryReplies { get; init; } = [];
 
     /// <summary>The lines in which nodes give up a silent replication. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> ReplicationDrops => Side.Of(LogEventKind.ReplicationDropped);
@@ -272,6 +272,12 @@ public sealed record LogMember(string Name)
 
     /// <summary>The ends of its processes that systemd reports, in the order of time.</summary>
     internal IReadOnlyList<ServiceExit> Exits { get; init; } = [];
+
+    /// <summary>The boots of its machine before which its journal shows no end of its process.</summary>
+    internal IReadOnlyList<TimeSpan> Resets { get; init; } = [];
+
+    /// <summary>The numbers of its logs.</summary>
+    internal IReadOnlyList<int> Sources { get; init; } = [];
 
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];

@@ -93,6 +93,7 @@ internal sealed class ClusterLogBuilder
             source.Trail.AddChange(found, message.Subject);
         }
 
+        NoticeOtherName(source, found);
         LearnOwnName(source, found, line);
         var hasOwnEnd = found.IsConnectionError
             || found.Kind is LogEventKind.SendRefused or LogEventKind.RaftRefused or LogEventKind.RaftTimeout;
@@ -118,6 +119,12 @@ internal sealed class ClusterLogBuilder
         string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
         var steps = ClockStep.Find(sources);
         JoinRotated(sources);
+        if (CopiedLogs.Unite(sources, _store.Events) is { } copies)
+        {
+            assumptions = [.. assumptions, copies];
+            JoinRotated(sources);
+        }
+
         var single = FindSingleServers(sources, program);
         if (single.Count > 0)
         {
@@ -128,7 +135,7 @@ internal sealed class ClusterLogBuilder
             sources = Without(single, sources);
         }
 
-        var log = Link(sources, _store.Events, assumptions, program);
+        var log = Link(sources, assumptions, program);
         return ClockStep.Check(WithoutMixedLogs(log, sources, assumptions) ?? log, steps);
     }
 
@@ -188,30 +195,56 @@ internal sealed class ClusterLogBuilder
 
             notes.Add(MixedAuthors.DescribeUnused(log.Members[author], sign));
             paths.UnionWith(log.Members[author].Paths);
-            var events = _store.Events.FindAll(found => !paths.Contains(sources[found.Author].Path));
-            log = Link(Without(paths, sources), events, assumptions, log.Program);
+            _store.Events.RemoveAll(found => paths.Contains(sources[found.Author].Path));
+            log = Link(Without(paths, sources), assumptions, log.Program);
         }
 
         return log.Events.Count == 0 ? null : log with { SetAside = notes };
     }
 
-    private ClusterLog Link(
-        IReadOnlyList<LogSource> sources, List<LogEvent> events, string[] assumptions, LogProgram program)
+    private ClusterLog FindMembers(IReadOnlyList<LogSource> sources, LogProgram program)
     {
         var texts = _store.CopyTexts();
-        var links = new MemberLinks(_names.Names, _addresses.Names, events, sources, Listed)
+        var links = new MemberLinks(_names.Names, _addresses.Names, _store.Events, sources, Listed)
         {
             IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(texts[found.Line]) == true,
             Labels = _labels,
         };
-        var log = links.Build();
+        return links.Build() with { Program = program, Texts = texts };
+    }
+
+    // Logs without a name are recognized by their times, so they are linked again once all have the same clock.
+    private ClusterLog FindMembersOnOneClock(IReadOnlyList<LogSource> sources, LogProgram program)
+    {
+        var log = FindMembers(sources, program);
+        var shifts = log.Members.Zip(LogClocks.FindShifts(log)).Where(one => one.Second != TimeSpan.Zero)
+            .SelectMany(one => one.First.Sources, (one, source) => (source, one.Second)).ToDictionary();
+        if (shifts.Count == 0)
+        {
+            return log;
+        }
+
+        foreach (var (source, shift) in shifts)
+        {
+            sources[source].ShiftBy(shift);
+        }
+
+        foreach (ref var found in CollectionsMarshal.AsSpan(_store.Events))
+        {
+            found = found with { At = found.At + shifts.GetValueOrDefault(found.Author) };
+        }
+
+        return FindMembers(sources, program);
+    }
+
+    private ClusterLog Link(IReadOnlyList<LogSource> sources, string[] assumptions, LogProgram program)
+    {
+        var log = FindMembersOnOneClock(sources, program);
         log = log with
         {
-            Members = [.. log.Members.Select(WithoutDroppedTime)],
-            Program = program,
+            Members = [.. log.Members.Select(WithoutDroppedTime).Select(WithLabel)],
             Listed = Listed,
             Assumptions = [.. assumptions, .. log.Assumptions],
-            Texts = texts,
             Labels = _store.CopyLabels(),
             FormerNames = _formerNames,
             SkippedEvents = _skipped + _store.Skipped,
@@ -221,7 +254,6 @@ internal sealed class ClusterLogBuilder
         log = LateStarts.DateBack(log);
         log = OwnLines.WithoutAbortedShutdowns(log);
         log = OwnLines.WithExitsAsStops(log);
-        log = LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] });
         log = KeyMismatches.TieSenders(ReusedAddresses.Resolve(log));
         log = SideEvents.SetApart(LoopbackAddresses.Mark(log));
         log = log with { Times = TimeFormat.For(log.Members) };
@@ -342,6 +374,33 @@ internal sealed class ClusterLogBuilder
             }
 
             source.StartingSince = null;
+        }
+    }
+
+    // In JSON an agent prints no greeting with its name.
+    private void NoticeOtherName(LogSource source, LogEvent found)
+    {
+        if (found.Kind == LogEventKind.Joined)
+        {
+            var name = _names.Names[found.Subject];
+            var isOwn = source is { OwnNames: [], LikelyName: null }
+                ? source.Path.Contains(name, StringComparison.Ordinal) : !source.IsOfAnother(name);
+            source.Listed = (isOwn || source.Listed.HasOwnName, found.At);
+        }
+        else if (found.IsLateStart)
+        {
+            var isOther = !source.Listed.HasOwnName && found.At - source.Listed.Last <= StartDuration;
+            if (isOther && source is not { OwnNames: [], LikelyName: null })
+            {
+                source.Trail.AddStartOfAnother(found.At);
+            }
+            else if (isOther && source.Joins.First is { } first && found.At - source.First > StartDuration
+                && _names.Contains(source.Name))
+            {
+                source.AddOwnName(first);
+            }
+
+            source.Listed = default;
         }
     }
 

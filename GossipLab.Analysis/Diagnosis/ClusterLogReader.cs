@@ -70,7 +70,7 @@ public sealed class ClusterLogReader
     private bool _isWithinFile; // Whether the file was begun by a line of another one.
 
     /// <summary>Creates a reader that has read nothing.</summary>
-    public ClusterLogReader() => _system = new SystemLog((path, at, line) => Read(path, at, line, IsOfCluster(line)));
+    public ClusterLogReader() => _system = new SystemLog(ReadOfMember);
 
     /// <summary>Number of lines read so far.</summary>
     public long Lines { get; private set; }
@@ -153,7 +153,9 @@ public sealed class ClusterLogReader
             LacksLevels = _system.LacksLevels,
             OtherServices = _system.DescribeOthers(),
         };
-        return ServiceExit.AddTo(log, exits, _paths.Names, !log.IsFiltered || (_system.HasStarts && !log.HasGaps));
+        var hasStarts = !log.IsFiltered || (_system.HasStarts && !log.HasGaps);
+        log = Reboots.AddTo(log, _system.Resets.ToLookup(reset => _paths.Names[reset.Path], reset => reset.At));
+        return ServiceExit.AddTo(log, exits, _paths.Names, hasStarts);
     }
 
     /// <summary>Adds the rows of a list of members.</summary>
@@ -216,6 +218,7 @@ public sealed class ClusterLogReader
 
         if (SyslogLine.IsRemark(line))
         {
+            _system.AddRemark(line);
             return;
         }
 
@@ -256,6 +259,15 @@ public sealed class ClusterLogReader
         _untimed = time is null && _untimed?.Length + line.Length < GossipConfiguration.MaxLength
             ? _untimed?.Append(line).Append('\n') : null;
         Read(path, time, line, isOfCluster);
+    }
+
+    private void ReadOfMember(int path, TimeSpan at, ReadOnlySpan<char> line)
+    {
+        Read(path, at, line, IsOfCluster(line));
+        if (path >= 0)
+        {
+            _latest[path].HasLineOfCluster = true;
+        }
     }
 
     private void Read(int path, TimeSpan? time, ReadOnlySpan<char> line, bool isOfCluster)
@@ -303,7 +315,7 @@ public sealed class ClusterLogReader
     {
         var source = _latest[path];
         var process = AuthorTrail.FindProcess(line);
-        var isFarBack = source.IsBefore(now + ClockStep.MinStep) && LogForms.IsKnown(line);
+        var isFarBack = source.IsBefore(now + ClockStep.MinStep) && (_system.LacksLevels || LogForms.IsKnown(line));
         if (now < source.Now && (isFarBack || source.Trail.IsNew(process)) && _sources.Count < MaxMembers)
         {
             source = BeginSource(path);

@@ -35,7 +35,7 @@ internal static class Consistency
             return "The logs do not tell what became of the suspected members. Look at their processes.";
         }
 
-        var doubt = SwappedAddresses.FindDoubt(facts, causes) ?? OwnReports.FindDoubt(facts, causes)
+        var doubt = SwappedAddresses.FindDoubt(facts, causes) ?? SlowScripts.FindDoubt(facts, causes)
             ?? NewIdentities.FindDoubt(facts, causes);
         if (doubt is not null)
         {
@@ -63,9 +63,11 @@ internal static class Consistency
             return null;
         }
 
+        var doubted = state.Absent.Count == 0 ? "Look whether each primary runs, first any without a log here."
+            : "The members that are known to be missing do not explain that.";
         var reason = LastEvidence.HasRefusingAddress(facts, state.Absent)
             ? "The nodes that refuse connections can be the reason: add their logs."
-            : $"The members that are known to be missing do not explain that.{DescribeSuspect(facts, state, refusing)}";
+            : $"{doubted}{DescribeSuspect(facts, state, refusing)}";
         return $"{facts.NamesOf(refusing)} still refused commands{LastLines.AsOf(facts, refusing)}. {reason}";
     }
 

@@ -54,6 +54,12 @@ internal static class DiagnosisNotes
             yield return $"Not used, because no line has a time in a known form: {LogFacts.List(log.UnusedFiles)}.";
         }
 
+        if (log is { LacksLevels: true, Program.IsOfReplica: not null })
+        {
+            yield return "Lines in syslog do not tell primaries from replicas, so a loss of data can go unnoticed "
+                + "here. Give the log files if the nodes write any.";
+        }
+
         if (log.IsConverted)
         {
             yield return "Lines in JSON or logfmt are quoted as plain text. Find the originals by their time.";

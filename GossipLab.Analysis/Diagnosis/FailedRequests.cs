@@ -108,8 +108,10 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     public Interruption ToInterruption(LogFacts facts)
     {
         var last = Attempts[^1].At;
+
+        // A refusal of its name is an answer of the leader too.
         var failing = Array.FindAll(Authors, author => !facts.Log.Registrations
-            .Any(found => found.Kind == LogEventKind.Registered && found.Author == author && found.At > last));
+            .Any(found => found.Author == author && found.At > last));
         var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered && failing.Length > 0
             && RaftServers.FindSignOfRepair(facts, last) is null && RaftPort.FindRepair(facts, Attempts) is null;
         var end = isOngoing ? "A success leaves no line, so that may be still going on."
@@ -121,7 +123,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         else if (failing.Length < Authors.Length)
         {
             var rest = isOngoing ? $" For {facts.NamesOf(failing)}, it may be still going on." : "";
-            end = $"A later request of {facts.NamesOf([.. Authors.Except(failing)])} succeeded.{rest}";
+            var isRefused = facts.Log.Registrations.Any(one => one.Kind == LogEventKind.NameTaken && one.At > last);
+            var result = isRefused ? "was answered" : "succeeded";
+            end = $"A later request of {facts.NamesOf([.. Authors.Except(failing)])} {result}.{rest}";
         }
 
         var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];

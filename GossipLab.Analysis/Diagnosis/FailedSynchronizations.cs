@@ -11,6 +11,9 @@ internal static class FailedSynchronizations
         + "or a failed save at the primary, the disk of the replica, lost packets or repl-timeout. Until "
         + "master_link_status is up, the replica has old data or none, so do not stop its primary.";
 
+    private const string BusyAdvice = "Its primary answers BUSY, also to clients: a script blocks it. Run SCRIPT KILL "
+        + "or FUNCTION KILL there.";
+
     // After a failover, a primary can put off its replicas for some seconds.
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
@@ -60,6 +63,8 @@ internal static class FailedSynchronizations
         var from = replies[0].At;
         var to = replies[^1].At;
         return facts.By(member, from, to).Any(found => found.Kind == LogEventKind.ReplicationRefused)
+            || (replies[0].Kind == LogEventKind.PrimaryBusy && replies[^2].Kind == LogEventKind.PrimaryBusy
+                && causes.Exists(one => one.Kind == FaultKind.SlowScript && one.From <= from))
             || SlowLoads.IsAnyAt(facts, from + (to - from) / 2)
             || facts.OutagesOf(member).Any(outage => outage.From <= to && outage.End >= from)
             || causes.Exists(one => one.Kind == FaultKind.ReplicaBufferFull && one.From <= to && one.To >= from);
@@ -75,7 +80,7 @@ internal static class FailedSynchronizations
         {
             Title = result is null ? $"{facts.NameOf(member)} does not complete its synchronization. {attempts}."
                 : $"{facts.NameOf(member)} could not complete its synchronization. {attempts}.",
-            Advice = Advice,
+            Advice = replies[0].Kind == LogEventKind.PrimaryBusy ? BusyAdvice : Advice,
             IsStated = true,
             From = replies[0].At,
             To = last,

@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
@@ -22,6 +24,10 @@ internal sealed class FilteredLogs
     private static readonly string[] Words = ["fail", "err", "warn", " # "];
     private static readonly PhraseSearch Levels =
         new([.. MessageCounter.LevelMarks, "[INFO]", "[DEBUG]", "level=", "level\":"]);
+
+    // Syslog drops the level of a line.
+    private static readonly PhraseSearch KnownWarnings = new(ProgramCatalog.Logs.SelectMany(log => log.PassingWarnings)
+        .Concat(KnownPhrases.All.Where(phrase => phrase.Kind == LogEventKind.Exited).Select(phrase => phrase.Text)));
 
     private long _lines;
     private bool _hasLevels;
@@ -92,7 +98,7 @@ internal sealed class FilteredLogs
         if (hasLevel == _hasLevels && !HasOtherLine)
         {
             _lines++;
-            HasOtherLine = !PassesFilter(line);
+            HasOtherLine = !PassesFilter(line) && (hasLevel || !KnownWarnings.IsIn(line));
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         TakeoverSplits.Find, MovedNodes.FindIncident, SwappedAddresses.FindFalseFlags,
         SwappedAddresses.FindNeedlessFailovers,
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
-        ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, OwnReports.SlowScript, UnroutedAddresses.Find,
+        ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, SlowScripts.Find, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
         PartialPartitions.Find, SecondPool.Find, SlowLoads.Find, MissedMembers.CutOff, MissedMembers.Paused,
         CrashLoops.Find, OwnReports.Crash,
@@ -97,7 +97,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         }
 
         var reservations = Reservations.FindNotes(facts, causes).Concat(JoinDelays.FindNotes(facts, causes));
-        var remarks = ReplicaCauses.DescribeIdle(facts).Concat(RaftPort.FindNotes(facts, causes));
+        var remarks = IdleReplicas.Describe(facts).Concat(RaftPort.FindNotes(facts, causes));
         foreach (var note in reservations.Concat(remarks))
         {
             yield return note;

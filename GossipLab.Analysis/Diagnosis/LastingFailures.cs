@@ -37,7 +37,12 @@ internal static class LastingFailures
             .Select(one => facts.OutagesOf(one.Member)
                 .LastOrDefault(outage => IsLasting(facts, outage) || FindFutileStart(facts, outage) is not null))
             .OfType<LogOutage>();
-        return [.. unnamed.Take(MaxIncidents).Select(outage => Describe(facts, outage))];
+        return [.. unnamed.Take(MaxIncidents).Select(outage => Describe(facts, outage, StartOf(outage)))];
+
+        // The other side of a cut can have missed it while it still ran.
+        TimeSpan StartOf(LogOutage outage) => state.Absent.First(one => one.Member == outage.Member)
+            is { Kind: Absence.ListedAsFailed, Since.At: var since } && since > outage.From && since <= outage.To
+            ? since : outage.From;
     }
 
     private static bool IsLasting(LogFacts facts, LogOutage outage) =>
@@ -79,7 +84,7 @@ internal static class LastingFailures
     private static bool IsStillWriting(LogFacts facts, int member) =>
         facts.End - facts.Log.Members[member].Last <= Ending;
 
-    private static LikelyCause Describe(LogFacts facts, LogOutage outage)
+    private static LikelyCause Describe(LogFacts facts, LogOutage outage, TimeSpan from)
     {
         var member = outage.Member;
         var name = facts.NameOf(member);
@@ -95,9 +100,9 @@ internal static class LastingFailures
         {
             Title = $"{name} was {what}{byWhom}{rest}",
             Advice = $"Look whether the process of {name} runs, and then whether the others reach it.",
-            From = outage.From,
+            From = from,
             To = outage.To,
-            Period = new IncidentPeriod(outage.From, Until: null),
+            Period = new IncidentPeriod(from, Until: null),
             For =
             [
                 facts.Cite($"That is in the log of {facts.NamesOf([.. outage.Listers.Order()])}.",

@@ -32,14 +32,15 @@ internal static class LogClocks
         one.First - other.Last > ZoneStep / 2 || other.First - one.Last > ZoneStep / 2;
 
     /// <summary>
-    /// Shifts each log that reports the same moment as the others, but a multiple of 15 minutes earlier or later.
+    /// Returns by member what brings its log to the clock of the others: it can report the same moments a multiple of
+    /// 15 minutes earlier or later.
     /// </summary>
-    public static ClusterLog Align(ClusterLog log)
+    public static TimeSpan[] FindShifts(ClusterLog log)
     {
         var authors = log.Members.Index().Where(member => member.Item.HasLog).Select(member => member.Index).ToList();
         if (authors.Count < 2)
         {
-            return log;
+            return [];
         }
 
         var moments = log.Events.Where(found => found.Kind == LogEventKind.Joined || found.IsFailure)
@@ -54,11 +55,7 @@ internal static class LogClocks
         }
 
         ShareShifts(log, authors, first, shifts);
-        return Array.TrueForAll(shifts, shift => shift == TimeSpan.Zero) ? log : log with
-        {
-            Members = [.. log.Members.Select((member, index) => Shifted(member, shifts[index]))],
-            Events = InOrder(log.Events.Select(found => found with { At = found.At + shifts[found.Author] })),
-        };
+        return shifts;
     }
 
     /// <summary>
@@ -162,15 +159,4 @@ internal static class LogClocks
             select shift).Distinct().ToList();
         return shifts is [var only] ? only : TimeSpan.Zero;
     }
-
-    private static LogMember Shifted(LogMember member, TimeSpan shift) => member with
-    {
-        Shift = shift,
-        First = member.First + shift,
-        Last = member.Last + shift,
-        Silences = [.. member.Silences.Select(silence => new LogSilence(silence.From + shift, silence.To + shift))],
-        NewProcesses = [.. member.NewProcesses.Select(at => at + shift)],
-        Unexplained = [.. member.Unexplained.Select(line => line with { At = line.At + shift })],
-        Warnings = [.. member.Warnings.Select(one => one with { First = one.First + shift, Last = one.Last + shift })],
-    };
 }

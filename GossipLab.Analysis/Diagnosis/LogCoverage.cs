@@ -58,6 +58,16 @@ internal static class LogCoverage
         return $"{start} logs of {early.Name} and {late.Name} do not overlap in time: check their time zones. ";
     }
 
+    /// <summary>Warns of a log that begins long after all others have ended; null if there is none.</summary>
+    /// <remarks>It decides where the logs end, so all other members would seem to have fallen silent.</remarks>
+    public static string? DescribeLoneLog(LogFacts facts)
+    {
+        var logs = facts.Authors.Select(member => facts.Log.Members[member]).OrderBy(log => log.Last).ToList();
+        return logs is [.., var before, var last] && LogClocks.AreApart(before, last)
+            && last.First - before.Last <= LogClocks.MaxOffset && !facts.Log.Program.ReportsProbes
+            ? $"That does not hold if {last.Name} is in another time zone: its log begins after all others end." : null;
+    }
+
     /// <summary>Returns whether a member has a log that begins after a time. An empty one does not.</summary>
     public static bool BeginsAfter(LogMember member, TimeSpan at) => member.First > at;
 

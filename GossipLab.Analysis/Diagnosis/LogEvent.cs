@@ -466,4 +466,7 @@ public enum LogEventKind
 
     /// <summary>The author has learned that the subject is a replica. It is kept only as a return.</summary>
     RoleLearned,
+
+    /// <summary>The primary of the author has answered that a script blocks it.</summary>
+    PrimaryBusy,
 }

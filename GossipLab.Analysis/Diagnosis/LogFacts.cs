@@ -136,9 +136,7 @@ internal sealed class LogFacts
     private string?[] NodeAddresses => field ??= [.. Enumerable.Range(0, Log.Members.Count)
         .Select(member => Log.Program.ReportsProbes ? null : ReplicationPeers.FindAddress(this, member))];
 
-    private EventIndex Roles => field ??= new EventIndex(Log, found => found.Author, found =>
-        found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.ReplicaConnected
-            or LogEventKind.Identified);
+    private NodeRoles Roles => field ??= new NodeRoles(Log);
 
     public TimeSpan ProbeInterval => Log.Program.Options.ProbeInterval;
 
@@ -195,20 +193,7 @@ internal sealed class LogFacts
     public LogEvent? Next(int member, LogEventKind kind, TimeSpan from) => _written.Next(member, kind, from);
 
     /// <summary>Returns whether the author of a line was a replica then; null if that is not known.</summary>
-    /// <remarks>The lines of syslog have no role, so the author's earlier ones have to show it.</remarks>
-    public bool? IsOfReplica(LogEvent line)
-    {
-        if (Log.Program.IsOfReplica is not { } read || line.Line < 0)
-        {
-            return null;
-        }
-
-        return read(Log.Texts[line.Line]) ?? Roles.Of(line.Author, TimeSpan.MinValue, line.At).LastOrNull()?.Kind switch
-        {
-            null => null,
-            var kind => kind == LogEventKind.Following,
-        };
-    }
+    public bool? IsOfReplica(LogEvent line) => Roles.IsOfReplica(line);
 
     public string NameOf(int member) => Log.Members[member].Name;
 

@@ -105,7 +105,43 @@ internal sealed class LogSource(int index, string path)
     public bool HasOnlyOtherForms => HasTimes && !HasKnownForm && _lastEvent is null;
 
     /// <summary>The times without a line, from 2 s on. Of very many, old and short ones are left out.</summary>
-    public IEnumerable<LogSilence> Silences => _silences.Select(silence => silence.Time);
+    public IEnumerable<LogSilence> Silences =>
+        _silences.Select(silence => new LogSilence(silence.Time.From + Shift, silence.Time.To + Shift));
+
+    /// <summary>What brings the times in its lines to the time zone of the other logs.</summary>
+    public TimeSpan Shift { get; private set; }
+
+    /// <summary>Number of its known messages.</summary>
+    public long Lines { get; private set; }
+
+    /// <summary>Of the joins since its last complete start: whether one is its own, and the time of the last.</summary>
+    public (bool HasOwnName, TimeSpan? Last) Listed { get; set; }
+
+    /// <summary>Moves its first and last line and its silences to another time zone, once all lines are read.</summary>
+    public void ShiftBy(TimeSpan shift)
+    {
+        if (HasTimes)
+        {
+            Shift += shift;
+            First += shift;
+            Last += shift;
+        }
+    }
+
+    /// <summary>Forgets the time that another copy covers. If that is all, it is no log any more.</summary>
+    public void DropUntil(TimeSpan time)
+    {
+        _silences.RemoveAll(silence => silence.Time.From < time);
+        if (Last <= time)
+        {
+            First = TimeSpan.MaxValue;
+            Last = TimeSpan.MinValue;
+        }
+        else if (First < time)
+        {
+            First = time;
+        }
+    }
 
     /// <summary>Starts a new file, which may be older than the previous one.</summary>
     public void BeginFile() => Now = null;
@@ -176,6 +212,7 @@ internal sealed class LogSource(int index, string path)
             _programs.Add(program);
         }
 
+        Lines++;
         _hasAdvanced |= Now > _lastEvent; // A log with the newest line first never advances.
         _lastEvent = Now ?? _lastEvent;
         if (_silences is [.., var (latest, _)] && Now - latest.To <= MinSilence)

@@ -97,8 +97,12 @@ internal sealed class LoneRefusals(ClusterLog log)
     // A replica that is reset is a primary by the time it reports the lost connection, but has won no election.
     private bool HasDroppedPrimary(LogEvent loss) =>
         _written.Of(loss.Author, loss.At - Moment, loss.At).Any(found => found.Kind == LogEventKind.PrimaryLost
-            && found.Line >= 0 && log.Program.IsOfReplica?.Invoke(log.Texts[found.Line]) == false)
+            && found.Line >= 0 && !StaysReplica(found))
         && !Writes(loss.Author, LogEventKind.Promoted, loss.At - 2 * Moment, loss.At + Moment);
+
+    // Lines in syslog have no role, but a replica connects again at once.
+    private bool StaysReplica(LogEvent lost) => log.Program.IsOfReplica?.Invoke(log.Texts[lost.Line])
+        ?? Writes(lost.Author, LogEventKind.Following, lost.At, lost.At + 2 * Moment);
 
     private bool IsConfirmed(LogEvent loss, int[] others) => others.Any(other => Shares(other, loss.At))
         || others.Append(loss.Author)

@@ -46,7 +46,7 @@ internal sealed class LostConnections(LogFacts facts)
 
         var last = facts.Log.Members[outage.Member].Last;
         var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At)
-            && ReplicationPeers.CanBeAbout(facts, loss, outage.Member));
+            && ReplicationPeers.CanBeAbout(facts, loss, outage.Member) && !IgnoresVerdict(loss, outage));
         var outages = facts.AllOutages.Count(other => (other.IsOpen || IsWithoutLogDuring(other, losses))
             && losses.Exists(loss => (IsBefore(loss, other) || MayHaveEndedAt(other, loss))
                 && (loss.Author == other.Member || ReplicationPeers.CanBeAbout(facts, loss, other.Member))));
@@ -87,6 +87,14 @@ internal sealed class LostConnections(LogFacts facts)
         from outage in facts.AllOutages.TakeLast(MaxCompared)
         where outage != except && outage.First.Kind != LogEventKind.Unheard
         select outage.From - (FindRefusalOfSuccessor(outage) ?? FindNamedLoss(outage))?.At).Max();
+
+    // A replica whose own primary is flagged refuses commands, or holds an election.
+    private bool IgnoresVerdict(LogEvent loss, LogOutage outage) => loss.Kind == LogEventKind.PrimaryRefused
+        && outage.First.Kind != LogEventKind.Unheard && outage.Listers.Contains(loss.Author)
+        && facts.By(loss.Author, loss.At, outage.From + MaxDetection / 4).All(found => found.IsFailure
+            || found.Kind is LogEventKind.PrimaryRefused or LogEventKind.Following or LogEventKind.PossiblyFailing)
+        && facts.Next(loss.Author, LogEventKind.PrimaryRefused, outage.From + MaxDetection / 4) is not null
+        && !MajorityLosses.WasUnavailable(facts.By(loss.Author), outage.From);
 
     // A log that begins with the loss can lack the reason, which is in the line before.
     private LogEvent? FindIdentified(LogOutage outage) => FindCertainRefusal(outage) ?? Losses.LastOf(loss =>

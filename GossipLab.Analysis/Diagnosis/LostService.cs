@@ -87,7 +87,8 @@ internal static class LostService
             yield break;
         }
 
-        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left or Absence.Reset)
+        var down = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left or Absence.Reset
+                or Absence.NotRejoined)
             .Select(one => one.Member).ToList();
         var running = facts.Authors.Except(state.Absent.Select(one => one.Member)).ToList();
         var deserted = down.Select(member => StaleReplicas.FindPrimary(facts, member, LastRoleAt(member)))

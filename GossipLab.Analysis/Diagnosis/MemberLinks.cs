@@ -345,20 +345,28 @@ internal sealed partial class MemberLinks(
     private LogMember Describe(string name, LogSource[] logs) => logs.Length == 0 ? new(name) : new(name)
     {
         HasFile = true,
+        Sources = [.. logs.Select(log => log.Index)],
         Paths = [.. logs.Select(log => log.Path)],
         NamesakePath = FindNamesake(logs)?.Path,
         OwnNames = [.. logs.SelectMany(log => log.OwnNames)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
-        NewProcesses = [.. logs.SelectMany(log => log.Trail.NewProcesses)],
+        NewProcesses = [.. logs.SelectMany(log => log.Trail.NewProcesses, (log, at) => at + log.Shift)],
         IsInferred = _inferred.Contains(name),
         First = logs.Min(log => log.HasTimes ? log.First : (TimeSpan?)null),
         Last = logs.Max(log => log.HasTimes ? log.Last : (TimeSpan?)null),
         Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
         IsVerbose = logs.Any(log => log.IsVerbose),
         IsUnfiltered = logs.Any(log => log.Filter.HasOtherLine),
-        Warnings = [.. logs.SelectMany(log => log.Warnings.All)],
-        Unexplained = [.. logs.SelectMany(log => log.Unexplained.All)],
+        Shift = logs.MaxBy(log => log.Last)!.Shift,
+        Warnings =
+        [
+            .. from log in logs
+               from warning in log.Warnings.All
+               select warning with { First = warning.First + log.Shift, Last = warning.Last + log.Shift },
+        ],
+        Unexplained =
+            [.. logs.SelectMany(log => log.Unexplained.All, (log, line) => line with { At = line.At + log.Shift })],
         IsAnonymous = _anonymous.Contains(name) && !_known.Contains(name),
     };
 

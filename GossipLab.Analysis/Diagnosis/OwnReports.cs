@@ -1,6 +1,6 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds faults that a node reports itself: a crash, and a script that blocks it.</summary>
+/// <summary>Finds the crashes that a node reports itself.</summary>
 internal static class OwnReports
 {
     private const string CrashAdvice = "Read the report from that line on, and keep it. It has a stack trace, and "
@@ -11,7 +11,6 @@ internal static class OwnReports
 
     // A verdict that was under way can still arrive after the restart.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(10);
 
     /// <summary>Returns the first crash report, with the failure and the restart that followed.</summary>
     public static Explanation? Crash(LogFacts facts)
@@ -71,55 +70,5 @@ internal static class OwnReports
             Advice = $"Read the panic first: what it names can end the next process too. {cause.Advice}",
             For = [new LogEvidence("It reports a panic itself.", facts.LinesOf(panics)), .. cause.For],
         };
-    }
-
-    /// <summary>Returns the first node that reports slow scripts.</summary>
-    public static Explanation? SlowScript(LogFacts facts)
-    {
-        var all = facts.Problems.FindAll(found => found.Kind == LogEventKind.SlowScript);
-        if (all is not [{ Author: var member }, ..])
-        {
-            return null;
-        }
-
-        var lines = LogFacts.Split(all.Where(found => found.Author == member), MaxPause)[0];
-        var what = lines.Count == 1 ? "a slow script" : $"{lines.Count} slow scripts";
-        var kill = facts.By(member, lines[^1].At, facts.End).Where(found => found != lines[^1])
-            .TakeWhile(found => found.Kind is not (LogEventKind.SlowScript or LogEventKind.Started))
-            .FirstOf(found => found.Kind == LogEventKind.ScriptKilled);
-        var turn = facts.By(member, lines[^1].At, facts.End)
-            .FirstOf(found => OwnLines.IsStartOrStop(found) || found.IsCrash);
-        var end = kill is { } killed
-            ? $"It answered its clients with BUSY until a script was killed at {facts.TimeOf(killed.At)}."
-            : "It answers its clients with BUSY until a script ends, which can be long after this time.";
-        var cause = new LikelyCause(FaultKind.SlowScript, [member])
-        {
-            Title = $"{facts.NameOf(member)} was blocked by {what}. {end}",
-            Advice = "If it still answers BUSY, run SCRIPT KILL or FUNCTION KILL. A script that has written can only "
-                + "be ended with SHUTDOWN NOSAVE. The quoted line names the script.",
-            IsStated = true,
-            Period = new IncidentPeriod(lines[0].At, (kill ?? turn)?.At)
-            {
-                LastSeen = lines[^1].At,
-                MayEndEarlier = kill is null,
-            },
-            For = [facts.Cite("It says so itself.", lines.ToHashSet().Contains)],
-        };
-        return new Explanation(cause, lines.ToHashSet().Contains);
-    }
-
-    /// <summary>Returns a warning if a script may still run at the end of the logs; otherwise null.</summary>
-    public static string? FindDoubt(LogFacts facts, List<LikelyCause> causes)
-    {
-        int[] blocked =
-        [
-            .. causes.Where(cause => cause.Kind == FaultKind.SlowScript)
-                .Where(cause => !facts.By(cause.Members[0], cause.To, facts.End)
-                    .Any(found => OwnLines.IsStartOrStop(found) || found.IsCrash
-                        || found.Kind == LogEventKind.ScriptKilled))
-                .Select(cause => cause.Members[0]).Except(LastEvidence.FindRefusing(facts)).Order(),
-        ];
-        return blocked.Length == 0 ? null
-            : $"A script may still block {facts.NamesOf(blocked)}: a script that ends by itself leaves no line.";
     }
 }

@@ -157,7 +157,12 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         // If silence shows the end too, a join long after the last return belongs to another fault.
         var isLate = Recovery == Recovery.ReturnOrSilence
             && last - outages.Select(outage => outage.End).Append(cause.To).Max() > ProblemPeriod.Pause;
-        return isLate ? null : last;
+
+        // A member that can still connect to the others joins again and again, and goes on to miss their packets.
+        var isUnconfirmed = Recovery == Recovery.ReturnOrSilence
+            && cause.Problems[^1] is { Kind: LogEventKind.OnlyTcpAnswered } problem
+            && facts.End - problem.At <= Aftermath && facts.End - last <= Aftermath;
+        return isLate || isUnconfirmed ? null : last;
     }
 
     private LogEvent? FindJoin(LogFacts facts, LikelyCause cause, int member)

@@ -28,6 +28,19 @@ internal static class ReplicationPeers
     public static bool NamedThen(LogFacts facts, LogEvent line, int member) => Names(facts, line, member)
         || (AddressIn(facts, line) is { } address && address == RefusingPrimaries.FindAddress(facts, member, line.At));
 
+    /// <summary>Returns whether a failed attempt has gone to a primary that runs, and that nobody flags.</summary>
+    public static bool IsOfUnflagged(LogFacts facts, LogEvent attempt)
+    {
+        var address = AddressIn(facts, attempt);
+        var move = facts.By(attempt.Author)
+            .LastOf(found => found.Kind == LogEventKind.AddressChanged && facts.AddressOf(found) == address);
+        var loss = ReplicaCauses.FindLastingLoss(facts, attempt.Author);
+        return address is not null && (move?.Subject ?? facts.NodeAt(address)) is { } primary
+            && !facts.OutagesOf(primary).Any() && !facts.By(primary).Any(found => found.IsCrash)
+            && (move is not null || facts.Log.Members[primary].Last > loss?.At + MaxAttempt)
+            && !facts.By(primary, loss?.At - MaxAttempt ?? attempt.At, facts.End).Any(OwnLines.IsStartOrStop);
+    }
+
     /// <summary>Returns the node to which a replica connects in a line with an address; null if unknown.</summary>
     /// <remarks>A node that has restarted writes no address. It has kept its old one if it gets that request.</remarks>
     public static int? FindAsked(LogFacts facts, LogEvent request)
@@ -129,8 +142,10 @@ internal static class ReplicationPeers
     /// <summary>Returns the first of those for the headline if no missing member explains it; otherwise null.</summary>
     public static string? DescribeUnreachedPrimary(LogFacts facts, EndState state)
     {
-        if (state.Absent.Any(one => one.Kind != Absence.Left) || facts.Log.IsFiltered
-            || FindTimeouts(facts, state).FirstOrNull() is not { } loss)
+        // The replica of a flagged primary would refuse commands, or hold an election.
+        var isAnyMissed = state.Absent.Any(one => one.Kind != Absence.Left);
+        var timeout = FindTimeouts(facts, state).FirstOf(found => !isAnyMissed || !CanFollowMissed(found));
+        if (facts.Log.IsFiltered || timeout is not { } loss)
         {
             return null;
         }
@@ -138,6 +153,10 @@ internal static class ReplicationPeers
         var place = AddressIn(facts, loss) is { } address ? $" at {address}" : "";
         return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check whether "
             + "clients reach that port, and the network between the two nodes.";
+
+        bool CanFollowMissed(LogEvent found) => state.MayLackMembers
+            || state.Absent.Any(one => Names(facts, found, one.Member))
+            || facts.Log.Candidacies.Any(one => one.Author == found.Author);
     }
 
     /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>
@@ -184,7 +203,7 @@ internal static class ReplicationPeers
     private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, EndState state) => facts.Authors
         .Where(member => state.Absent.All(one => one.Member != member))
         .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
-        .Where(loss => IsDropped(facts.Log, loss)).Take(MaxTold);
+        .Where(loss => IsDropped(facts.Log, loss) && !SlowScripts.IsAnswerTo(facts, loss)).Take(MaxTold);
 
     // The times in which a replica got no connection, unless the start or the end of a process explains them.
     private static IEnumerable<List<LogEvent>> FindBreaks(LogFacts facts) => facts.Authors
@@ -224,7 +243,8 @@ internal static class ReplicationPeers
         bool IsUnplaced(int one) => facts.Log.Members[one].IsInferred && facts.OutagesOf(one).All(own => own.IsOpen);
     }
 
-    private static string? AddressIn(LogFacts facts, LogEvent line)
+    /// <summary>Returns the address of the other end of a replication; null if no line has it.</summary>
+    public static string? AddressIn(LogFacts facts, LogEvent line)
     {
         var named = line.Kind switch
         {

@@ -11,6 +11,7 @@ internal static class ScatteredLosses
 
     private const int MinAnswers = 3;
     private const int MinRefuters = 2;
+    private const double MinShareOfAnswers = 0.15;
     private const int MaxCompared = 2_000;
     private static readonly TimeSpan Around = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan MaxByChance = TimeSpan.FromSeconds(30);
@@ -24,7 +25,8 @@ internal static class ScatteredLosses
     /// <summary>Returns whether a cause rests on signs that chance can give at its time.</summary>
     public static bool CanImitate(LogFacts facts, LikelyCause cause) => cause.Kind switch
     {
-        FaultKind.FrozenProcess => IsShort(facts, cause) && IsAround(facts, cause),
+        FaultKind.FrozenProcess => IsShort(facts, cause) && (IsAround(facts, cause) || DependsOnTcp(facts, cause)),
+        FaultKind.OverloadedMember => LosesPackets(facts, cause),
         FaultKind.BlockedTcp or FaultKind.LargePackets or FaultKind.SecondPool or FaultKind.BlockedRaft
             or FaultKind.PartialPartition => IsAround(facts, cause),
         _ => false,
@@ -51,9 +53,21 @@ internal static class ScatteredLosses
             && cause.Members.Any(member => !facts.Log.Members[member].HasLog);
         var freezes = mayBeFrozen ? ", and so can one or more freezes" : "";
         return cause with { Title = $"{cause.Title} A heavy loss of packets can cause the same lines{freezes}." };
-
-        static bool IsLate(LogEvent found) => found.Kind is LogEventKind.LateWrite or LogEventKind.QueueFull;
     }
+
+    private static bool IsLate(LogEvent found) => found.Kind is LogEventKind.LateWrite or LogEventKind.QueueFull;
+
+    // A process that is late is so over TCP too.
+    private static bool LosesPackets(LogFacts facts, LikelyCause cause) => cause.Members is [var member]
+        && !facts.By(member).Any(IsLate) && cause.Problems.Count(IsOnlyTcp) is >= MinRefuters and var answers
+        && answers >= MinShareOfAnswers * cause.Problems.Count;
+
+    // A member without UDP hears of no suspicion, so one slow connection is enough for a verdict.
+    private static bool DependsOnTcp(LogFacts facts, LikelyCause cause) => !cause.IsStated && cause.Members
+        .All(member => facts.By(member, cause.From - Around, cause.From).Count(IsOnlyTcp) >= MinAnswers);
+
+    private static bool IsOnlyTcp(LogEvent found) =>
+        found is { Kind: LogEventKind.OnlyTcpAnswered, IsSecondPool: false };
 
     private static bool IsShort(LogFacts facts, LikelyCause cause) => cause.Outages
         .Where(outage => cause.Members.Contains(outage.Member))

@@ -29,6 +29,7 @@ internal static class SecondPool
             found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing || IsLeave(found));
         var returns = FindReturns(first, outages);
         var attempts = new EventIndex(first, found => found.Subject, found => found.IsReconnect);
+        var servers = log.Events.Where(found => found.IsSecondPool).Select(found => found.Author).ToHashSet();
         var lasting = FindLastingVerdicts(log, IsEcho);
         var byEcho = log.Events.ToLookup(found => found.IsSecondPool && IsEcho(found) && !lasting.Contains(found));
         return log with { Events = [.. byEcho[false]], Echoes = [.. byEcho[true]] };
@@ -46,9 +47,17 @@ internal static class SecondPool
         static bool Lasts(LogOutage outage, LogEvent found) =>
             outage.IsOpen && (outage.Listers.Count > 1 || outage.Listers.Any(found.Concerns));
 
+        // Clients that are cut off list all servers as failed, although these reach each other.
+        bool IsOnlyOfClients(LogOutage outage, LogEvent found) => outage.IsFailed
+            && !outage.Listers.Concat(outage.Accusers).Any(servers.Contains)
+            && Spans(found.Author, outage) && Spans(found.Subject, outage);
+
+        bool Spans(int server, LogOutage outage) => servers.Contains(server)
+            && log.Members[server].First < outage.From - Before && log.Members[server].Last > outage.From + Before;
+
         bool HasFault(int member, LogEvent found) => found.At <= returns[member] + After / 2
             || (!outages[member].Any() && attempts.Of(member, found.At - After, found.At + After).Any())
-            || outages[member].Any(outage => found.At >= outage.From - Before
+            || outages[member].Any(outage => found.At >= outage.From - Before && !IsOnlyOfClients(outage, found)
                 && (Lasts(outage, found) || found.At <= outage.End + After))
             || signs.Of(member, found.At - After, found.At + Before).Any(sign => IsLeave(sign)
                 || (sign.Concerns(found.Author) && sign.Concerns(found.Subject)

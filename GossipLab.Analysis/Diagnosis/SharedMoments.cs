@@ -21,6 +21,7 @@ internal static class SharedMoments
         Refusing,
         Election,
         Replication,
+        Closing,
     }
 
     /// <summary>Returns a log in the most common zone, and by member what brings each log to that zone.</summary>
@@ -40,16 +41,21 @@ internal static class SharedMoments
             }
         }
 
-        var reference = authors.GroupBy(zones.RootOf).OrderByDescending(zone => zone.Count()).First().First();
+        var members = authors.ToLookup(zones.RootOf);
+        var reference = members.OrderByDescending(zone => zone.Count()).First().First();
         var byZone = moments.ToLookup(found => zones.RootOf(found.Author));
         var usual = byZone[zones.RootOf(reference)].TakeLast(MaxCompared).ToLookup(KeyOf, found => found.At);
         var shifts = byZone.Where(zone => zone.Key != zones.RootOf(reference))
-            .ToDictionary(zone => zone.Key, zone => FindShift(zone, usual));
+            .ToDictionary(zone => zone.Key, zone => FindShift(zone, usual, IsApart(zone.Key) ? 1 : MinMatches));
         return (reference, [.. log.Members.Select((_, member) => shifts.GetValueOrDefault(zones.RootOf(member)))]);
+
+        // That such logs have no time in common with any other is a further sign.
+        bool IsApart(int zone) => members[zone].All(one =>
+            members[zones.RootOf(reference)].All(other => LogClocks.AreApart(log.Members[one], log.Members[other])));
     }
 
     // A fault that returns every hour fits several shifts equally well.
-    private static TimeSpan FindShift(IEnumerable<LogEvent> own, ILookup<(Topic?, int), TimeSpan> usual)
+    private static TimeSpan FindShift(IEnumerable<LogEvent> own, ILookup<(Topic?, int), TimeSpan> usual, int minMatches)
     {
         var matches =
             from found in own
@@ -58,7 +64,7 @@ internal static class SharedMoments
             where (time - found.At - shift).Duration() <= Tolerance && shift.Duration() <= LogClocks.MaxOffset
             select (Shift: shift, Key: KeyOf(found), Minute: (long)found.At.TotalMinutes);
         var counts = matches.Distinct().CountBy(match => match.Shift).OrderByDescending(one => one.Value).ToList();
-        return counts is [{ Value: >= MinMatches } best, ..] && best.Value > counts.ElementAtOrDefault(1).Value
+        return counts is [var best, ..] && best.Value >= minMatches && best.Value > counts.ElementAtOrDefault(1).Value
             ? best.Key : TimeSpan.Zero;
     }
 
@@ -73,6 +79,7 @@ internal static class SharedMoments
         LogEventKind.Unavailable => Topic.Refusing,
         LogEventKind.Promoted or LogEventKind.Mentioned => Topic.Election,
         LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => Topic.Replication,
+        LogEventKind.Exited or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost => Topic.Closing,
         _ => null,
     };
 }

@@ -20,7 +20,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.ShutdownAborted, LogEventKind.SlotsUnserved, LogEventKind.SnapshotLoaded, LogEventKind.Standalone,
         LogEventKind.StoreFailed, LogEventKind.TlsFailed, LogEventKind.Updated, LogEventKind.VoterAdded,
         LogEventKind.VoterRemoved, LogEventKind.VotesAwaited, LogEventKind.NameRefused, LogEventKind.CopyNeeded,
-        LogEventKind.ReachedItself,
+        LogEventKind.ReachedItself, LogEventKind.PrimaryBusy,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =
@@ -38,6 +38,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
             ServerSearches = KnownServers.FindSearches(log.Events),
             FailedRequests = Array.FindAll(side, found => FailedRequests.IsSign(found.Kind)),
             Registrations = OfAny(LogEventKind.NameTaken, LogEventKind.Registered),
+            PrimaryReplies = OfAny(LogEventKind.PrimaryReplied, LogEventKind.PrimaryBusy),
             Saves = OfAny(LogEventKind.SaveFailed, LogEventKind.Saved),
             DiskLoads = OfAny(LogEventKind.SnapshotLoaded, LogEventKind.AppendFileLoaded),
             VoteChanges = OfAny(LogEventKind.NonVoterAdded, LogEventKind.VoterAdded, LogEventKind.PeerRemoved),

@@ -53,6 +53,11 @@ internal static class StateRemarks
         var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
         amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
             : FindUrgent(facts, causes, others, state).Aggregate(amended, (told, next) => told.WithHeadline(next));
+        if (LogCoverage.DescribeLoneLog(facts) is { } lone)
+        {
+            amended = amended.WithHeadline(lone);
+        }
+
         if (FailedStarts.DescribeLasting(facts) is { } failedStarts)
         {
             amended = amended.WithHeadline(failedStarts);
@@ -168,6 +173,7 @@ internal static class StateRemarks
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))
+            .Append(SlowScripts.DescribeLasting(facts, causes))
             .Append(StalledFollowers.Describe(facts, state))
             .Append(RaftServers.DescribeOutsiders(facts, state)).OfType<string>()
             .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state)))
@@ -175,7 +181,8 @@ internal static class StateRemarks
             yield return sentence;
         }
 
-        if (ReplicationPeers.DescribeUnreachedPrimary(facts, state) is { } unreached)
+        if ((ReplicationPeers.DescribeUnreachedPrimary(facts, state) ?? StalledReplications.DescribeFirst(facts, state))
+            is { } unreached)
         {
             yield return unreached;
         }
@@ -247,6 +254,7 @@ internal static class StateRemarks
             .Any(one => one.Kind is not (Absence.Left or Absence.FailedEarlier) && !one.IsOld(facts.End));
         var absent = state.Absent.Select(one => one.Member).ToList();
         var faults = causes.FindAll(one => !one.IsHarmless && !(hasFailure && one.Members.Any(absent.Contains)));
+        faults.RemoveAll(one => one.Kind == FaultKind.SlowScript); // It has a sentence of its own.
         var which = state.Absent.All(one => one.Kind is Absence.Left or Absence.Retired) ? "But an" : "Another";
         if (faults.FindAll(one => one.Affected.Except(absent).Any()) is [_, ..] ongoing)
         {
@@ -254,6 +262,7 @@ internal static class StateRemarks
         }
 
         faults.AddRange(others.Where(one => (!hasFailure || one.IsStated) && one.Members.Except(absent).Any()));
+        faults.RemoveAll(StalledReplications.Include); // They have a sentence of their own.
         var recent = faults.FindAll(IsRecent);
         var whom = Whom(recent.SelectMany(one => one.Members.Except(one.Returned)));
         return recent.Max(one => one.Period.LastSeen) is { } last

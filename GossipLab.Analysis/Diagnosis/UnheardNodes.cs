@@ -31,7 +31,7 @@ internal sealed class UnheardNodes(ClusterLog log)
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
             if (loss.IsUnconfirmed || loss.At <= _until || HasMajorityElsewhere(loss) || IsStillListed(loss)
-                || MayBeListedById(loss) || IsFlaggedAlone(loss)
+                || MayBeListedById(loss) || IsFlaggedAlone(loss) || IsDuringScript(loss)
                 || _outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;
@@ -108,6 +108,10 @@ internal sealed class UnheardNodes(ClusterLog log)
     private LogEvent? FindEndElsewhere(LogEvent loss) => Enumerable.Range(0, log.MemberCount)
         .SelectMany(member => _written.Of(member, loss.At, loss.At + Together))
         .Where(found => found.Kind == LogEventKind.LostMajority).Select(FindEnd).MinBy(end => end?.At);
+
+    // A majority with a busy primary runs, but cannot flag the nodes that it has lost.
+    private bool IsDuringScript(LogEvent loss) => Enumerable.Range(0, log.MemberCount)
+        .Any(member => SlowScripts.MayBlock(_written.Of(member, TimeSpan.MinValue, loss.At), loss.At));
 
     private bool HasJustResumed(LogEvent loss) =>
         _written.Of(loss.Author, loss.At - Together, loss.At).Any(found => found.Kind == LogEventKind.Resumed);

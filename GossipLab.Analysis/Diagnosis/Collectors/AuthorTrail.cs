@@ -50,6 +50,17 @@ internal sealed class AuthorTrail
     public bool IsNew(ReadOnlySpan<char> process) =>
         !process.IsEmpty && _processes.Count > 0 && !_processes.Contains(process.ToString());
 
+    /// <summary>Returns whether two logs begin at the same time with lines of different processes.</summary>
+    public bool DiffersFrom(AuthorTrail other) => _first?.At == other._first?.At && _first != other._first;
+
+    /// <summary>Returns whether two logs begin at one time with the same process, outside a container.</summary>
+    public bool BeginsLike(AuthorTrail other) =>
+        _first is var (process, _) && IdOf(process) == process && _first == other._first;
+
+    /// <summary>Records that a process has started, and has listed members, but not the author's name.</summary>
+    public void AddStartOfAnother(TimeSpan at) =>
+        Sign ??= $"at {TimeFormat.Dated.Write(at)} an agent starts under another name";
+
     /// <summary>Records the process that wrote a line. One may follow another, but two do not take turns.</summary>
     /// <param name="written">The result of <see cref="FindProcess"/>.</param>
     /// <param name="at">Time of the line.</param>

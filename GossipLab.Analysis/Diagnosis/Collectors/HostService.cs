@@ -14,6 +14,8 @@ internal sealed class HostService(int path, string program)
     private static readonly TimeSpan MaxTeardown = TimeSpan.FromSeconds(10);
 
     private readonly List<(ServiceExit Exit, HeaderClock? Clock)> _exits = [];
+    private readonly List<TimeSpan> _resets = [];
+    private bool _isRunning;
     private SupervisorReport? _reason;
     private string? _unit;
     private TimeSpan? _startedAt; // By the time in a header, like those of the exits.
@@ -43,10 +45,26 @@ internal sealed class HostService(int path, string program)
     /// <summary>The process that last wrote about the cluster; null once systemd has reported a change.</summary>
     public string? MemberProcess { get; set; }
 
+    /// <summary>The boots before which it ran. Without systemd's lines about it, its end would not show.</summary>
+    public IReadOnlyList<TimeSpan> Resets => _unit is null ? [] : _resets;
+
+    /// <summary>Records a boot of its host, at the time in a header.</summary>
+    public void AddBoot(TimeSpan at)
+    {
+        if (_isRunning && _reason is null && _resets.Count < MaxExits)
+        {
+            _resets.Add(Clock?.TimeOf(at) ?? at);
+        }
+
+        _isRunning = false;
+        _reason = null;
+    }
+
     /// <summary>Records a line of the program. Returns its time; null if only its header has one.</summary>
     public TimeSpan? Add(SyslogLine line)
     {
         HasLines = true;
+        _isRunning = true;
         if (!LogTime.TryFind(line.Message, out var own, out _) || !LogTime.HasYear(own))
         {
             return null;
@@ -112,6 +130,7 @@ internal sealed class HostService(int path, string program)
             Uptime = _startedAt <= report.At ? report.At - _startedAt : null,
         };
         _exits.Add((exit, Clock));
+        _isRunning = false;
         _reason = null;
         _startedAt = null;
     }

@@ -29,6 +29,8 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     private readonly List<ServiceLine> _untimed = [];
     private readonly Dictionary<int, SupervisorReport> _latestReports = []; // By path.
     private int _heldLength;
+    private int? _latestPath;
+    private bool _isAfterBoot;
 
     /// <summary>The hosts that the lines have named.</summary>
     public NameTable Hosts { get; } = new(ClusterLogReader.MaxMembers);
@@ -42,11 +44,20 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
     /// <summary>Number of lines about a cluster whose program had no room.</summary>
     public long Skipped { get; private set; }
 
+    /// <summary>The boots before which systemd has not reported the end of a member, on its clock.</summary>
+    public IEnumerable<(int Path, TimeSpan At)> Resets => Writers.Where(one => one.Path >= 0 && IsMember(one))
+        .SelectMany(service => service.Resets, (service, at) => (service.Path, at));
+
     private IEnumerable<HostService> Writers => _services.Values.Where(service => service.HasLines);
+
+    /// <summary>Reads a remark of journalctl.</summary>
+    public void AddRemark(ReadOnlySpan<char> line) =>
+        _isAfterBoot = line.StartsWith("-- Boot ") || line is "-- Reboot --";
 
     /// <summary>Reads a line, or holds it back.</summary>
     public void Add(int path, SyslogLine line)
     {
+        NoticeBoot(path, line.At);
         if (!line.Host.IsEmpty)
         {
             Hosts.Add(line.Host);
@@ -135,6 +146,21 @@ internal sealed class SystemLog(Action<int, TimeSpan, ReadOnlySpan<char>> read)
 
     private static bool IsAboutCluster(ReadOnlySpan<char> message) =>
         (Marks.IsIn(message) || Libraries.IsIn(message)) && KnownPhrases.TryFind(message, out _);
+
+    // Merged journals have that remark wherever the host changes.
+    private void NoticeBoot(int path, TimeSpan at)
+    {
+        if (_isAfterBoot && path == _latestPath)
+        {
+            foreach (var service in Writers.Where(one => one.Path == path))
+            {
+                service.AddBoot(at);
+            }
+        }
+
+        _isAfterBoot = false;
+        _latestPath = path;
+    }
 
     private bool IsMember(HostService service) => _memberPrograms.Contains(service.Program);
 

@@ -36,6 +36,9 @@ internal static class RedisLog
     private static readonly SearchValues<string> ServerRoles =
         SearchValues.Create([":M ", ":S "], StringComparison.Ordinal);
 
+    private static readonly SearchValues<string> OfServerInSyslog = SearchValues.Create(
+        ["]: Cluster state changed", "]: FAIL message", "]: Clear FAIL", "]: Marking node"], StringComparison.Ordinal);
+
     private static readonly string[] Crashes = [" crashed by signal: ", "=== ASSERTION FAILED", "# Guru Meditation: "];
 
     // The first and the last line of a crash report stand for these.
@@ -179,6 +182,7 @@ internal static class RedisLog
             .. Primary.Select(word => OfAuthor($"Unable to AUTH to {word}", LogEventKind.ReplicationRefused)),
             OfAuthor("aborted replication with an error: NOAUTH", LogEventKind.ReplicationRefused),
             OfAuthor(" replied to PING, replication can", LogEventKind.PrimaryReplied),
+            .. Primary.Select(word => OfAuthor($"Error reply to PING from {word}: '-BUSY", LogEventKind.PrimaryBusy)),
             OfAuthor("Error reply to PING from ", LogEventKind.PrimaryReplied),
             OfAuthor("for SYNC: Connection refused", LogEventKind.PrimaryRefused),
             OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
@@ -290,7 +294,8 @@ internal static class RedisLog
             + "look for a bug in the server or in a module, or for faulty memory."),
         new(Source, "Slow script detected: <details>", ActOnIt,
             "A script has run for longer than busy-reply-threshold. The node answers its clients with BUSY until the "
-            + "script ends. It still answers the other nodes, so no replica takes over."),
+            + "script ends. It still answers the other nodes, so no replica takes over. It misses no node "
+            + "meanwhile, which can prevent the failover of another shard."),
     ];
 
     private static LogPhrase OfId(string text, LogEventKind kind) => new(text, kind) { Read = ReadId };
@@ -327,13 +332,25 @@ internal static class RedisLog
     {
         // A collector can have written a prefix.
         var end = line.IndexOfAny(ServerRoles);
-        var start = line[..Math.Max(0, end)].LastIndexOfAnyExceptInRange('0', '9') + 1;
+        if (end < 0)
+        {
+            return ReadProcessInSyslog(line);
+        }
+
+        var start = line[..end].LastIndexOfAnyExceptInRange('0', '9') + 1;
         if (end - start is <= 0 or > MaxProcessDigits || line[..start] is not ([] or [.., ' ']))
         {
             return default;
         }
 
         return end - start <= MaxDigitsInContainer ? line[start..(end + 2)] : line[start..end];
+    }
+
+    // "redis[1234]: text". Only the text tells the server from its children.
+    private static ReadOnlySpan<char> ReadProcessInSyslog(ReadOnlySpan<char> line)
+    {
+        var header = line[..Math.Max(0, line.IndexOfAny(OfServerInSyslog))];
+        return header[(header.LastIndexOfAnyExceptInRange('0', '9') + 1)..];
     }
 
     // "FAIL message received from ID about ID": the subject is the last id. Valkey can add that of its shard.

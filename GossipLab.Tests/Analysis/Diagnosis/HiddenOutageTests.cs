@@ -15,7 +15,7 @@ public sealed class HiddenOutageTests
         var diagnosis = Diagnose(Read(Wiped));
 
         Assert.Equal(IncidentStatus.Ongoing, Assert.Single(diagnosis.Incidents).Period.Status);
-        Assert.Contains("redis-1 was started again, but has not rejoined", diagnosis.State?.Text);
+        Assert.Contains("redis-1 was started again, but may not have rejoined", diagnosis.State?.Text);
         Assert.Contains(diagnosis.Notes, note => note.Contains("noaddr"));
     }
 

@@ -77,6 +77,9 @@ public sealed class LogFormTests
     [InlineData("redis-replica-buffer-overflows", "r2")]
     [InlineData("redis-two-frozen-beside-a-replaced-primary", "n2")]
     [InlineData("redis-on-ipv6", "n1")]
+    [InlineData("redis-tails-of-a-freeze-beside-a-shutdown", "n2")]
+    [InlineData("redis-primary-ends-while-its-replica-is-frozen", "n2")]
+    [InlineData("valkey-shutdown-with-failover", "v2")]
     [InlineData("valkey-incoming-bus-is-blocked", "n1")]
     public void A_node_of_Redis_in_another_time_zone_changes_nothing(string recording, string node)
     {
@@ -84,6 +87,61 @@ public sealed class LogFormTests
             : (line.Author, Regex.Replace(line.Text, RedisLine, one => Write(one.Groups, "later"))));
 
         Assert.Equal(ClaimsOf(Of(recording)), ClaimsOf(Diagnose(TextOf(lines))));
+    }
+
+    [Fact]
+    public void The_headline_warns_of_a_log_that_may_be_in_another_time_zone_and_cannot_be_aligned()
+    {
+        var lines = LinesOf("sequences/redis-tails-of-two-killed-primaries").Select(line => line.Author != "r2" ? line
+            : (line.Author, Regex.Replace(line.Text, RedisLine, one => Write(one.Groups, "later"))));
+
+        Assert.Contains("does not hold if r2 is in another time zone", Diagnose(TextOf(lines)).State?.Headline);
+    }
+
+    [Theory]
+    [InlineData("redis-at-the-level-warning")]
+    [InlineData("redis-replica-removed-after-a-restart")]
+    [InlineData("redis-restart-without-its-lines")]
+    [InlineData("redis-restart-five-hours-behind")]
+    [InlineData("redis-no-majority-then-killed")]
+    [InlineData("valkey-tails-of-two-killed-primaries")]
+    public void Lines_in_syslog_give_the_same_incidents(string recording)
+    {
+        var lines = LinesOf($"sequences/{recording}").Where(line => Regex.IsMatch(line.Text, RedisLine));
+        var text = Regex.Replace(TextOf(lines), RedisLine, line => Write(line.Groups, "syslog"));
+
+        Assert.Equal(ClaimsOf(Diagnose(TextOf(lines))), ClaimsOf(Diagnose(text)));
+    }
+
+    [Theory]
+    [InlineData("redis-tails-of-a-failover")]
+    [InlineData("valkey-tails-of-two-killed-primaries")]
+    [InlineData("consul-tails-of-a-wrong-key")]
+    public void An_earlier_copy_of_the_logs_in_another_folder_changes_nothing(string recording)
+    {
+        var copies = LinesOf($"sequences/{recording}").GroupBy(line => line.Author)
+            .SelectMany(log => log.Take(log.Count() * 4 / 5)).Select(line => ($"before/{line.Author}", line.Text));
+
+        Assert.Equal(ClaimsOf(Of(recording)), ClaimsOf(Diagnose(TextOf(copies), Read($"sequences/{recording}"))));
+    }
+
+    // In containers, each node is process 1 and has the same file.
+    [Fact]
+    public void The_last_lines_of_different_nodes_are_never_taken_for_copies() => Faults.AssertNone(
+        from path in Directory.GetFiles(Path.Combine(RecordedLog.Folder, "sequences"), "redis-*.log")
+        let name = Path.GetFileNameWithoutExtension(path)
+        let lines = LinesOf($"sequences/{name}").GroupBy(line => line.Author).SelectMany(log => log.TakeLast(12))
+            .Select(line => ($"{line.Author}/redis.log", Regex.Replace(line.Text, @"^\d+:", "1:")))
+        where Parse(TextOf(lines)).Assumptions.Any(note => note.Contains("copies of one log"))
+        select name);
+
+    // In JSON, an agent prints no greeting.
+    [Fact]
+    public void An_agent_that_returns_under_a_new_name_is_not_the_old_one_without_its_greeting()
+    {
+        var lines = LinesOf("sequences/consul-agent-starts-under-a-new-name").Where(line => line.Text.Contains("Z ["));
+
+        Assert.Contains("n6 is down", Diagnose(TextOf(lines)).State?.Headline);
     }
 
     [Fact]

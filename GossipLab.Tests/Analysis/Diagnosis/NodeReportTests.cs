@@ -63,7 +63,7 @@ public sealed class NodeReportTests
         var state = Diagnose(Read("sequences/valkey-wiped-at-once")).State;
 
         Assert.Equal(
-            "At the end of the logs, 17:15:56, n1 was started again, but has not rejoined (since 17:15:54). "
+            "At the end of the logs, 17:15:56, n1 was started again, but may not have rejoined (since 17:15:54). "
                 + "The old id of n1 is flagged as failed.",
             state?.Text);
     }

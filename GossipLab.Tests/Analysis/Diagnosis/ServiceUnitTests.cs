@@ -26,6 +26,17 @@ public sealed class ServiceUnitTests
         Assert.Contains("n3 stopped on request at 15:04:31.", Journal("consul-at-the-level-warn", "15:04:50").Summary);
     }
 
+    [Theory]
+    [InlineData("consul-machine-loses-power")]
+    [InlineData("redis-machine-loses-power")]
+    public void A_boot_without_a_shutdown_points_to_the_machine_and_not_to_the_process(string recording)
+    {
+        var incident = Assert.Single(Journal(recording).Incidents);
+
+        Assert.Equal("The machine of n3 went down without a shutdown, and was booted again.", incident.Title);
+        Assert.Contains("journalctl -b -1", incident.Advice);
+    }
+
     [Fact]
     public void Warnings_alone_do_not_show_that_no_leader_was_elected() =>
         Assert.DoesNotContain("Writes fail", Journal("consul-warnings-of-syslog").Summary);

@@ -1,0 +1,81 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds replicas that run, but do not take over from their failed primary.</summary>
+internal static class IdleReplicas
+{
+    private const int MaxIdle = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns a note for each replica that does not take over, and does not say why.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts)
+    {
+        var told = new HashSet<string?>();
+        foreach (var member in facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle))
+        {
+            var reason = ExplainIdleness(facts, member);
+            var advice = LastCopies.HasStartedEmpty(facts, member)
+                ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
+                    + "replica, which may be empty."
+                : facts.Log.Program.Advice.GetValueOrDefault(FaultKind.FailoverBlocked);
+            yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
+                + $"over. {reason} {(told.Add(advice) ? advice : "The same steps apply.")}";
+        }
+    }
+
+    // An election follows the verdict on a primary within about a second.
+    private static string ExplainIdleness(LogFacts facts, int member)
+    {
+        if (HasNeverReplicated(facts, member))
+        {
+            return "It has not replicated since its start, and such a replica by default does not take over by itself.";
+        }
+
+        var copy = facts.By(member).LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+        return facts.Log.Candidacies.Any(one => one.Author == member && !(one.At < copy?.At))
+            ? $"It has asked for votes. {ReplicaCauses.VoteAdvice}"
+            : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
+    }
+
+    private static bool IsIdle(LogFacts facts, int member)
+    {
+        var state = facts.By(member).LastOf(found => MajorityLosses.IsRefusal(found)
+            || found.Kind is LogEventKind.Available or LogEventKind.Started or LogEventKind.Promoted
+                or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost);
+        var attempt = facts.By(member).LastOf(found => found.Kind is LogEventKind.PrimaryRefused
+            or LogEventKind.PrimaryUnreachable or LogEventKind.Synchronized or LogEventKind.ReplicationResumed
+            or LogEventKind.ReplicationBegun);
+
+        // A replica that has not replicated since its start holds no election, so there is none to wait for.
+        var wait = HasNeverReplicated(facts, member) ? TimeSpan.Zero : 2 * Moment;
+        if (state is not { Kind: LogEventKind.Unavailable } refusal)
+        {
+            return state?.Kind == LogEventKind.Available && attempt is { } last && IsRefusedByFlagged(facts, last);
+        }
+
+        return attempt is { Kind: LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable } failed
+            ? failed.At - refusal.At > wait && facts.End - failed.At <= 2 * Moment
+                && !ReplicationPeers.IsOfUnflagged(facts, failed)
+            : WaitsForAnswer(facts, refusal);
+    }
+
+    // With cluster-require-full-coverage no, a replica goes on to serve while its primary is flagged.
+    private static bool IsRefusedByFlagged(LogFacts facts, LogEvent attempt) =>
+        attempt.Kind == LogEventKind.PrimaryRefused && facts.End - attempt.At <= 2 * Moment
+        && facts.Next(attempt.Author, LogEventKind.Promoted, attempt.At) is null
+        && facts.AllOutages.Any(outage => outage.IsOpen && outage.Listers.Contains(attempt.Author)
+            && attempt.At - outage.From > 2 * Moment && ReplicationPeers.Names(facts, attempt, outage.Member));
+
+    // The machine of a frozen primary accepts the connection, so its replica writes no error.
+    private static bool WaitsForAnswer(LogFacts facts, LogEvent refusal)
+    {
+        var member = refusal.Author;
+        return HasNeverReplicated(facts, member) && !facts.OutagesOf(member).Any(outage => outage.IsOpen)
+            && facts.By(member).LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Started
+                or LogEventKind.Promoted or LogEventKind.Stopped) is { Kind: LogEventKind.Following } request
+            && refusal.At - request.At > 2 * Moment
+            && !facts.Log.PrimaryReplies.Any(found => found.Author == member && found.At >= request.At);
+    }
+
+    private static bool HasNeverReplicated(LogFacts facts, int member) => facts.By(member)
+        .LastOf(one => one.Kind is LogEventKind.Synchronized or LogEventKind.Started)?.Kind == LogEventKind.Started;
+}

@@ -1,0 +1,113 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds replications that have timed out between two nodes that nobody misses. They use the port of the clients, so
+/// that can be the only sign of a shard that no client reaches, and the failure of a third node must not hide it.
+/// </summary>
+internal static class StalledReplications
+{
+    private const int MaxIncidents = 3;
+    private const string Silence = "Nothing had arrived for repl-timeout, by default a minute.";
+
+    // A replica writes to its primary every second, but an idle primary to its replica only every 10 s.
+    private static readonly TimeSpan BothEnds = TimeSpan.FromSeconds(12);
+
+    /// <summary>Returns an incident without a cause for each such pair that no other incident is about.</summary>
+    public static List<LikelyCause> Find(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
+    [
+        .. FindStalls(facts, state).Where(stall => !incidents.Exists(one => IsAbout(one, stall)))
+            .Take(MaxIncidents).Select(stall => Describe(facts, stall)),
+    ];
+
+    /// <summary>Returns a sentence on the first of them for the headline; null if there is none.</summary>
+    public static string? DescribeFirst(LogFacts facts, EndState state) => FindStalls(facts, state) is [var stall, ..]
+        ? $"The replication from {facts.NameOf(stall.Primary)} to {facts.NameOf(stall.Replica)} has timed out: check "
+            + $"whether clients reach {facts.NameOf(stall.Primary)}." : null;
+
+    /// <summary>Returns whether an incident is one of these.</summary>
+    public static bool Include(LikelyCause incident) => incident.For is [{ Text: Silence }];
+
+    private static List<Stall> FindStalls(LogFacts facts, EndState state)
+    {
+        if (facts.Log.ReplicationDrops.Count == 0 || facts.Log.IsFiltered)
+        {
+            return [];
+        }
+
+        var running = facts.Authors.Except(state.Absent.Select(one => one.Member)).ToHashSet();
+        var losses = running.Select(member => facts.By(member).LastOf(IsChange)).OfType<LogEvent>()
+            .Where(loss => ReplicationPeers.IsDropped(facts.Log, loss)).OrderBy(loss => loss.At).ToList();
+        var ends =
+            from loss in losses
+            let peer = FindPeer(facts, loss, losses) ?? -1
+            where running.Contains(peer) && HasStayed(facts, peer, loss.At) && HasStayed(facts, loss.Author, loss.At)
+            let isOfPrimary = loss.Kind == LogEventKind.ReplicaLost
+            group loss by (Primary: isOfPrimary ? loss.Author : peer, Replica: isOfPrimary ? peer : loss.Author);
+
+        // While the cluster is down, only its own line shows that a node runs.
+        return
+        [
+            .. ends.Where(pair => !state.MayLackMembers || pair.Count() > 1)
+                .Select(pair => new Stall(pair.Key.Primary, pair.Key.Replica, [.. pair]))
+                .Where(stall => !HasAnswer(facts, stall.Replica, stall.Losses[0].At)),
+        ];
+    }
+
+    // A refusal or an error tells more than a timeout.
+    private static bool HasAnswer(LogFacts facts, int replica, TimeSpan since) =>
+        facts.Next(replica, LogEventKind.PrimaryRefused, since) is not null
+        || facts.Log.PrimaryReplies.LastOf(reply => reply.Author == replica)?.At >= since;
+
+    private static bool IsChange(LogEvent found) =>
+        found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost || IsRenewal(found);
+
+    private static bool IsRenewal(LogEvent found) => found.Kind
+        is LogEventKind.Synchronized or LogEventKind.ReplicaConnected or LogEventKind.Promoted or LogEventKind.Started;
+
+    // A node that was missed meanwhile explains the timeout itself.
+    private static bool HasStayed(LogFacts facts, int member, TimeSpan timeout)
+    {
+        var since = timeout - StaleReplicas.ReplicationTimeout;
+        return !facts.OutagesOf(member).Any(outage => outage.IsOpen || outage.End >= since)
+            && !facts.By(member, timeout, facts.End).Any(IsRenewal)
+            && !facts.By(member, since, facts.End).Any(found => found.Kind == LogEventKind.LostMajority);
+    }
+
+    // After a rotation no line ties an address to a log, but both ends give up at about the same time.
+    private static int? FindPeer(LogFacts facts, LogEvent loss, List<LogEvent> losses)
+    {
+        if (ReplicationPeers.AddressIn(facts, loss) is { } address && facts.NodeAt(address) is { } node)
+        {
+            return node;
+        }
+
+        var others = losses.FindAll(other => other != loss && (other.At - loss.At).Duration() <= BothEnds);
+        return others is [var only] && only.Kind != loss.Kind ? only.Author : null;
+    }
+
+    private static bool IsAbout(LikelyCause incident, Stall stall) => incident.Period.Until is null
+        && (incident.Members.Contains(stall.Primary) || incident.Members.Contains(stall.Replica));
+
+    private static LikelyCause Describe(LogFacts facts, Stall stall)
+    {
+        var primary = facts.NameOf(stall.Primary);
+        var replica = facts.NameOf(stall.Replica);
+        var first = stall.Losses[0].At;
+        var last = stall.Losses[^1].At;
+        var drops = facts.Log.ReplicationDrops
+            .Where(drop => drop.At >= first - BothEnds && stall.Losses.Exists(loss => loss.Author == drop.Author));
+        return new LikelyCause(FaultKind.Unknown, [stall.Primary, stall.Replica])
+        {
+            Title = $"The replication from {primary} to {replica} timed out, although neither is flagged as failed. It "
+                + $"uses the same port as the clients, so they may not reach {primary} either.",
+            Advice = $"Send PING to {primary} from the machine of {replica} and from that of a client, and check the "
+                + $"firewalls on the way. A failover would lose the writes that {replica} has not got.",
+            From = first,
+            To = last,
+            Period = new IncidentPeriod(first, Until: null) { LastSeen = last },
+            For = [new(Silence, facts.LinesOf(drops))],
+        };
+    }
+
+    private sealed record Stall(int Primary, int Replica, List<LogEvent> Losses);
+}

@@ -1,0 +1,102 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// A fault that leads to no verdict, beside one that does: recordings of Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0
+/// with default settings. In Redis, n4 to n6 begin as the replicas of n1 to n3. In Consul, n1 to n3 are the servers.
+/// </summary>
+public sealed class QuietSecondFaultTests
+{
+    // n2 gives up at 18:00:18, and n5 at 18:00:22.
+    [Theory]
+    [InlineData("18:00:20")]
+    [InlineData("18:00:30")]
+    public void A_blocked_client_port_is_an_incident_beside_a_frozen_replica(string time)
+    {
+        var diagnosis = CopiedAt("redis-blocked-port-beside-a-frozen-replica", time);
+
+        Assert.Equal("StoppedOrHung n6, Unknown n2+n5", IncidentsOf(diagnosis));
+        Assert.Contains("check whether clients reach", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void A_replication_that_times_out_is_told_if_rotated_logs_have_nothing_else()
+    {
+        var diagnosis = RotatedAt("redis-blocked-port-beside-a-frozen-replica", "18:00:00");
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.StartsWith("The connection of n5 to its primary at 10.44.0.2:6379 has timed out", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void The_refusals_of_a_replica_that_goes_on_to_serve_do_not_show_the_end_of_a_flagged_node() =>
+        Assert.Contains(
+            "StoppedOrHung n6", IncidentsOf(RotatedAt("redis-rejecting-port-beside-a-frozen-replica", "18:08:15")));
+
+    [Fact]
+    public void The_replica_of_a_primary_that_only_announces_a_wrong_address_is_not_told_to_take_over()
+    {
+        var diagnosis = RotatedAt("valkey-wrong-address-beside-a-kill", "18:12:43");
+
+        Assert.DoesNotContain(diagnosis.Notes, note => note.StartsWith("The replica n5 runs"));
+        Assert.DoesNotContain("BlockedTcp", IncidentsOf(diagnosis));
+    }
+
+    // n1 is killed 16 s after the start of the script, and is not flagged in the 80 s that follow.
+    [Fact]
+    public void A_script_lasts_while_the_replica_gets_BUSY_and_the_network_is_not_blamed()
+    {
+        var diagnosis = Of("redis-endless-script-beside-a-kill");
+        var script = Assert.Single(diagnosis.Causes);
+
+        Assert.Equal((FaultKind.SlowScript, IncidentStatus.Ongoing), (script.Kind, script.Period.Status));
+        Assert.Contains("A script blocks n2, so requests there fail.", diagnosis.State?.Headline);
+        Assert.Contains("no flag and no failover", diagnosis.State?.Headline);
+        Assert.DoesNotContain("network", diagnosis.State?.Text);
+    }
+
+    [Theory]
+    [InlineData("18:11:25")]
+    [InlineData("18:12:11")]
+    public void A_majority_that_a_script_keeps_from_a_verdict_is_not_missing(string time) =>
+        Assert.Equal("SlowScript n2", IncidentsOf(CopiedAt("redis-endless-script-beside-a-cut", time)));
+
+    // n5 loses half of the packets that it gets.
+    [Theory]
+    [InlineData("consul-lost-packets-beside-a-full-disk")]
+    [InlineData("consul-lost-packets-beside-a-freeze")]
+    public void A_member_that_loses_packets_is_named_and_is_not_called_overloaded(string recording)
+    {
+        var diagnosis = Of(recording);
+
+        Assert.Contains(diagnosis.Others, one => one.Advice.StartsWith("Look for lost packets on the network of n5"));
+        Assert.DoesNotContain("Overloaded", IncidentsOf(diagnosis));
+    }
+
+    [Theory]
+    [InlineData("consul-joins-through-a-blocked-wan-port")]
+    [InlineData("consul-blocked-wan-port-beside-cut-off-clients")]
+    public void A_blocked_port_of_the_WAN_pool_is_neither_hidden_nor_over(string recording) => Assert.Null(
+        Assert.Single(Of(recording).Causes, one => one.Kind == FaultKind.SecondPool).Period.Until);
+
+    [Fact]
+    public void A_short_failure_of_a_member_without_UDP_is_no_freeze() =>
+        Assert.DoesNotContain("FrozenProcess n5", IncidentsOf(Of("consul-verdict-during-blocked-udp")));
+
+    [Fact]
+    public void An_agent_whose_name_the_leader_refuses_has_reached_the_leader() => Assert.DoesNotContain(
+        Of("consul-names-refused-after-a-blocked-port").Interruptions, one => one.Text.Contains("through n1 fail"));
+
+    private static string IncidentsOf(ClusterDiagnosis diagnosis) => string.Join(", ",
+        from one in diagnosis.Incidents
+        select $"{one.Kind} {string.Join('+', one.Members.Select(member => diagnosis.Log.Members[member].Name))}");
+
+    // A log without a later line is empty.
+    private static ClusterDiagnosis RotatedAt(string recording, string time) => Diagnose(
+        from log in LinesOf($"sequences/{recording}").GroupBy(line => line.Author, line => line.Text)
+        let rest = log.SkipWhile(line => string.CompareOrdinal(Regex.Match(line, @"\d\d:\d\d:\d\d").Value, time) < 0)
+        select $"==> {log.Key} <==\n{string.Join('\n', rest)}\n");
+}
