@@ -103,6 +103,15 @@ internal static class LastLines
         {
             yield return $"A new start of {facts.NamesOf(gone)} behind a cut of the network would not show if the logs "
                 + "of that side are missing, or were copied before the others.";
+            yield break;
+        }
+
+        // Nobody probes a member that has left, so a cut around it leaves no line in the logs of the others.
+        var unseen = absent.Where(one => one.Kind == Absence.Left && !facts.Log.Members[one.Member].HasFile)
+            .Where(one => !one.IsOld(facts.End)).Select(one => one.Member).Intersect(gone).ToList();
+        if (unseen.Count > 0)
+        {
+            yield return $"A new start of {facts.NamesOf(unseen)} behind a cut would not show in these logs.";
         }
     }
 
