@@ -11,6 +11,9 @@ internal static class Witnesses
     private static readonly TimeSpan UsualNodeTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(3);
 
+    // Serf tries a failed member 30 s after its last attempt, which takes up to 10 s.
+    private static readonly TimeSpan Reconnection = TimeSpan.FromSeconds(40);
+
     /// <summary>Returns the absences with the time for which they hold, and with later signs of life.</summary>
     public static List<AbsentMember> Date(LogFacts facts, List<AbsentMember> absent) =>
         absent.ConvertAll(one => RestsOnOthers(facts, one) ? Date(facts, one, absent) : one);
@@ -30,7 +33,8 @@ internal static class Witnesses
             return incident with { Period = incident.Period with { LastSeen = incident.To, IsFlagHeld = false } };
         }
 
-        var times = incident.Affected.Select(one => state.AsOf(one) ?? DateGone(facts, incident, one, state)).ToList();
+        var times = incident.Affected.Select(one =>
+            state.AsOf(one) ?? DateGone(facts, incident, one, state) ?? DateCut(facts, incident, one, state)).ToList();
         if (times.Count == 0 || times.Contains(null))
         {
             return incident;
@@ -115,6 +119,27 @@ internal static class Witnesses
         return witnesses.Max(witness => LastOf(facts, witness));
     }
 
+    // That its own side misses a member too does not show that the cut lasts.
+    private static TimeSpan? DateCut(LogFacts facts, LikelyCause cut, int member, EndState state)
+    {
+        if (cut.Kind != FaultKind.Partition || !facts.Log.Program.ReportsProbes)
+        {
+            return null;
+        }
+
+        var witnesses = Of(facts, member);
+        var across = witnesses.Except(cut.Members).ToList();
+        if (across.Count == 0 || across.Count == witnesses.Length || witnesses.Length >= MaxComplete)
+        {
+            return null;
+        }
+
+        List<AbsentMember> absent = [.. state.Absent];
+        var isWitnessed = across.Exists(witness => Runs(facts, witness, absent))
+            || absent.Exists(one => one.Member == member && IsOwnWitness(facts, one, absent));
+        return isWitnessed ? null : across.Max(witness => LastOf(facts, witness));
+    }
+
     private static List<LogEvent> FindCharges(LogFacts facts, int member) =>
     [
         .. facts.About(member)
@@ -181,8 +206,15 @@ internal static class Witnesses
         var missed = facts.AllOutages.Where(outage => outage.IsOpen && outage.Listers.Contains(one.Member)).ToList();
         var down = absent.Where(other => other.Kind == Absence.Down).Select(other => other.Member);
         return missed.DistinctBy(outage => outage.Member).Count() > 1
-            && missed.ExceptBy(down, outage => outage.Member).Any() && !HearsMajority(facts, one);
+            && missed.ExceptBy(down, outage => outage.Member).Any() && !HearsMajority(facts, one)
+            && !MayHaveOutlivedOtherSide(facts, one, absent);
     }
+
+    // A side that has lost only a few can be quiet. One that has lost half of all keeps trying them, and says so.
+    private static bool MayHaveOutlivedOtherSide(LogFacts facts, AbsentMember one, List<AbsentMember> absent) =>
+        facts.Log.Program.ReportsProbes
+        && 2 * absent.Count(other => other.Kind <= Absence.ListedAsFailed) >= facts.Sizes.At(facts.End)
+        && Of(facts, one.Member).All(witness => facts.End - LastOf(facts, witness) > Reconnection);
 
     // Without probes, a verdict needs a majority. Only a takeover gives one to a side that is still cut off.
     private static bool HearsMajority(LogFacts facts, AbsentMember one) => !facts.Log.Program.ReportsProbes
