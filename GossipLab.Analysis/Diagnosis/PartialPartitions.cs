@@ -68,7 +68,8 @@ internal static class PartialPartitions
             .Take(MaxFailures).Where(found => !HasOtherReason(facts, others, found));
         if (LogFacts.Split(timeouts, MaxPause) is not [var late, ..] || late[0].At > until + DialTimeout + Aftermath)
         {
-            return others.Exists(other => other.From > until) ? cut : WithPossibleBridge(facts, cut, until);
+            return others.Exists(other => other.From > until) ? cut
+                : WithLateProbe(facts, others, cut, until) ?? WithPossibleBridge(facts, cut, until);
         }
 
         var last = late[^1].At;
@@ -88,6 +89,25 @@ internal static class PartialPartitions
         others.Exists(other => other.From <= timeout.At + Aftermath && other.Members.Any(timeout.Concerns))
         || facts.OutagesOf(timeout.Author).Concat(facts.OutagesOf(timeout.Subject))
             .Any(outage => outage is { IsFailed: true, First.IsSecondPool: false } && Overlaps(outage, timeout));
+
+    // A probe fails sooner than a connection times out. Returns null if none has failed.
+    private static LikelyCause? WithLateProbe(LogFacts facts, List<LikelyCause> others, LikelyCause cut, TimeSpan until)
+    {
+        if (facts.End - until > MaxPause)
+        {
+            return null;
+        }
+
+        var probe = facts.Within(until + DialTimeout, facts.End).LastOf(found => IsProbe(found)
+            && Crosses(cut.Members, found) && !HasOtherReason(facts, others, found) && !IsOfRestart(facts, found)
+            && facts.Next(found.Subject, LogEventKind.Refutation, found.At)?.At <= found.At + Moment);
+        return probe is not { At: var last } ? null : cut with
+        {
+            Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, but a probe between them failed at "
+                + $"{facts.TimeOf(last)}.",
+            Period = cut.Period with { Until = null, LastSeen = last },
+        };
+    }
 
     private static LikelyCause WithPossibleBridge(LogFacts facts, LikelyCause cut, TimeSpan until)
     {
@@ -245,7 +265,9 @@ internal static class PartialPartitions
     // Members that run on without a further failure have been reaching each other.
     private static TimeSpan? FindEnd(LogFacts facts, IReadOnlyList<int> side, HashSet<int> ends, TimeSpan last)
     {
-        var contact = FindDirectContact(facts, side, last - DialTimeout / 2);
+        // An attempt from before a repair can time out after it. Only a contact between its own ends shows that.
+        var contact = facts.Log.RaftConnections.FirstOf(found => found.At >= last - DialTimeout / 2
+            && Crosses(side, found) && (found.At >= last || ends.IsSupersetOf([found.Author, found.Subject])))?.At;
         var isCalm = facts.End - last > ProblemPeriod.Pause
             && !ends.SelectMany(facts.OutagesOf).Any(outage => outage.IsOpen && outage.From <= last + MaxPause);
         return isCalm && !(contact < last + ProblemPeriod.Pause) ? last + ProblemPeriod.Pause : contact;
