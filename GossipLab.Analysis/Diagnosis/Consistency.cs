@@ -106,6 +106,13 @@ internal static class Consistency
             return "The gossip shows no fault, but the servers may not form one cluster.";
         }
 
+        var left = state.Absent.Select(one => one.Member).ToList();
+        if (RaftServers.HaveMajority(facts, left) && facts.Servers.Except(left).Count() < RaftServers.UsualMinimum
+            && facts.Authors.Except(left).Any())
+        {
+            return "The gossip shows no fault, but most servers have left.";
+        }
+
         var hasLostPrimary = facts.Authors.Any(member => ReplicaCauses.FindLastingLoss(facts, member) is not null);
         if (hasLostPrimary || hasRefusal)
         {
