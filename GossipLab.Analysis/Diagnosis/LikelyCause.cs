@@ -191,6 +191,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>For a partition: which side has most servers, or else most members.</summary>
     internal PartitionSide Majority { get; init; }
 
+    /// <summary>For a partition: the members whose side no line tells.</summary>
+    internal IReadOnlyList<int> Unplaced { get; init; } = [];
+
     /// <summary>Whether a replay would show another fault: its partition has two sides, and cuts both ways.</summary>
     internal bool HasNoReplay { get; init; }
 

@@ -38,6 +38,54 @@ internal static class PartitionSides
             && outage.FirstFailure?.At < from && outage.Listers.Overlaps(side))
         && !facts.About(member, from, facts.End).Any(found => found.Kind == LogEventKind.Suspicion));
 
+    /// <summary>Returns the members of a side that the other had lost long before it first missed the rest.</summary>
+    /// <remarks>They have yet to return from an earlier fault, and miss the others wherever they are.</remarks>
+    public static int[] FindUnreturned(LogFacts facts, HashSet<int> side, IEnumerable<LogEvent> problems)
+    {
+        var probes = problems.Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
+            .Where(found => side.Contains(found.Subject) && !side.Contains(found.Author)).ToList();
+        if (probes is not [var first, ..])
+        {
+            return [];
+        }
+
+        var limit = first.At - ProbesToVerdict * facts.ProbeInterval;
+        return [.. side.Except(probes.Select(found => found.Subject)).Where(IsLostEarlier).Order()];
+
+        bool IsLostEarlier(int member) => facts.OutagesOf(member).Any(outage => !outage.First.IsSecondPool
+                && outage.FirstFailure?.At < limit && outage.Contains(first.At) && !outage.Listers.IsSubsetOf(side))
+            && !facts.By(member, limit, facts.End).Any(found =>
+                found.Kind == LogEventKind.Joined && found.Subject != member && side.Contains(found.Subject));
+    }
+
+    /// <summary>Returns when a cut begins if the first suspicions are those of such members; otherwise null.</summary>
+    public static TimeSpan? FindLaterStart(LogFacts facts, HashSet<int> side, List<LogEvent> suspicions)
+    {
+        var unreturned = FindUnreturned(facts, side, suspicions);
+        return unreturned.Length == 0 || !unreturned.Contains(suspicions[0].Author)
+            ? null : suspicions.FirstOf(found => !unreturned.Contains(found.Author))?.At;
+    }
+
+    /// <summary>Returns a partition with only the members that its title puts on the smaller side.</summary>
+    public static LikelyCause WithoutUnplaced(LikelyCause cut)
+    {
+        int[] placed = [.. cut.Members.Except(cut.Unplaced)];
+        if (placed.Length == 0 || placed.Length == cut.Members.Count)
+        {
+            return cut;
+        }
+
+        var narrowed = cut with { Members = placed, Returned = [.. cut.Returned.Intersect(placed)] };
+        return cut.Affected.Count > 0 && narrowed.Affected.Count == 0
+            ? narrowed with { Period = cut.Period with { LastSeen = cut.To } } : narrowed;
+    }
+
+    /// <summary>Returns the members that had failed for good before a cut, and miss nobody in it.</summary>
+    public static IEnumerable<int> FindLostBefore(LogFacts facts, TimeSpan from, TimeSpan to) => facts.AllOutages
+        .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && outage.FirstFailure?.At < from
+            && !facts.By(outage.Member, from, to).Any(found => found.Kind == LogEventKind.Suspicion))
+        .Select(outage => outage.Member);
+
     /// <summary>Returns the side that can go on: that with most servers, or else that with more members.</summary>
     public static PartitionSide FindMajority(LogFacts facts, int[] smaller, int[] larger)
     {

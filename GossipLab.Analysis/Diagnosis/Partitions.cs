@@ -118,7 +118,7 @@ internal static class Partitions
             return null;
         }
 
-        from = FindLastAgreement(facts, side, suspicions, from) ?? FindEarlierEnd(facts, suspicions) ?? from;
+        from = FindStart(facts, side, suspicions, from);
         return new Explanation(Describe(facts, side, gone, from, to), found => IsOfItsTime(found) && IsOfItsKind(found)
             && !IsOfOwnSide(found) && !gone.Unplaced.Contains(found.Subject));
 
@@ -169,6 +169,12 @@ internal static class Partitions
     private static TimeSpan? FindIsolation(LogFacts facts, int? member, TimeSpan to) => member is null ? null : facts
         .Outages.Where(outage => outage.Member == member && !outage.First.IsSecondPool).Select(outage => outage.Next)
         .LastOrDefault(next => next is { IsWithinSide: true } && next.From <= to)?.From - Moment;
+
+    private static TimeSpan FindStart(LogFacts facts, HashSet<int> side, List<LogEvent> suspicions, TimeSpan from)
+    {
+        var start = FindLastAgreement(facts, side, suspicions, from) ?? FindEarlierEnd(facts, suspicions) ?? from;
+        return PartitionSides.FindLaterStart(facts, side, suspicions.FindAll(found => found.At >= start)) ?? start;
+    }
 
     // A verdict that reaches both sides before they miss each other is about an earlier fault of a third member.
     private static TimeSpan? FindLastAgreement(
@@ -327,11 +333,6 @@ internal static class Partitions
         return inward > 0 && outward > 0 && across >= Most * (across + within) && connected < (1 - Most) * across;
     }
 
-    private static IEnumerable<int> FindLostBefore(LogFacts facts, TimeSpan from, TimeSpan to) => facts.AllOutages
-        .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && outage.FirstFailure?.At < from
-            && !facts.By(outage.Member, from, to).Any(found => found.Kind == LogEventKind.Suspicion))
-        .Select(outage => outage.Member);
-
     // The larger side loses these at the same time as a single member, which does not miss them then.
     private static IEnumerable<int> FindLostTogether(LogFacts facts, int[] smaller, TimeSpan from)
     {
@@ -383,9 +384,12 @@ internal static class Partitions
             .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }).ToList();
         var metAt = joins.FirstOf(found => (side.Contains(found.Author) && opponents.Contains(found.Subject))
             || (opponents.Contains(found.Author) && side.Contains(found.Subject)))?.At ?? TimeSpan.MaxValue;
-        var early = joins.Where(found => side.Contains(found.Author)
-            && found.At < metAt - TimeSpan.FromSeconds(SecondsToRefute));
-        return [.. larger.Intersect(early.Select(found => found.Subject))];
+        var early = joins.FindAll(found => found.At < metAt - TimeSpan.FromSeconds(SecondsToRefute));
+        var own = early.Where(found => side.Contains(found.Author)).Select(found => found.Subject);
+
+        // One that starts just after the repair joins both sides.
+        var shared = early.Where(found => opponents.Contains(found.Author)).Select(found => found.Subject);
+        return [.. larger.Intersect(own).Except(shared)];
     }
 
     // Members that join during the cut can make the other side the smaller one.
@@ -398,13 +402,8 @@ internal static class Partitions
         return rest.Length > 0 && rest.Length < grown.Length ? (rest, grown) : (smaller, larger);
     }
 
-    // A member without a log that no line names can be on either side: it may just not have been probed yet.
-    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems, int[] doubted)
+    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
     {
-        var placed = MembersOf(problems);
-        var companions = FindCompanions(facts, smaller, larger, problems);
-        var unnamed = smaller.Concat(larger).Except(placed).Where(member => !facts.Log.Members[member].HasLog);
-        int[] unknown = [.. unnamed.Union(doubted).Except(companions).Order()];
         if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0)
         {
             return $"{facts.NameOf(smaller[0])} was cut off from all others.";
@@ -434,7 +433,7 @@ internal static class Partitions
         // No line tells the side of a member that was down all the time.
         var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
-            .Except(MembersOf(problems)).Concat(FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
+            .Except(MembersOf(problems)).Concat(PartitionSides.FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
         var repair = facts.Outages.Where(outage => outage.From >= from && outage.From <= to)
             .Select(outage => outage.IsOpen ? facts.End : outage.End).Append(to).Max();
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down)
@@ -459,10 +458,17 @@ internal static class Partitions
             .. FindLostTogether(facts, smaller, from), .. first, .. gone.LostApart, .. stillFailed,
             .. PartitionSides.FindExcluded(facts, larger, from), .. PartitionSides.FindUnprobed(smaller, problems),
             .. larger.Where(member => PartitionSides.HangsAcross(facts, member, smaller, from, to)),
+            .. PartitionSides.FindUnreturned(facts, inSmaller, problems),
+
+            // A member without a log that no line names can be on either side: it may just not have been probed yet.
+            .. smaller.Concat(larger).Except(MembersOf(problems)).Where(member => !facts.Log.Members[member].HasLog),
         ];
+        var companions = FindCompanions(facts, smaller, [.. larger.Union(down).Except(smaller)], problems);
+        int[] unknown = [.. doubted.Except(companions).Order()];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
-            Title = NameSides(facts, smaller, larger, problems, doubted),
+            Title = NameSides(facts, smaller, larger, companions, unknown),
+            Unplaced = unknown,
             Advice = Advice,
             Majority = PartitionSides.FindMajority(facts, smaller, larger),
 
