@@ -185,6 +185,14 @@ public sealed record ClusterDiagnosis
             return period;
         }
 
+        // A leave is complete. Only the absence lasts.
+        var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
+        if (incident.Kind == FaultKind.Shutdown && Log.Program.ReportsProbes && !incident.Members.Except(left).Any())
+        {
+            var start = incident.Period.Start.Write(Log.Times);
+            return $"{start}, not back as of the last line at {Log.Times.Write(state.At)}";
+        }
+
         var lasting = incident.Affected.Where(member => state.AsOf(member) is null).ToList();
         var bound = lasting.Count < incident.Affected.Count ? " at least" : "";
         var whom = lasting.Count == incident.Members.Count
@@ -219,6 +227,8 @@ public sealed record ClusterDiagnosis
     {
         var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
         dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
+        dated = UnprovedEnds.Amend(facts, PartitionSides.WithoutUnplaced(dated), state);
+        dated = RaftServers.WithLostVote(facts, dated, state);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }

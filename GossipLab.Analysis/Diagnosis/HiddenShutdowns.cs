@@ -24,11 +24,11 @@ internal static class HiddenShutdowns
     public static List<LikelyCause> FindLasting(LogFacts facts, List<LikelyCause> causes)
     {
         var named = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
-        var stops = causes.Where(cause => cause is { Kind: FaultKind.Partition, Period.Until: not null })
+        var stops = causes
+            .Where(cause => cause is { Kind: FaultKind.Partition or FaultKind.SendRefused, Period.Until: not null })
             .SelectMany(cut => cut.Outages.Where(outage => outage.IsOpen && cut.Members.Contains(outage.Member)))
             .Select(outage => outage.Member).Except(named)
-            .Select(member => OwnLines.FindFinalShutdown(facts, member)).OfType<LogEvent>()
-            .Where(stop => facts.Next(stop.Author, LogEventKind.StartFailed, stop.At) is null); // That gets a note.
+            .Select(member => OwnLines.FindFinalShutdown(facts, member)).OfType<LogEvent>();
         return
         [
             .. stops.Take(MaxIncidents).Select(stop => Describe(facts, stop) with

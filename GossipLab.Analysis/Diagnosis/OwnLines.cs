@@ -6,6 +6,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class OwnLines
 {
+    /// <summary>The reservation for an incident that ends with the process of its member.</summary>
+    public static readonly LogEvidence OverByEnd =
+        new("It counts as over because that process has ended. A network fault can last.", []);
+
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
@@ -209,11 +213,7 @@ internal static class OwnLines
         return amended with
         {
             Period = cause.Period with { Until = ends.Max(end => end.At) },
-            Against = cause.Kind == FaultKind.FrozenProcess ? cause.Against :
-            [
-                .. cause.Against,
-                new LogEvidence("It counts as over because that process has ended. A network fault can last.", []),
-            ],
+            Against = cause.Kind == FaultKind.FrozenProcess ? cause.Against : [.. cause.Against, OverByEnd],
         };
     }
 

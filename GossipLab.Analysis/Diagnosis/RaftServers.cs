@@ -27,16 +27,42 @@ internal static class RaftServers
     /// <summary>Names the servers that run again after their removal, and still miss the leader; or null.</summary>
     public static string? DescribeOutsiders(LogFacts facts, EndState state)
     {
+        var outside = FindOutsiders(facts, state);
+        return outside.Count == 0 ? null : $"No known line adds {facts.NamesOf(outside)} to Raft again after a "
+            + "removal: check the voters before you stop a server.";
+    }
+
+    /// <summary>Says of an incident that is over which servers have lost their vote in it, and still lack it.</summary>
+    public static LikelyCause WithLostVote(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        if (incident.Period.Until is not { } until)
+        {
+            return incident;
+        }
+
+        var removed = incident.Members.Intersect(facts.Servers).Except(state.Absent.Select(one => one.Member))
+            .Where(server => facts.OutagesOf(server).LastOrDefault(one => one.IsFailed && !one.First.IsSecondPool)
+                is { } last && last.From <= until && last.End >= incident.Period.From).ToList();
+        if (removed.Count == 0)
+        {
+            return incident;
+        }
+
+        int[] idle = [.. removed.Intersect(RaftPort.FindNonVoters(facts).Concat(FindOutsiders(facts, state)))];
+        return idle.Length == 0 ? incident
+            : incident with { Title = $"{incident.Title} {facts.NamesOf(idle)} may still have no vote in Raft." };
+    }
+
+    private static List<int> FindOutsiders(LogFacts facts, EndState state)
+    {
         if (facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired) is not { } won
             || !Leads(facts, won.Author) || state.Absent.Any(one => one.Member == won.Author))
         {
-            return null;
+            return [];
         }
 
-        var outside = facts.Servers.Except(state.Absent.Select(one => one.Member))
-            .Where(server => server != won.Author && IsOutside(facts, server, won.At)).ToList();
-        return outside.Count == 0 ? null : $"No known line adds {facts.NamesOf(outside)} to Raft again after a "
-            + "removal: check the voters before you stop a server.";
+        var present = facts.Servers.Except(state.Absent.Select(one => one.Member));
+        return [.. present.Where(server => server != won.Author && IsOutside(facts, server, won.At))];
     }
 
     private static bool IsOutside(LogFacts facts, int server, TimeSpan election) =>

@@ -84,7 +84,8 @@ public sealed class MisreadSignTests
 
     [Fact]
     public void The_verdicts_of_an_earlier_cut_put_a_member_on_no_side() => Assert.Contains(Of(CutThenKill).Causes,
-        cause => cause.Title.EndsWith("s1 and s3 on the other. No known line tells the side of c2."));
+        cause => cause.Title.EndsWith(
+            "s1 and s3 on the other. No known line tells the side of c2. s2 may still have no vote in Raft."));
 
     [Fact]
     public void A_node_that_is_quiet_after_its_restart_is_not_said_to_run()

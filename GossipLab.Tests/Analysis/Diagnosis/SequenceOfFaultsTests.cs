@@ -34,7 +34,12 @@ public sealed class SequenceOfFaultsTests
 
         Assert.EndsWith(state, diagnosis.State?.Text);
         Assert.Equal(
-            log == "redis-cut-off-then-shutdown" ? [FaultKind.Shutdown] : [],
+            log switch
+            {
+                "redis-cut-off-then-shutdown" => [FaultKind.Shutdown],
+                "consul-cut-off-then-shutdown" => [FaultKind.Partition, FaultKind.Shutdown],
+                _ => Array.Empty<FaultKind>(),
+            },
             diagnosis.Incidents.Where(one => !(one.Period.Until >= one.Period.From)).Select(one => one.Kind));
         Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
     }

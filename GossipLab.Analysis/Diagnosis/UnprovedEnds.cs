@@ -1,0 +1,28 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Keeps an invariant for all rules with probes: a fault of the network is over only if one of its members is back.
+/// Neither their shutdown nor the end of the accusations shows a repair.
+/// </summary>
+internal static class UnprovedEnds
+{
+    /// <summary>Returns such an incident as "last seen" if all of its members have stayed failed.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        if (incident is not { Kind: FaultKind.Partition or FaultKind.SendRefused, Period.Until: { } until }
+            || !facts.Log.Program.ReportsProbes || !incident.Members.All(StaysOut))
+        {
+            return incident;
+        }
+
+        return incident with
+        {
+            Period = incident.Period with { Until = null, LastSeen = incident.To < until ? incident.To : until },
+            Against = [.. incident.Against.Where(doubt => doubt != OwnLines.OverByEnd)],
+        };
+
+        bool StaysOut(int member) => state.Absent.Any(one => one.Member == member && one.Kind != Absence.Retired)
+            && facts.OutagesOf(member)
+                .Any(outage => outage is { IsOpen: true, First.IsSecondPool: false } && outage.From < until);
+    }
+}
