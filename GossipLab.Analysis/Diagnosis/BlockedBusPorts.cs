@@ -16,6 +16,7 @@ internal static class BlockedBusPorts
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) =>
     [
         .. facts.Log.MissingLinks.GroupBy(found => found.Author).SelectMany(own => LogFacts.Split(own, MaxPause))
+            .Select(lines => lines.SkipWhile(line => IsAnyAway(facts, line.At, line.At)).ToList())
             .Where(lines => lines.Count >= MinLines || HasJustBegun(facts, lines))
             .Where(lines => !IsExplained(facts, causes, lines[0], lines[MinLines / 2].At))
             .OrderBy(lines => lines[^1].At).TakeLast(MaxIncidents).Select(lines => Describe(facts, lines)),
@@ -25,9 +26,12 @@ internal static class BlockedBusPorts
         lines.Count > MinLines / 2 && facts.End - lines[0].At <= MaxPause / 3
         && !facts.Log.ForgetRequests.Any(found => found.Subject == lines[0].Author);
 
+    private static bool IsAnyAway(LogFacts facts, TimeSpan from, TimeSpan until) =>
+        facts.AllOutages.Any(outage => outage.From <= until && (outage.IsOpen || outage.End >= from));
+
     // A node that is away makes no connection either, nor does one that has forgotten the author.
     private static bool IsExplained(LogFacts facts, List<LikelyCause> causes, LogEvent first, TimeSpan until) =>
-        facts.AllOutages.Any(outage => outage.From <= until && (outage.IsOpen || outage.End >= first.At))
+        IsAnyAway(facts, first.At, until)
         || facts.Log.ForgetRequests.Any(found => found.At <= until && found.At >= first.At - MaxPause)
         || causes.Exists(cause => CanBeAbout(facts, cause, first.Author) && cause.From <= until
             && !(cause.Period.Until < first.At))

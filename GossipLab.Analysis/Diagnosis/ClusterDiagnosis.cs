@@ -329,12 +329,12 @@ public sealed record ClusterDiagnosis
     {
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
+        others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));
         others.AddRange(LastTimeouts.Find(facts, state, [.. causes, .. others]));
         others.AddRange(CommonLosses.Find(facts, [.. causes, .. others]));
         others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
         others.AddRange(StalledReplications.Find(facts, state, [.. causes, .. others]));
-        others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
     }
 
     // What happened beside the incidents.

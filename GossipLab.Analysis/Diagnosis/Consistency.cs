@@ -65,6 +65,13 @@ internal static class Consistency
 
         var doubted = state.Absent.Count == 0 ? "Look whether each primary runs, first any without a log here."
             : "The members that are known to be missing do not explain that.";
+        if (refusing is [var only] && Resets.FindLast(facts, only) is { } reset
+            && facts.Next(only, LogEventKind.Available, reset.At) is null)
+        {
+            doubted = $"{facts.NameOf(only)} seems to have been reset at {facts.TimeOf(reset.At)} (CLUSTER RESET or "
+                + "del-node).";
+        }
+
         var reason = LastEvidence.HasRefusingAddress(facts, state.Absent)
             ? "The nodes that refuse connections can be the reason: add their logs."
             : $"{doubted}{DescribeSuspect(facts, state, refusing)}";
@@ -135,6 +142,13 @@ internal static class Consistency
         && cause.Downtimes.Any(down => down.Member == outage.Member && outage.From >= cause.Period.From - Moment
             && (cause.Members.Count == 1 || outage.From >= down.From)
             && outage.From < down.Restart && (outage.End - down.Restart)?.Duration() <= StoppedProcesses.Ending);
+
+    /// <summary>Returns whether a node that is down for good has only seemed to return from an outage.</summary>
+    /// <remarks>A node that restarts serves for one timeout, also without a majority.</remarks>
+    public static bool IsOfSameSilence(LogFacts facts, LogOutage outage, LikelyCause cause) =>
+        outage is { First.Kind: LogEventKind.Unheard, IsOpen: false } && IsEnd(cause) && cause.Period.Until is null
+        && cause.Members.Contains(outage.Member)
+        && RefusingPrimaries.FindRefusals(facts, outage.Member).FirstOrNull()?.At < outage.From;
 
     /// <summary>Returns whether a cause is the end of processes.</summary>
     public static bool IsEnd(LikelyCause cause) => cause.Kind

@@ -136,7 +136,7 @@ internal sealed class LogFacts
     private string?[] NodeAddresses => field ??= [.. Enumerable.Range(0, Log.Members.Count)
         .Select(member => Log.Program.ReportsProbes ? null : ReplicationPeers.FindAddress(this, member))];
 
-    private NodeRoles Roles => field ??= new NodeRoles(Log);
+    private ReplicationRoles Roles => field ??= new ReplicationRoles(Log);
 
     public TimeSpan ProbeInterval => Log.Program.Options.ProbeInterval;
 

@@ -127,6 +127,7 @@ internal static class Recoveries
         let holders = facts.Authors.Where(other => HoldsFlag(facts, other, one.Member)).ToList()
         where holders.Count > 0 && clears.Select(found => found.Author).Except(holders).Count() > holders.Count
         where holders.TrueForAll(holder => facts.Log.Members[holder].Last - clears[^1].At > Spreading)
+        where !holders.Exists(holder => SlowScripts.IsUnfinished(facts, holder))
         let name = facts.NameOf(one.Member)
         select $"Most nodes had cleared the flag of {name} by {facts.TimeOf(clears[^1].At)}, but not "
             + $"{facts.NamesOf(holders)}: check the network from there to {name}.";
@@ -298,8 +299,12 @@ internal static class Recoveries
         };
     }
 
-    private static bool HoldsFlag(LogFacts facts, int holder, int member) =>
-        MajorityLosses.ListsAsFailed(facts.By(holder).Where(found => !found.IsInferred), member);
+    // A node that is reset forgets all others, with their flags.
+    private static bool HoldsFlag(LogFacts facts, int holder, int member)
+    {
+        var since = Resets.FindLast(facts, holder)?.At ?? TimeSpan.MinValue;
+        return MajorityLosses.ListsAsFailed(facts.By(holder, since, facts.End).Where(one => !one.IsInferred), member);
+    }
 
     private static bool IsJustBack(LogFacts facts, LogOutage outage)
     {

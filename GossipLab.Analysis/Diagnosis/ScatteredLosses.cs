@@ -12,6 +12,7 @@ internal static class ScatteredLosses
     private const int MinAnswers = 3;
     private const int MinRefuters = 2;
     private const double MinShareOfAnswers = 0.15;
+    private const int MaxAnswersByChance = 10;
     private const int MaxCompared = 2_000;
     private static readonly TimeSpan Around = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan MaxByChance = TimeSpan.FromSeconds(30);
@@ -62,9 +63,16 @@ internal static class ScatteredLosses
         && !facts.By(member).Any(IsLate) && cause.Problems.Count(IsOnlyTcp) is >= MinRefuters and var answers
         && answers >= MinShareOfAnswers * cause.Problems.Count;
 
-    // A member without UDP hears of no suspicion, so one slow connection is enough for a verdict.
-    private static bool DependsOnTcp(LogFacts facts, LikelyCause cause) => !cause.IsStated && cause.Members
-        .All(member => facts.By(member, cause.From - Around, cause.From).Count(IsOnlyTcp) >= MinAnswers);
+    // A member that misses packets hears of no suspicion, so one slow connection is enough for a verdict.
+    // If only UDP is blocked, each probe has such a line, and a connection that stalls still shows a freeze.
+    private static bool DependsOnTcp(LogFacts facts, LikelyCause cause)
+    {
+        var answers = facts.Within(cause.From - 3 * Around, cause.From)
+            .Where(found => IsOnlyTcp(found) && cause.Members.Any(found.Concerns)).ToList();
+        var peers = answers.SelectMany(found => new[] { found.Author, found.Subject }).Except(cause.Members);
+        var isLossy = answers.Count <= MaxAnswersByChance && cause.Period.Until - cause.From < MaxByChance / 2;
+        return peers.Count() >= MinRefuters && (!cause.IsStated || isLossy);
+    }
 
     private static bool IsOnlyTcp(LogEvent found) =>
         found is { Kind: LogEventKind.OnlyTcpAnswered, IsSecondPool: false };

@@ -78,6 +78,11 @@ internal static class SlowScripts
     public static bool MayBlock(IEnumerable<LogEvent> written, TimeSpan at) =>
         written.LastOrNull() is { Kind: LogEventKind.SlowScript } last && at - last.At <= UntilAnswer;
 
+    /// <summary>Returns whether the last script of a node has kept it busy up to the end of the logs.</summary>
+    public static bool IsUnfinished(LogFacts facts, int member) =>
+        facts.By(member).LastOf(found => found.Kind == LogEventKind.SlowScript) is { } script
+        && FindEnd(facts, script) is null && facts.End - FindLastAnswer(facts, script)?.At <= MaxRetry;
+
     private static int[] FindBlocked(LogFacts facts, List<LikelyCause> causes, Func<IncidentPeriod, bool> which) =>
     [
         .. causes.Where(cause => cause is { Kind: FaultKind.SlowScript, Period.Until: null } && which(cause.Period))

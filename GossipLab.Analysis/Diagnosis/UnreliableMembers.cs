@@ -11,6 +11,9 @@ internal static class UnreliableMembers
     private const double MinShare = 0.8;
     private static readonly TimeSpan Recent = TimeSpan.FromMinutes(2);
 
+    // A cut of some seconds gives the same lines, but all at once.
+    private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(15);
+
     // Suspicions go around for a while after a repair.
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(30);
 
@@ -27,7 +30,7 @@ internal static class UnreliableMembers
             .Where(found => found.Kind is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered)
             .Where(found => !found.IsSecondPool && !facts.IsOfLeave(found))
             .Where(found => !incidents.Exists(one => CanCause(one, found))).ToList();
-        if (misses.Count < MinLines)
+        if (misses.Count < MinLines || misses[^1].At - misses[0].At < MinSpan)
         {
             return [];
         }
@@ -41,9 +44,11 @@ internal static class UnreliableMembers
             ? [Describe(facts, member, peers, own)] : [];
     }
 
+    // A short failure without a cause can be a result of these probes.
     private static bool CanCause(LikelyCause incident, LogEvent miss) =>
         (incident.Members.Count == 0 || incident.Members.Any(miss.Concerns))
-        && !(incident.Period.Until < miss.At - Aftermath);
+        && miss.At >= incident.Period.From - Aftermath && !(incident.Period.Until < miss.At - Aftermath)
+        && !(incident.Kind == FaultKind.Unknown && incident.Period.Until - incident.Period.From < Aftermath / 2);
 
     private static LikelyCause Describe(LogFacts facts, int member, int[] peers, List<LogEvent> misses) =>
         new(FaultKind.Unknown, [member])

@@ -68,7 +68,10 @@ internal static class CopiedLogs
 
             // Times in whole seconds are the same in many logs.
             moments += own.Select(one => one.At).Where(at => at.Milliseconds != 0).Distinct().Count();
-            moments += pair.Earlier.Trail.BeginsLike(pair.Later.Trail) ? MinMoments / 2 : 0;
+            if (pair.Earlier.Trail.BeginsLike(pair.Later.Trail))
+            {
+                moments += MinMoments / 2;
+            }
         }
 
         return moments >= MinMoments;

@@ -68,12 +68,13 @@ public sealed class QuietSecondFaultTests
     [Theory]
     [InlineData("consul-lost-packets-beside-a-full-disk")]
     [InlineData("consul-lost-packets-beside-a-freeze")]
-    public void A_member_that_loses_packets_is_named_and_is_not_called_overloaded(string recording)
+    [InlineData("consul-lost-packets-after-a-restart")]
+    public void A_member_that_loses_packets_is_named_and_is_called_neither_overloaded_nor_frozen(string recording)
     {
         var diagnosis = Of(recording);
 
         Assert.Contains(diagnosis.Others, one => one.Advice.StartsWith("Look for lost packets on the network of n5"));
-        Assert.DoesNotContain("Overloaded", IncidentsOf(diagnosis));
+        Assert.DoesNotMatch("Overloaded|FrozenProcess n5", IncidentsOf(diagnosis));
     }
 
     [Theory]
@@ -89,6 +90,22 @@ public sealed class QuietSecondFaultTests
     [Fact]
     public void An_agent_whose_name_the_leader_refuses_has_reached_the_leader() => Assert.DoesNotContain(
         Of("consul-names-refused-after-a-blocked-port").Interruptions, one => one.Text.Contains("through n1 fail"));
+
+    [Fact]
+    public void A_replica_that_was_reset_during_a_cut_holds_no_flags_afterward() =>
+        Assert.Empty(Of("redis-replica-reset-during-a-cut").State!.Absent);
+
+    [Fact]
+    public void The_restart_of_the_last_primary_does_not_end_the_absence_of_the_others() => Assert.Equal(
+        "StoppedProcess n1+n3, StoppedProcess n2", IncidentsOf(Of("redis-last-primary-restarts-alone")));
+
+    [Fact]
+    public void A_blocked_bus_port_that_outlasts_a_cut_is_an_incident() =>
+        Assert.Contains("BlockedTcp n5", IncidentsOf(Of("valkey-blocked-bus-outlasts-a-cut")));
+
+    [Fact]
+    public void A_replica_that_was_reset_while_it_refused_commands_is_not_sent_to_the_primaries() => Assert.Contains(
+        Of("redis-replica-reset-during-an-outage").Notes, note => note.Contains("n5 seems to have been reset"));
 
     private static string IncidentsOf(ClusterDiagnosis diagnosis) => string.Join(", ",
         from one in diagnosis.Incidents

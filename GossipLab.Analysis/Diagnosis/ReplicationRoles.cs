@@ -2,7 +2,7 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>Tells primaries from replicas. Lines in syslog have no role, so other lines have to show it.</summary>
 /// <param name="log">The log.</param>
-internal sealed class NodeRoles(ClusterLog log)
+internal sealed class ReplicationRoles(ClusterLog log)
 {
     private EventIndex Signs => field ??= new EventIndex(log, found => found.Author, found => After(found) is not null);
 
