@@ -18,7 +18,8 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
     {
         if (!_isStarted)
         {
-            output.WriteLine("Read-only. The cluster does not list GossipLab.");
+            output.WriteLine("Read-only. The cluster does not list GossipLab. A cut of the network shows only once "
+                + "the members notice it.");
             _isStarted = true;
         }
 

@@ -20,8 +20,11 @@ internal static class RefusalPeriods
             && StaleReplicas.IsOfPrimary(facts, stop))
         {
             var end = stop.IsCrash ? "it ended" : "its shutdown began";
+            var save = facts.Log.Saves.LastOf(found => found.Author == primary && found.At <= stop.At);
+            var earlier = stop.Kind == LogEventKind.WriteFailed || save?.Kind == LogEventKind.SaveFailed
+                ? ", and perhaps for longer, as it could not write to its disk" : "";
             return $"; the slots of {facts.NameOf(primary)} had taken no writes for "
-                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since {end}";
+                + $"{LogFacts.Duration(refusal.At - stop.At)} before that, since {end}{earlier}";
         }
 
         if (verdict is { } flag && RefusingPrimaries.FindFirstBefore(facts, flag) is { } first)

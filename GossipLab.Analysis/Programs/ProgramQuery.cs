@@ -35,4 +35,7 @@ public sealed record ServerRpc(string PortTag, byte FirstByte)
 {
     /// <summary>Whether a server tells the last index of its Raft log without a token. Default false.</summary>
     public bool TellsLastIndex { get; init; }
+
+    /// <summary>Whether a leader is asked which servers of its datacenter have a vote. Default false.</summary>
+    public bool TellsVoters { get; init; }
 }

@@ -35,6 +35,7 @@ public sealed class WatchCommandTests : IDisposable
         Assert.StartsWith("Read-only. The cluster does not list GossipLab.", $"{_out}", StringComparison.Ordinal);
         Assert.Contains("HEALTHY: All 3 members answer and agree.", $"{_out}", StringComparison.Ordinal);
         Assert.Contains("1 member fewer than expected.", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("shows only once the members notice it", $"{_out}", StringComparison.Ordinal);
         Assert.Matches("(take for failed:|No answer from) .*n2", $"{_out}");
     }
 

@@ -11,7 +11,7 @@ internal static class ConsulProgram
         Query = MemberlistProgram.Query with
         {
             DefaultPort = 8301, ServerGroupTag = "dc", ClientTag = "vsn_max",
-            Rpc = new ServerRpc("port", FirstByte: 0) { TellsLastIndex = true },
+            Rpc = new ServerRpc("port", FirstByte: 0) { TellsLastIndex = true, TellsVoters = true },
         },
         Log = ConsulLog.Format,
         Settings = ConsulFormat.Instance,

@@ -7,6 +7,7 @@ internal sealed class LeaderAssessor
 {
     // One election is normal. A server that has restarted has no losses, so a rolling restart does not count.
     private const int MaxLosses = 1;
+    private const int UsualVoters = 3;
 
     private readonly List<ServerReading> _servers;
     private readonly List<ServerReading> _running;
@@ -35,6 +36,9 @@ internal sealed class LeaderAssessor
 
     private int Losses => _answering.Sum(server => server.LostLeaderships);
 
+    private IReadOnlyList<string>? NonVoters =>
+        _answering.Select(server => server.Answer?.NonVoters).FirstOrDefault(peers => peers is not null);
+
     /// <summary>Draws the conclusion.</summary>
     /// <param name="isLasting">Whether a problem has lasted longer than a quick election.</param>
     public LeaderFinding Read(bool isLasting)
@@ -52,6 +56,8 @@ internal sealed class LeaderAssessor
             _ when _stalled.Count > 0 => new(VerdictKind.Unknown, $"Not all servers{_place} store new Raft entries."),
             _ when Losses > MaxLosses =>
                 new(VerdictKind.Unknown, $"The servers{_place} keep losing their leader. Writes may fail."),
+            _ when AreVotersMissing() =>
+                new(VerdictKind.Unknown, $"Not all servers{_place} have a vote. Stop no other server until they do."),
             _ when isComparing => new(VerdictKind.Unknown, $"The Raft logs{_place} are being compared."),
             _ when isAwaited => new(VerdictKind.Unknown, $"Not all servers{_place} have named their leader yet."),
 
@@ -69,7 +75,7 @@ internal sealed class LeaderAssessor
         string?[] notes =
         [
             .. _answering.GroupBy(server => server.Leader).Take(ClusterVerdict.MaxNames).Select(AnswerNote),
-            PeersNote(), StalledNote(), VotesNote(), LossesNote(), UncheckedNote(),
+            PeersNote(), StalledNote(), VotesNote(finding), LossesNote(), UncheckedNote(),
         ];
         return finding with
         {
@@ -106,6 +112,10 @@ internal sealed class LeaderAssessor
     private bool IsMajorityStalled() =>
         _stalled.Count(server => server.Answer?.LastIndex > 0) is > 0 and var stalled && _peers.Count > 0
         && 2 * stalled >= _peers.Count;
+
+    // A server that returns after a leave gets its vote only after 10 to 20 s. A read replica never gets one.
+    private bool AreVotersMissing() => NonVoters is [_, ..] idle
+        && _peers.Count - idle.Count < Math.Max(UsualVoters, _running.Max(server => server.ExpectedServers));
 
     // Peers beyond bootstrap_expect can lack a vote, as read replicas and new servers do.
     private bool CanOthersCommit() =>
@@ -149,7 +159,15 @@ internal sealed class LeaderAssessor
         : $"The Raft log of {NamesOf(_stalled)} stays behind that of the leader, and does not grow. Check the free "
             + "disk space there, and the network from the leader.";
 
-    private string? VotesNote() => IsMajorityStalled() ? "Which servers have a vote was not checked." : null;
+    private string? VotesNote(LeaderFinding finding) => NonVoters switch
+    {
+        null when IsMajorityStalled() => "Which servers have a vote was not checked.",
+        null when finding.Kind == VerdictKind.Healthy && _peers.Count > 1 =>
+            "Votes were not checked: look at them before you stop a server.",
+        [_, ..] idle =>
+            $"Without a vote: {ClusterVerdict.Join([.. idle.Select(peer => Find(peer)?.Member.Name ?? peer)])}.",
+        _ => null,
+    };
 
     private string? LossesNote() => Losses <= MaxLosses ? null
         : $"A leader{_place} that kept running has lost the leadership {Losses:N0} times in the last "

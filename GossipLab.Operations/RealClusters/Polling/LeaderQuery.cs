@@ -6,7 +6,8 @@ namespace GossipLab.Operations.RealClusters.Polling;
 
 /// <summary>
 /// Asks a server at its RPC port for its leader, its Raft peers and the last index of its log. The calls only read, and
-/// need no token. Each request and each response is a header and a body in msgpack.
+/// need no token. A leader is also asked for the voters, which ACLs can forbid. Each request and each response is a
+/// header and a body in msgpack.
 /// </summary>
 internal static class LeaderQuery
 {
@@ -19,6 +20,7 @@ internal static class LeaderQuery
     private const string LeaderMethod = "Status.Leader";
     private const string PeersMethod = "Status.Peers";
     private const string StatsMethod = "Status.RaftStats";
+    private const string VotersMethod = "Operator.RaftGetConfiguration";
 
     /// <summary>Asks a server. A failure is an answer with a problem.</summary>
     /// <param name="connections">Opens the connection.</param>
@@ -40,7 +42,27 @@ internal static class LeaderQuery
             return new LeaderAnswer { Problem = problem.Text };
         }
 
-        return reply.Length > MaxBytes ? Rejected("the answer is too large") : Read(reply.Bytes);
+        var answer = reply.Length > MaxBytes ? Rejected("the answer is too large") : Read(reply.Bytes);
+        if (answer.Leader != $"{rpc.Address}" || rpc.Datacenter is not { } datacenter)
+        {
+            return answer;
+        }
+
+        // This call can wait for an election or for ACLs, so it must not hold up the others on their connection.
+        var body = MsgpackValue.Map(("AllowStale", true), ("Datacenter", datacenter));
+        bytes = [rpc.FirstByte, .. HeaderOf(VotersMethod, 1), .. body.ToBytes()];
+        question = new PollQuestion(bytes, MaxBytes) { EndsSending = true };
+        reply = await PollConnection.AskAsync(connections, target, question, late.Token);
+        return answer with { NonVoters = reply.Problem is null ? ReadNonVoters(reply.Bytes) : null };
+    }
+
+    /// <summary>Reads the addresses of the peers without a vote; null if the server does not tell.</summary>
+    internal static string[]? ReadNonVoters(ReadOnlyMemory<byte> bytes)
+    {
+        Take(ref bytes); // The header. After an error, its body has no servers.
+        var servers = Take(ref bytes).Field("Servers").Items.ToArray();
+        var idle = servers.Where(server => server.Field("Voter") is { Kind: MsgpackKind.Boolean, Number: 0 });
+        return servers.Length == 0 ? null : [.. idle.Select(server => PollText.Clean(server.Field("Address").Text))];
     }
 
     /// <summary>Reads the responses to the calls.</summary>
@@ -77,10 +99,10 @@ internal static class LeaderQuery
 
     // Without AllowStale, a server can pass the question to its leader, or wait for one.
     private static byte[] RequestOf(string method, int sequence) =>
-    [
-        .. MsgpackValue.Map(("Seq", sequence), ("ServiceMethod", method)).ToBytes(),
-        .. MsgpackValue.Map(("AllowStale", true)).ToBytes(),
-    ];
+        [.. HeaderOf(method, sequence), .. MsgpackValue.Map(("AllowStale", true)).ToBytes()];
+
+    private static byte[] HeaderOf(string method, int sequence) =>
+        MsgpackValue.Map(("Seq", sequence), ("ServiceMethod", method)).ToBytes();
 
     // Returns nil if the next value is incomplete or malformed.
     private static MsgpackValue Take(ref ReadOnlyMemory<byte> bytes)
@@ -104,6 +126,9 @@ internal sealed record RpcPort(IPEndPoint Address, byte FirstByte)
 {
     /// <summary>Whether the server is also asked for the last index of its Raft log.</summary>
     public bool TellsLastIndex { get; init; }
+
+    /// <summary>The datacenter for whose voters the server is asked while it leads; null if it is not asked.</summary>
+    public string? Datacenter { get; init; }
 }
 
 /// <summary>What a server says about Raft.</summary>
@@ -114,6 +139,9 @@ internal sealed record LeaderAnswer
 
     /// <summary>The addresses of the servers in its Raft configuration, with or without a vote.</summary>
     public IReadOnlyList<string> Peers { get; init; } = [];
+
+    /// <summary>The addresses of those without a vote; null unless it is the leader, and tells.</summary>
+    public IReadOnlyList<string>? NonVoters { get; init; }
 
     /// <summary>The index of the last entry that it has stored in its Raft log; null if it does not tell.</summary>
     public long? LastIndex { get; init; }

@@ -78,7 +78,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                     .Select(one => one.Name)]
                 : [],
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
-            Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : Redirects.Describe(answers))
+            Doubt = answers.Find(answer => answer.DataLoss is not null)?.DataLoss
+                ?? FindDoubt(answers, tallies) ?? (isTranslated ? null : Redirects.Describe(answers))
                 ?? DescribeNonMembers(members, now) ?? DescribeHiddenShortage(members)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
             Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],

@@ -238,7 +238,11 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         if (program.Query.Rpc is { } rpc && ushort.TryParse(tags.GetValueOrDefault(rpc.PortTag), out var port))
         {
             var address = new IPEndPoint(host, port);
-            return (servers, new RpcPort(address, rpc.FirstByte) { TellsLastIndex = rpc.TellsLastIndex });
+            return (servers, new RpcPort(address, rpc.FirstByte)
+            {
+                TellsLastIndex = rpc.TellsLastIndex,
+                Datacenter = rpc.TellsVoters ? servers.Name : null,
+            });
         }
 
         return (servers, null);

@@ -107,6 +107,11 @@ public sealed class QuietSecondFaultTests
     public void A_replica_that_was_reset_while_it_refused_commands_is_not_sent_to_the_primaries() => Assert.Contains(
         Of("redis-replica-reset-during-an-outage").Notes, note => note.Contains("n5 seems to have been reset"));
 
+    // n1 has refused writes for 20 s when it ends.
+    [Fact]
+    public void The_time_without_writes_of_a_primary_with_a_full_disk_can_begin_before_its_end() => Assert.Contains(
+        Of("redis-failed-save-before-its-end").Interruptions, one => one.Text.Contains("perhaps for longer"));
+
     private static string IncidentsOf(ClusterDiagnosis diagnosis) => string.Join(", ",
         from one in diagnosis.Incidents
         select $"{one.Kind} {string.Join('+', one.Members.Select(member => diagnosis.Log.Members[member].Name))}");

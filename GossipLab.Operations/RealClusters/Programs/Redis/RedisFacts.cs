@@ -13,6 +13,10 @@ internal readonly record struct RedisFacts(string Lines)
         .Where(line => line.Contains(",state=online,", StringComparison.Ordinal))
         .Select(line => line[(line.IndexOf(':') + 1)..].Trim()).Where(replica => FieldOf(replica, "port") != "0");
 
+    /// <summary>Number of keys in the first database, which a cluster uses; null if the node does not tell.</summary>
+    public long? Keys =>
+        Lines.Contains("# Keyspace", StringComparison.Ordinal) ? NumberOf(FieldOf(Find("db0"), "keys")) : null;
+
     /// <summary>Returns a field of a value; empty if it is missing.</summary>
     public static string FieldOf(string? value, string name) => (value ?? "").Split(',')
         .Where(field => field.StartsWith($"{name}=", StringComparison.Ordinal))

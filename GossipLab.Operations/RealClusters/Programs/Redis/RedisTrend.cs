@@ -23,6 +23,9 @@ internal sealed class RedisTrend
     private string? _runId;
     private long _errorAtSeconds;
 
+    /// <summary>The replies to INFO in the latest answer.</summary>
+    public RedisFacts Latest { get; private set; } = new("");
+
     /// <summary>The error with which the node has refused writes in the last seconds; null if none is known.</summary>
     public string? WriteError { get; private set; }
 
@@ -49,6 +52,7 @@ internal sealed class RedisTrend
             WriteError = null;
         }
 
+        Latest = facts;
         var nowSeconds = facts.Number("uptime_in_seconds");
         CompareErrors(facts, replies, nowSeconds);
         CompareOffsets(facts, nowSeconds);

@@ -49,6 +49,17 @@ public sealed class LeaderQueryTests
         Assert.Equal("the answer cannot be read", LeaderQuery.Read(Convert.FromHexString(hex)).Problem);
 
     [Fact]
+    public void The_configuration_of_Raft_tells_the_peers_without_a_vote_unless_ACLs_forbid_it()
+    {
+        var servers = MsgpackValue.Array(MsgpackValue.Map(("Address", "10.0.0.1:8300"), ("Voter", true)),
+            MsgpackValue.Map(("Address", "10.0.0.2:8300"), ("Voter", false)));
+        byte[] told = [.. MsgpackValue.Map(("Seq", 1)).ToBytes(), .. MsgpackValue.Map(("Servers", servers)).ToBytes()];
+
+        Assert.Equal("10.0.0.2:8300", Assert.Single(LeaderQuery.ReadNonVoters(told) ?? []));
+        Assert.Null(LeaderQuery.ReadNonVoters(MsgpackValue.Map(("Error", "Permission denied")).ToBytes()));
+    }
+
+    [Fact]
     public void An_error_of_the_server_is_told() => Assert.Equal("the server refused the question: denied",
         LeaderQuery.Read(MsgpackValue.Map(("Error", "denied")).ToBytes()).Problem);
 

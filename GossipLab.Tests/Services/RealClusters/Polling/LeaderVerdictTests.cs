@@ -36,7 +36,17 @@ public sealed class LeaderVerdictTests
     public void Healthy_names_the_leader() => Assert.Equal(
         "Healthy: All 3 members answer and agree. Writes were not checked. The leader is n1 according to n0, n1, n2. "
         + "Blocked UDP shows only in the logs, since members then probe over TCP. No write is tried, so a full disk or "
-        + "a firewall between members can go unnoticed.", Lasting(Names(1), Names(1), Names(1)));
+        + "a firewall between members can go unnoticed.", Lasting(Names(1), Names(1) with { NonVoters = [] }, Names(1)));
+
+    // With Consul 1.7.3, the stop of the next server in this time has cost the quorum.
+    [Fact]
+    public void A_server_that_is_back_without_its_vote_rules_out_health() => Assert.Equal(
+        "Unknown: Not all servers have a vote. Stop no other server until they do. The leader is n1 according to n0, "
+        + "n1, n2. Without a vote: n2.", Lasting(Names(1), Names(1) with { NonVoters = [RpcOf(2)] }, Names(1)));
+
+    [Fact]
+    public void Healthy_says_so_if_the_leader_does_not_tell_the_voters() =>
+        Assert.Contains("Votes were not checked", Lasting(Names(1), Names(1), Names(1)));
 
     [Fact]
     public void Servers_without_a_leader_are_down_although_gossip_is_healthy() => Assert.Equal(

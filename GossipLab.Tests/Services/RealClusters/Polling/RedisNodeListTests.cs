@@ -191,6 +191,7 @@ public sealed class RedisNodeListTests
             """);
 
         Assert.Equal(isDoubtful, answer.Doubt is not null);
+        Assert.Equal(isDoubtful, $"{answer.Doubt}".Contains("whether 10.0.0.1:6379 loses packets"));
     }
 
     [Fact]

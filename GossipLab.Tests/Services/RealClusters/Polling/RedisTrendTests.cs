@@ -79,6 +79,25 @@ public sealed class RedisTrendTests
         Assert.Contains("perhaps only a large one or in a script", Answer(101, "errorstat_OOM:count=8").Doubt);
     }
 
+    [Theory]
+    [InlineData("", 1, true)]
+    [InlineData("uptime_in_seconds:601", 1, false)]
+    [InlineData("db0:keys=300", 1, false)]
+    [InlineData("loading:1", 1, false)]
+    [InlineData("", 0, false)]
+    public void A_primary_that_restarts_without_its_keys_gets_a_warning(string facts, double share, bool isWarned)
+    {
+        var restarts = new RedisRestarts();
+        var answer = new PollAnswer("n1", []) { OwnShare = 1 };
+        var after = new RedisFacts($"run_id:b\n# Keyspace\n{facts}");
+        restarts.Check(answer, new RedisFacts("run_id:a\n# Keyspace\ndb0:keys=307,expires=0"));
+        restarts.Check(answer, after);
+
+        var warning = restarts.Check(answer with { OwnShare = share }, after);
+
+        Assert.Equal(isWarned ? true : null, warning?.Contains("n1 has restarted with 0 of 307 keys"));
+    }
+
     private PollAnswer Answer(int uptimeSeconds, string facts, string run = "a", string pong = "+PONG")
     {
         var nodes = $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383";
