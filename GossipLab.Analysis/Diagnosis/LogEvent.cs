@@ -469,4 +469,7 @@ public enum LogEventKind
 
     /// <summary>The primary of the author has answered that a script blocks it.</summary>
     PrimaryBusy,
+
+    /// <summary>The author starts with a new, empty append-only file. It then does not load its snapshot.</summary>
+    AppendFileCreated,
 }

@@ -245,7 +245,8 @@ internal static class RaftPort
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. A leader removes a failed server, and only a leader can add it again. So "
-                + "its return does not restore the majority: bring back the other servers.";
+                + "its return does not restore the majority: bring back the other servers. If they run and "
+                + "reach each other, wait for their election.";
         }
 
         foreach (var removal in FindRemovedVoters(facts).Take(MaxNotes))

@@ -92,6 +92,20 @@ internal static class RestartedPrimaries
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
 
+    /// <summary>Says whose snapshot can still have the keys, because their last start has passed it over.</summary>
+    public static IEnumerable<string> DescribeIgnoredSnapshots(LogFacts facts)
+    {
+        var members = FindLatest(facts).Where(start => facts.Log.Side.Of(LogEventKind.AppendFileCreated)
+                .Any(one => one.Author == start.Author && one.At >= start.At && one.At - start.At <= Settling))
+            .Select(start => start.Author).Order().ToList();
+        if (members.Count > 0)
+        {
+            yield return $"Copy dump.rdb of {facts.NamesOf(members)} now: it may still have the keys, until the next "
+                + "save or shutdown. A node that starts with appendonly, but without an append-only file, ignores "
+                + "its snapshot.";
+        }
+    }
+
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
         facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts);
 

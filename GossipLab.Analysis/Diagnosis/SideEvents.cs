@@ -20,7 +20,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.ShutdownAborted, LogEventKind.SlotsUnserved, LogEventKind.SnapshotLoaded, LogEventKind.Standalone,
         LogEventKind.StoreFailed, LogEventKind.TlsFailed, LogEventKind.Updated, LogEventKind.VoterAdded,
         LogEventKind.VoterRemoved, LogEventKind.VotesAwaited, LogEventKind.NameRefused, LogEventKind.CopyNeeded,
-        LogEventKind.ReachedItself, LogEventKind.PrimaryBusy,
+        LogEventKind.ReachedItself, LogEventKind.PrimaryBusy, LogEventKind.AppendFileCreated,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -70,6 +70,7 @@ internal static class StateRemarks
     /// <summary>Returns what the obvious repair would miss or destroy.</summary>
     public static List<string> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
     [
+        .. RestartedPrimaries.DescribeIgnoredSnapshots(facts),
         .. LastCopies.Describe(facts, causes, state),
         .. StaleReplicas.DescribeSuccessions(facts, state),
         .. LoneLeaders.FindCautions(facts, causes),

@@ -27,9 +27,12 @@ internal static class UnseenPromotions
             return log;
         }
 
-        var services = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Available);
+        // A voter also serves again if the old primary returns during the election. It then clears that flag first.
+        var changes = new EventIndex(log, found => found.Author, found =>
+            found.Kind is LogEventKind.Available or LogEventKind.Joined);
         var promotions = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Promoted);
-        var winners = votes.Where(vote => services.Of(vote.Author, vote.At, vote.At + Election).Any())
+        var winners = votes.Where(vote => changes.Of(vote.Author, vote.At, vote.At + Election).FirstOrNull()
+                is { Kind: LogEventKind.Available })
             .Where(vote => !promotions.Of(vote.Subject, vote.At - MaxSkew, vote.At).Any())
             .DistinctBy(vote => vote.Subject).ToDictionary(vote => vote.Subject, vote => vote.At);
         var inferred =

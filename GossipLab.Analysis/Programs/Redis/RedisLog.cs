@@ -211,6 +211,7 @@ internal static class RedisLog
             OfAuthor("Running mode=standalone", LogEventKind.Standalone),
             OfAuthor("DB loaded from disk", LogEventKind.SnapshotLoaded),
             OfAuthor("DB loaded from append only file", LogEventKind.AppendFileLoaded),
+            OfAuthor("Creating AOF base file ", LogEventKind.AppendFileCreated),
             .. SnapshotErrors.Select(text => OfAuthor(text, LogEventKind.SnapshotUnreadable)),
             .. AppendFileErrors.Select(text => OfAuthor(text, LogEventKind.AppendFileUnreadable)),
         ],

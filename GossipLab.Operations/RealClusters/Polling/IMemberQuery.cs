@@ -60,7 +60,7 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Whether a member leaves the list only by a command, and never because it has failed.</summary>
     public bool RemovesOnlyByCommand { get; init; }
 
-    /// <summary>Sentences about data that the member has lost in the last minutes; null if none is known.</summary>
+    /// <summary>A clause about data that the member has lost in the last minutes; null if none is known.</summary>
     public string? DataLoss { get; init; }
 
     /// <summary>Whether members gossip over UDP, which a question over TCP does not test.</summary>

@@ -112,6 +112,15 @@ public sealed class QuietSecondFaultTests
     public void The_time_without_writes_of_a_primary_with_a_full_disk_can_begin_before_its_end() => Assert.Contains(
         Of("redis-failed-save-before-its-end").Interruptions, one => one.Text.Contains("perhaps for longer"));
 
+    // n5 gets two votes, but clears the flag of its primary in the same millisecond.
+    [Fact]
+    public void A_replica_whose_primary_returns_during_the_election_has_not_taken_over() => Assert.DoesNotContain(
+        Of("redis-primary-returns-during-the-votes").Notes, note => note.Contains("ends before it took over"));
+
+    [Fact]
+    public void Primaries_that_restart_with_appendonly_turned_on_may_still_have_their_snapshots() => Assert.StartsWith(
+        "Copy dump.rdb of n1 and n2 now", Of("valkey-restarts-with-appendonly-turned-on").Cautions[0]);
+
     private static string IncidentsOf(ClusterDiagnosis diagnosis) => string.Join(", ",
         from one in diagnosis.Incidents
         select $"{one.Kind} {string.Join('+', one.Members.Select(member => diagnosis.Log.Members[member].Name))}");

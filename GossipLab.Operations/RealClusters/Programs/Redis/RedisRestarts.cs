@@ -13,7 +13,7 @@ internal sealed class RedisRestarts
 
     private readonly ConcurrentDictionary<string, Run> _runs = new(StringComparer.Ordinal); // By node.
 
-    /// <summary>Adds the next answer of a node. Returns a warning for some minutes after a loss; or null.</summary>
+    /// <summary>Adds the next answer of a node. Returns a clause about a loss in the last minutes; or null.</summary>
     /// <param name="answer">The answer.</param>
     /// <param name="facts">Its replies to INFO.</param>
     public string? Check(PollAnswer answer, RedisFacts facts)
@@ -49,9 +49,7 @@ internal sealed class RedisRestarts
         }
 
         _runs[name] = new Run(id, keys, loss);
-        return loss is null ? null : $"Data may be lost: the primary {name} has restarted with {loss.Kept:N0} of "
-            + $"{loss.Had:N0} keys, and its replicas copy that. Keep your backups from being overwritten. This "
-            + $"warning ends after {WarningMinutes} minutes.";
+        return loss is null ? null : $"the primary {name} has restarted with {loss.Kept:N0} of {loss.Had:N0} keys";
     }
 
     private sealed record Run(string Id, long Keys, KeyLoss? Loss);

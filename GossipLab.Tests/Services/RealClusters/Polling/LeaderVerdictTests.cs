@@ -36,7 +36,8 @@ public sealed class LeaderVerdictTests
     public void Healthy_names_the_leader() => Assert.Equal(
         "Healthy: All 3 members answer and agree. Writes were not checked. The leader is n1 according to n0, n1, n2. "
         + "Blocked UDP shows only in the logs, since members then probe over TCP. No write is tried, so a full disk or "
-        + "a firewall between members can go unnoticed.", Lasting(Names(1), Names(1) with { NonVoters = [] }, Names(1)));
+        + "a firewall between members can go unnoticed.",
+        Lasting(Names(1), Names(1) with { NonVoters = [] }, Names(1)));
 
     // With Consul 1.7.3, the stop of the next server in this time has cost the quorum.
     [Fact]
