@@ -41,6 +41,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
     /// <param name="steps">The steps that its files had.</param>
     public static ClusterLog Check(ClusterLog log, List<ClockStep> steps)
     {
+        steps = steps.FindAll(step => log.Members.Any(member => member.Paths.Contains(step.After.Path)));
         if (steps.Find(step => step.EndsDaylightSaving) is { } change)
         {
             return log with
@@ -56,7 +57,7 @@ internal sealed record ClockStep(LogSource Before, LogSource After, TimeSpan Fro
             return log with { ClockChange = DescribeStepAhead(log) ?? DescribeStartAhead(log) };
         }
 
-        if (joined.IsOfNewZone || log.Members.Any(member => member.Shift != TimeSpan.Zero))
+        if (joined.IsOfNewZone || log.Members.Any(member => LogClocks.InSteps(member.Shift) != TimeSpan.Zero))
         {
             return log with
             {

@@ -278,6 +278,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(LoneLeaders.FindSplitBrains(facts));
         causes.AddRange(DemotedServers.Find(facts));
         causes.AddRange(HiddenShutdowns.Find(facts, causes));
+        causes.AddRange(UnfinishedLeaves.Find(facts, causes));
         RaftPort.AddBlocked(facts, causes);
         causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
         causes.AddRange(FailedStarts.Find(facts, causes));

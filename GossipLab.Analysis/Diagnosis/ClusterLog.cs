@@ -73,6 +73,9 @@ public sealed record ClusterLog
     /// <summary>Why the times of the lines do not tell the order of the events; null if they do.</summary>
     internal string? ClockChange { get; init; }
 
+    /// <summary>A log within which the clock was set; null if there is none.</summary>
+    internal UnusableLog? SteppedLog { get; init; }
+
     /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
     internal IReadOnlyList<LogEvent> RaftConnections => Side.Of(LogEventKind.RaftReached);
 

@@ -136,7 +136,7 @@ internal sealed class ClusterLogBuilder
         }
 
         var log = Link(sources, assumptions, program);
-        return ClockStep.Check(WithoutMixedLogs(log, sources, assumptions) ?? log, steps);
+        return ClockStep.Check(WithoutUnusableLogs(log, sources, assumptions) ?? log, steps);
     }
 
     private static LogSource[] Without(HashSet<string> paths, IReadOnlyList<LogSource> sources) =>
@@ -181,20 +181,20 @@ internal sealed class ClusterLogBuilder
     private static ReadOnlySpan<char> WithoutDataCenter(ReadOnlySpan<char> name, bool isSecondPool) =>
         isSecondPool && name.LastIndexOf('.') is > 0 and var dot ? name[..dot] : name;
 
-    // A log with several authors must not hide what the others tell. Returns null if no usable log remains.
-    private ClusterLog? WithoutMixedLogs(ClusterLog log, IReadOnlyList<LogSource> sources, string[] assumptions)
+    // A log with several authors or clocks must not hide what the others tell. Returns null if no usable log remains.
+    private ClusterLog? WithoutUnusableLogs(ClusterLog log, IReadOnlyList<LogSource> sources, string[] assumptions)
     {
         var paths = new HashSet<string>();
         var notes = new List<string>();
-        while (MixedAuthors.Find(log) is var (author, sign))
+        while ((MixedAuthors.FindUnusable(log) ?? log.SteppedLog) is { } unusable)
         {
             if (notes.Count == MaxSetAside)
             {
                 return null;
             }
 
-            notes.Add(MixedAuthors.DescribeUnused(log.Members[author], sign));
-            paths.UnionWith(log.Members[author].Paths);
+            notes.Add(unusable.Note);
+            paths.UnionWith(unusable.Paths);
             _store.Events.RemoveAll(found => paths.Contains(sources[found.Author].Path));
             log = Link(Without(paths, sources), assumptions, log.Program);
         }
@@ -217,8 +217,22 @@ internal sealed class ClusterLogBuilder
     private ClusterLog FindMembersOnOneClock(IReadOnlyList<LogSource> sources, LogProgram program)
     {
         var log = FindMembers(sources, program);
-        var shifts = log.Members.Zip(LogClocks.FindShifts(log)).Where(one => one.Second != TimeSpan.Zero)
-            .SelectMany(one => one.First.Sources, (one, source) => (source, one.Second)).ToDictionary();
+        log = Shift(log, sources, LogClocks.FindShifts(log).Index());
+        var skews = new ClockSkewSearch(log).Find();
+        var constant = skews.Where(skew => skew.Kind == SkewKind.Constant);
+        var shifted = Shift(log, sources, constant.Select(skew => (skew.Author, skew.Shift)));
+        return shifted with
+        {
+            SteppedLog = ClockSkew.FindStepped(log, sources, skews),
+            Assumptions = [.. shifted.Assumptions, .. ClockSkew.DescribePossible(log, skews)],
+        };
+    }
+
+    private ClusterLog Shift(
+        ClusterLog log, IReadOnlyList<LogSource> sources, IEnumerable<(int Member, TimeSpan Shift)> byMember)
+    {
+        var shifts = byMember.Where(one => one.Shift != TimeSpan.Zero)
+            .SelectMany(one => log.Members[one.Member].Sources, (one, source) => (source, one.Shift)).ToDictionary();
         if (shifts.Count == 0)
         {
             return log;
@@ -234,7 +248,7 @@ internal sealed class ClusterLogBuilder
             found = found with { At = found.At + shifts.GetValueOrDefault(found.Author) };
         }
 
-        return FindMembers(sources, program);
+        return FindMembers(sources, log.Program);
     }
 
     private ClusterLog Link(IReadOnlyList<LogSource> sources, string[] assumptions, LogProgram program)

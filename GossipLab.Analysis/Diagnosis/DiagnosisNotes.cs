@@ -6,7 +6,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>What the reader of a diagnosis has to know about its input.</summary>
 internal static class DiagnosisNotes
 {
-    private const int MaxShifts = 3;
+    private const int MaxShifts = 8;
     private const int MaxFailedStarts = 3;
 
     /// <summary>Returns the notes about a log.</summary>
@@ -33,6 +33,19 @@ internal static class DiagnosisNotes
         .Take(MaxFailedStarts)
         .Select(found => $"{log.Members[found.Author].Name} could not start: its log ends with an error in its "
             + $"configuration, \"{log.Texts[found.Line]}\". The lines after that one have the reason.");
+
+    private static string DescribeShift(string names, TimeSpan shift)
+    {
+        if (LogClocks.IsOfZone(shift))
+        {
+            return $"The log of {names} seems to be in another time zone. " + string.Create(
+                CultureInfo.InvariantCulture, $"Its times were shifted by {shift.TotalHours:+0.##;-0.##} h.");
+        }
+
+        var direction = shift > TimeSpan.Zero ? "behind" : "ahead of";
+        return $"The clock of {names} seems to be {LogFacts.Duration(shift.Duration())} {direction} that of this "
+            + "answer, judging by news that several logs report. Its times were corrected, except in quoted lines.";
+    }
 
     private static IEnumerable<string> Find(ClusterLog log)
     {
@@ -79,8 +92,7 @@ internal static class DiagnosisNotes
         foreach (var zone in log.Members.Where(member => member.Shift != TimeSpan.Zero)
             .GroupBy(member => member.Shift, member => member.Name).Take(MaxShifts))
         {
-            yield return $"The log of {LogFacts.List([.. zone])} seems to be in another time zone. " + string.Create(
-                CultureInfo.InvariantCulture, $"Its times were shifted by {zone.Key.TotalHours:+0.##;-0.##} h.");
+            yield return DescribeShift(LogFacts.List([.. zone]), zone.Key);
         }
 
         if (log.Texts.Any(line => LogTime.OffsetOf(line) != TimeSpan.Zero))

@@ -79,8 +79,8 @@ internal static class DividedViews
         yield return $"{facts.NamesOf(running)} still ran after being listed as failed{limit}.";
 
         // A member that the others refuse misses them too.
-        var refused = causes.Where(cause => cause is { IsRejection: true, Period.Until: null })
-            .SelectMany(cause => cause.Members);
+        var refused = causes.Where(cause => cause.IsRejection || cause.Kind == FaultKind.NameConflict)
+            .Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
         if (outages.Exists(outage => running.Except(refused).Contains(outage.Member) && IsMutual(facts, outage)))
         {
             yield return "Members that ran have missed each other, which points to the network (such as a partition) "
@@ -92,7 +92,12 @@ internal static class DividedViews
         outage.IsOpen && facts.Log.Members[outage.Member].Last > outage.FirstFailure?.At + Ending;
 
     private static bool IsMutual(LogFacts facts, LogOutage outage) => AccusedMeanwhile(facts, outage)
+        .Where(other => !HasOnlyEnded(facts, other, outage.From))
         .Any(other => outage.Listers.Contains(other) || outage.Accusers.Contains(other));
+
+    // Its log ends before anybody misses it.
+    private static bool HasOnlyEnded(LogFacts facts, int member, TimeSpan since) => facts.OutagesOf(member)
+        .FirstOrDefault(outage => outage.To >= since)?.From > facts.Log.Members[member].Last;
 
     private static IEnumerable<int> AccusedMeanwhile(LogFacts facts, LogOutage outage) => facts
         .By(outage.Member, outage.From, outage.IsOpen ? facts.End : outage.End - Ending)

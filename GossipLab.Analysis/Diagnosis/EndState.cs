@@ -434,6 +434,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         var from = at - MaxJoin / 2;
         var hasCompany = facts.By(member, from, facts.End).Concat(facts.About(member, from, facts.End))
+            .Where(found => found.At >= at || !found.IsFailure)
             .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
 
         // Members that have left together can find only each other.

@@ -46,9 +46,12 @@ internal static class LastTimeouts
         };
     }
 
-    private static bool CanCause(LikelyCause incident, LogEvent timeout) =>
-        (incident.Members.Count == 0 || incident.Members.Any(timeout.Concerns))
+    private static bool CanCause(LikelyCause incident, LogEvent timeout) => !LeavesPortsOpen(incident)
+        && (incident.Members.Count == 0 || incident.Members.Any(timeout.Concerns))
         && !(incident.Period.Until < timeout.At - MaxAttempt);
+
+    private static bool LeavesPortsOpen(LikelyCause incident) => incident.IsHarmless || incident.IsRejection
+        || incident.Kind is FaultKind.DiskWriteFailed or FaultKind.TlsMismatch or FaultKind.DemotedServer;
 
     // One of its ends has returned or restarted since, or a leader has reached the other.
     private static bool IsOutdated(LogFacts facts, LogEvent timeout)
@@ -56,9 +59,13 @@ internal static class LastTimeouts
         var from = timeout.At - MaxAttempt;
         return facts.About(timeout.Author, from, facts.End).Concat(facts.About(timeout.Subject, from, facts.End))
                 .Any(found => OwnLines.IsStartOrStop(found) || IsMeeting(found))
-            || facts.Log.RaftConnections.Any(found => found.At >= from && IsBetweenEnds(found));
+            || facts.Log.RaftConnections.Any(found => found.At >= from && ShowsRepair(found));
 
-        bool IsMeeting(LogEvent found) => found.Kind == LogEventKind.Joined && IsBetweenEnds(found);
+        bool IsMeeting(LogEvent found) => found.Kind == LogEventKind.Joined && ShowsRepair(found);
+
+        // A firewall can block a single direction, so the other one does not outweigh a later timeout.
+        bool ShowsRepair(LogEvent found) =>
+            IsBetweenEnds(found) && (found.Author == timeout.Author || found.At > timeout.At);
 
         bool IsBetweenEnds(LogEvent found) => found.Concerns(timeout.Author) && found.Concerns(timeout.Subject);
     }

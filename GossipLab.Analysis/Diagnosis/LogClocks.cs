@@ -72,7 +72,7 @@ internal static class LogClocks
 
         var distances = log.Events.Where(found => found.IsFailure && found.Subject == line.Subject)
             .Where(found => found.Author != author).Select(found => line.At - found.At).ToList();
-        var shifts = distances.Where(distance => (distance - InSteps(distance)).Duration() <= VerdictTolerance);
+        var shifts = distances.Where(IsOfZone);
         return distances.TrueForAll(distance => distance > ZoneStep / 2)
             && shifts.Select(InSteps).ToList() is [var shift, ..] && shift <= MaxOffset ? (line, shift) : null;
     }
@@ -123,6 +123,9 @@ internal static class LogClocks
 
     /// <summary>Returns the difference of time zones that is nearest to a distance.</summary>
     public static TimeSpan InSteps(TimeSpan distance) => Math.Round(distance / ZoneStep) * ZoneStep;
+
+    /// <summary>Returns whether a distance is the difference of two time zones, or none.</summary>
+    public static bool IsOfZone(TimeSpan distance) => (distance - InSteps(distance)).Duration() <= VerdictTolerance;
 
     // A log that has no moment in common with the first one is in the zone of those that cover the same time. The zone
     // of most logs is the one that stays.

@@ -443,6 +443,9 @@ public enum LogEventKind
     /// <summary>The author, a leader, takes the subject out of the catalog, because the gossip lacks it.</summary>
     Reaped,
 
+    /// <summary>The author, a server that leaves, has waited in vain for its removal from Raft.</summary>
+    LeaveTimedOut,
+
     /// <summary>A failover that somebody asked for was not completed in time.</summary>
     FailoverTimedOut,
 

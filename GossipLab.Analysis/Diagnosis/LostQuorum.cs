@@ -128,7 +128,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     private static bool WasRemovedBy(LogFacts facts, int server, TimeSpan time) => facts
         .About(server, TimeSpan.MinValue, time)
         .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
-        is { Kind: LogEventKind.Left };
+        is { Kind: LogEventKind.Left } && !UnfinishedLeaves.FindLasting(facts).Contains(server);
 
     // Servers that run can be cut off from each other. A server without a leader starts an election every 5 to 10 s.
     private static LostQuorum? FindByFailedElections(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)

@@ -15,6 +15,8 @@ internal static class SeparateClusters
     private const int MinNamesakes = 3;
     private const int MaxNamed = 4;
 
+    private static readonly TimeSpan Starting = TimeSpan.FromSeconds(10);
+
     /// <summary>Returns the answer for logs that several programs have written; null if only one has.</summary>
     public static string? DescribePrograms(IReadOnlyList<LogSource> sources)
     {
@@ -39,9 +41,64 @@ internal static class SeparateClusters
     /// <summary>Returns the answer for logs of several clusters of one program; null without a sign of that.</summary>
     public static string? Describe(ClusterLog log) => DescribeNamesakes(log) ?? DescribeGroups(log);
 
+    /// <summary>Returns the reservation for logs that may be of several clusters; null without a sign.</summary>
+    public static string? FindDoubt(ClusterLog log) => (FindDoubledFiles(log) ?? FindUnrelated(log)) is { } sign
+        ? $"This answer is wrong if the logs are of several clusters: {sign}." : null;
+
+    // A machine has one agent, but it can have several nodes of Redis, and each machine the same ports.
+    private static string? FindDoubledFiles(ClusterLog log)
+    {
+        var doubled = log.Members.Where(member => member.HasLog).GroupBy(member => LogPaths.NameOf(member.Paths[0]))
+            .Where(same => same.DistinctBy(member => member.Paths[0]).Count() > 1).Select(same => same.Key).ToList();
+        return log.Program.ReportsProbes && doubled.Count >= MinNamesakes
+            ? $"several folders have a file for each of {ListOf(doubled)}" : null;
+    }
+
+    // Members that lack a verdict of their cluster would have been missed by it.
+    private static string? FindUnrelated(ClusterLog log)
+    {
+        if (log.Members.Count(member => member.HasLog) < 2 * MinNamesakes || log.IsFiltered)
+        {
+            return null;
+        }
+
+        var groups = FindGroups(log);
+        var clusters = FindReports(log, groups);
+        if (clusters is not [var first, ..])
+        {
+            return null;
+        }
+
+        var isInside = log.Members.Index().Where(one => one.Item.HasLog)
+            .ToLookup(one => groups.RootOf(one.Index) == first.Key, one => one.Item);
+        var named = isInside[false].Where(member => !member.IsAnonymous).ToList();
+        var wouldKnow = clusters.Count > 1 || (first.Any(found => found.IsFailure)
+            && named.Count(member => member.OwnNames.Count > 0) >= MinNamesakes);
+        return wouldKnow && named.Count >= MinNamesakes && isInside[true].Count() >= MinNamesakes
+            ? $"no line connects {ListOf(named.Select(member => member.Name))} with the others" : null;
+    }
+
+    private static DisjointSets FindGroups(ClusterLog log) =>
+        DisjointSets.Of(log, log.Events.Concat(log.RaftTimeouts).Concat(log.RaftRefusals));
+
+    private static List<IGrouping<int, LogEvent>> FindReports(ClusterLog log, DisjointSets groups) =>
+    [
+        .. log.Events.Where(found => found.Author != found.Subject && IsSpread(found))
+            .GroupBy(found => groups.RootOf(found.Author)).Where(HasWitnesses).Take(MaxNamed),
+    ];
+
+    // Each of its two files begins with a start, and they overlap too closely for their times to tell.
+    private static bool StartsAtTwoAddresses(ClusterLog log, int member) =>
+        log.Members[member].Paths.Distinct().Count() > 1
+        && log.Events.TakeWhile(found => found.At - log.Members[member].First <= Starting)
+            .Where(found => found.Kind == LogEventKind.Joined && !found.IsSecondPool)
+            .Where(found => found.Author == member && found.Subject == member)
+            .DistinctBy(found => found.Address).Count() > 1;
+
     private static string? DescribeNamesakes(ClusterLog log)
     {
-        var doubled = log.Members.Where(member => member.NamesakePath is not null).ToList();
+        var doubled = log.Members
+            .Where((member, index) => member.NamesakePath is not null || StartsAtTwoAddresses(log, index)).ToList();
         if (doubled.Count < MinNamesakes || 2 * doubled.Count <= log.Members.Count(member => member.HasLog))
         {
             return null;
@@ -54,7 +111,7 @@ internal static class SeparateClusters
 
     private static string? DescribeGroups(ClusterLog log)
     {
-        var groups = DisjointSets.Of(log, log.Events.Concat(log.RaftTimeouts).Concat(log.RaftRefusals));
+        var groups = FindGroups(log);
         var logs = log.Members.Index().Where(one => one.Item.HasLog)
             .ToLookup(one => groups.RootOf(one.Index), one => one.Item);
         if (logs.Count < 2)
@@ -62,8 +119,7 @@ internal static class SeparateClusters
             return null;
         }
 
-        var clusters = log.Events.Where(found => found.Author != found.Subject && IsSpread(found))
-            .GroupBy(found => groups.RootOf(found.Author)).Where(HasWitnesses).Take(MaxNamed).ToList();
+        var clusters = FindReports(log, groups);
 
         // Without a start, a log may be that of a member which the other group knows only by its id. But news reach
         // every member, so a log of that time without them is of another cluster.

@@ -13,24 +13,13 @@ internal static class SharedMoments
     private const int MinMatches = 2;
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(1);
 
-    private enum Topic
-    {
-        Verdict,
-        Return,
-        Serving,
-        Refusing,
-        Election,
-        Replication,
-        Closing,
-    }
-
     /// <summary>Returns a log in the most common zone, and by member what brings each log to that zone.</summary>
     public static (int Reference, TimeSpan[] Shifts) FindShifts(ClusterLog log, List<int> authors)
     {
-        var moments = log.Events.Where(found => TopicOf(found) is not null).GroupBy(found => found.Author)
+        var moments = log.Events.Where(found => SharedReport.Of(found) is not null).GroupBy(found => found.Author)
             .SelectMany(own => own.TakeLast(MaxOfLog)).OrderBy(found => found.At).ToList();
         var zones = new DisjointSets(log.Members.Count);
-        foreach (var same in moments.GroupBy(KeyOf))
+        foreach (var same in moments.GroupBy(SharedReport.Of))
         {
             foreach (var (one, next) in same.Zip(same.Skip(1)))
             {
@@ -44,7 +33,7 @@ internal static class SharedMoments
         var members = authors.ToLookup(zones.RootOf);
         var reference = members.OrderByDescending(zone => zone.Count()).First().First();
         var byZone = moments.ToLookup(found => zones.RootOf(found.Author));
-        var usual = byZone[zones.RootOf(reference)].TakeLast(MaxCompared).ToLookup(KeyOf, found => found.At);
+        var usual = byZone[zones.RootOf(reference)].TakeLast(MaxCompared).ToLookup(SharedReport.Of, found => found.At);
         var shifts = byZone.Where(zone => zone.Key != zones.RootOf(reference))
             .ToDictionary(zone => zone.Key, zone => FindShift(zone, usual, IsApart(zone.Key) ? 1 : MinMatches));
         return (reference, [.. log.Members.Select((_, member) => shifts.GetValueOrDefault(zones.RootOf(member)))]);
@@ -55,31 +44,16 @@ internal static class SharedMoments
     }
 
     // A fault that returns every hour fits several shifts equally well.
-    private static TimeSpan FindShift(IEnumerable<LogEvent> own, ILookup<(Topic?, int), TimeSpan> usual, int minMatches)
+    private static TimeSpan FindShift(IEnumerable<LogEvent> own, ILookup<SharedReport?, TimeSpan> usual, int minMatches)
     {
         var matches =
             from found in own
-            from time in usual[KeyOf(found)]
+            from time in usual[SharedReport.Of(found)]
             let shift = LogClocks.InSteps(time - found.At)
             where (time - found.At - shift).Duration() <= Tolerance && shift.Duration() <= LogClocks.MaxOffset
-            select (Shift: shift, Key: KeyOf(found), Minute: (long)found.At.TotalMinutes);
+            select (Shift: shift, Key: SharedReport.Of(found), Minute: (long)found.At.TotalMinutes);
         var counts = matches.Distinct().CountBy(match => match.Shift).OrderByDescending(one => one.Value).ToList();
         return counts is [var best, ..] && best.Value >= minMatches && best.Value > counts.ElementAtOrDefault(1).Value
             ? best.Key : TimeSpan.Zero;
     }
-
-    private static (Topic?, int) KeyOf(LogEvent found) =>
-        (TopicOf(found), TopicOf(found) is Topic.Verdict or Topic.Return ? found.Subject : -1);
-
-    private static Topic? TopicOf(LogEvent found) => found.Kind switch
-    {
-        LogEventKind.Failed or LogEventKind.DeclaredFailed => Topic.Verdict,
-        LogEventKind.Joined => Topic.Return,
-        LogEventKind.Available => Topic.Serving,
-        LogEventKind.Unavailable => Topic.Refusing,
-        LogEventKind.Promoted or LogEventKind.Mentioned => Topic.Election,
-        LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => Topic.Replication,
-        LogEventKind.Exited or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost => Topic.Closing,
-        _ => null,
-    };
 }

@@ -58,6 +58,11 @@ internal static class StateRemarks
             amended = amended.WithHeadline(lone);
         }
 
+        if (SeparateClusters.FindDoubt(facts.Log) is { } doubt)
+        {
+            amended = amended.WithHeadline(doubt);
+        }
+
         if (FailedStarts.DescribeLasting(facts) is { } failedStarts)
         {
             amended = amended.WithHeadline(failedStarts);
@@ -170,7 +175,7 @@ internal static class StateRemarks
             LoneLeaders.DescribeLasting(facts, causes, state), DemotedServers.DescribeLasting(facts, causes),
             FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
             DividedViews.DescribeSoleAccuser(facts, state), LeaderVacancy.DescribeStepDown(facts),
-            TakeoverSplits.DescribeLasting(causes),
+            TakeoverSplits.DescribeLasting(causes), UnfinishedLeaves.DescribeLasting(facts),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))

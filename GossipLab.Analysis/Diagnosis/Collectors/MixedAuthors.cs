@@ -15,10 +15,11 @@ internal static class MixedAuthors
     public static (int Author, string Sign)? Find(ClusterLog log) =>
         FindRepeatedChange(log) ?? FindSeveralAddresses(log) ?? FindOwnFailure(log) ?? FindNoticed(log);
 
-    /// <summary>Returns the note on a log that is not used.</summary>
-    public static string DescribeUnused(LogMember member, string sign) =>
-        $"The log of {member.Name} was set aside, and counts as not given. It seems to have more than one author: "
-        + $"{sign}. Give one file per member.";
+    /// <summary>Returns such a log with the reason for leaving it out; null if there is none.</summary>
+    public static UnusableLog? FindUnusable(ClusterLog log) => Find(log) is var (author, sign)
+        ? new UnusableLog(log.Members[author].Name, log.Members[author].Paths,
+            $"It seems to have more than one author: {sign}. Give one file per member.")
+        : null;
 
     /// <summary>Returns the answer for logs of which one has several authors; null if none has.</summary>
     public static string? Describe(ClusterLog log)

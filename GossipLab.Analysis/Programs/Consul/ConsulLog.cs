@@ -109,6 +109,7 @@ internal static class ConsulLog
             new("removing server", LogEventKind.ServerRemoved) { Read = ReadRemoved, Condition = NamesServer },
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
             OfAuthor("election won", LogEventKind.ElectedAlone) with { Condition = HasOneVote },
+            OfAuthor("failed to leave raft configuration gracefully", LogEventKind.LeaveTimedOut),
             OfAuthor("found peers.json file", LogEventKind.PeersRecovered),
             new("deregistering member", LogEventKind.Reaped)
             {

@@ -78,8 +78,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
                     .Select(one => one.Name)]
                 : [],
             Removed = [.. all.Where(member => MayBeRetired(member, tallies, answers)).Select(one => members[one].Name)],
-            Doubt = DescribeDataLoss(answers)
-                ?? FindDoubt(answers, tallies) ?? (isTranslated ? null : Redirects.Describe(answers))
+            DataLosses = [.. answers.Select(answer => answer.DataLoss).OfType<string>()],
+            Doubt = FindDoubt(answers, tallies) ?? (isTranslated ? null : Redirects.Describe(answers))
                 ?? DescribeNonMembers(members, now) ?? DescribeHiddenShortage(members)
                 ?? (isOnlyIdle ? $"{outage?.Outage} It has no slots, and may only be joining." : null),
             Unchecked = [.. answers.SelectMany(answer => answer.Unchecked).Distinct()],
@@ -115,11 +115,6 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
-
-    private static string? DescribeDataLoss(List<PollAnswer> answers) =>
-        answers.Select(answer => answer.DataLoss).OfType<string>().ToList() is [_, ..] losses
-            ? $"Data may be lost: {ClusterVerdict.Join(losses)}. Replicas copy that. Keep your data files and backups "
-                + "from being overwritten. This warning ends by itself." : null;
 
     private static bool ServeAllSlots(List<PollAnswer> answers) =>
         answers.TrueForAll(answer => answer.Outage is null) && answers.Sum(answer => answer.OwnShare) is 1;

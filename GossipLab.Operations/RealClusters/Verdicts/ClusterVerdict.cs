@@ -136,6 +136,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             { Silent.Count: > 0 and var silent } =>
                 (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
             _ when leader is { Kind: VerdictKind.Unknown } => (leader.Kind, leader.Headline),
+            _ when facts.DataLosses.Count > 0 => (VerdictKind.Unknown, "The members agree, but data may be lost."),
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
             _ when facts.Unlinked.Count > 0 =>
                 (VerdictKind.Unknown, "The members agree, but a failover now could lose writes."),
@@ -172,6 +173,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string? FindFailingWrites(ClusterFacts facts, LeaderFinding? leader, int down) => facts switch
     {
         _ when down > 0 && leader is { Kind: VerdictKind.Down } => leader.Headline,
+        { Shortage: { } servers } when down > 0 && 2 * servers.Answering <= servers.Expected
+            && leader is { Kind: VerdictKind.Unknown, IsChecked: true } => leader.Headline,
         { HasOnlyClients: true } when down > 0 => "Those that answer list no server, so their writes fail.",
         { RefusesWrites: true, IsOutageUnanimous: false } when down + Disputed.Count > 0 => RefusedWrites,
         _ => null,
@@ -185,6 +188,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         SilenceNote(members),
         RivalNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
+        DataLossNote(facts),
         facts.Doubt,
         CutOffNote(members) ?? SidesNote(facts),
         missing + facts.Failed.Count > 0 || members.Any(one => one.HasFailed) ? ShortageNote(facts) : null,
@@ -295,6 +299,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         _ => null,
     };
 
+    private static string? DataLossNote(ClusterFacts facts) => facts.DataLosses.Count == 0 ? null
+        : $"Data may be lost: {Join(facts.DataLosses)}. Replicas copy that. Keep your data files and backups from "
+            + "being overwritten. This warning ends by itself.";
+
     private static string? SidesNote(ClusterFacts facts) => facts.Sides.Count is 0 or > MaxNames ? null
         : $"The members form {facts.Sides.Count} separate sides: {string.Join("; ", facts.Sides.Select(Join))}.";
 
@@ -354,8 +362,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             {
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
-                    " The missing one can have failed and been removed, which leaves no name. A server that has left "
-                    + $"or was removed also counts as missing: {Join(facts.LeftServers)}.",
+                    " The missing one can have failed and been removed, which leaves no name. Unless it was "
+                    + $"replaced, one that has left or was removed also counts as missing: {Join(facts.LeftServers)}.",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs.",
             };

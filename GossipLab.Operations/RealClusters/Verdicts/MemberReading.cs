@@ -75,6 +75,9 @@ public sealed record ClusterFacts
     /// <summary>The names of the servers that are listed as left, or were while they were watched.</summary>
     public IReadOnlyList<string> LeftServers { get; init; } = [];
 
+    /// <summary>For each primary that has lately restarted without most of its keys, a clause that says so.</summary>
+    public IReadOnlyList<string> DataLosses { get; init; } = [];
+
     /// <summary>The names of the members that were servers while they were watched, and are none now.</summary>
     public IReadOnlyList<string> FormerServers { get; init; } = [];
 

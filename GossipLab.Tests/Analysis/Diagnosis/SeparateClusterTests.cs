@@ -40,6 +40,42 @@ public sealed class SeparateClusterTests
     }
 
     [Fact]
+    public void Two_clusters_with_the_same_names_that_start_together_are_noticed_by_their_addresses()
+    {
+        var first = LinesOf("sequences/consul-new-address-beside-shutdowns");
+        var second = LongLogs.Shift(first, TimeSpan.FromSeconds(3))
+            .Select(line => ($"other/{line.Author}", line.Text.Replace("10.44.", "10.55.", StringComparison.Ordinal)));
+
+        Assert.Contains("separate clusters with the same names", Diagnose(TextOf(first), TextOf(second)).Summary);
+    }
+
+    [Fact]
+    public void Tails_with_the_same_names_in_two_folders_get_a_reservation_in_the_headline()
+    {
+        var diagnosis = Diagnose(
+            TailsOf("consul-new-address-beside-shutdowns", "a"),
+            TailsOf("consul-leader-blocked-after-its-restart", "b"));
+
+        Assert.Contains("several clusters: several folders have a file for each of", diagnosis.State?.Headline);
+
+        static string TailsOf(string recording, string folder) => TextOf(
+            from own in LinesOf($"sequences/{recording}").GroupBy(line => line.Author)
+            from line in own.TakeLast(15)
+            select ($"{folder}/{own.Key}", line.Text));
+    }
+
+    [Fact]
+    public void A_quiet_cluster_of_Redis_beside_one_with_a_failure_gets_a_reservation_in_the_headline()
+    {
+        var quiet = LinesOf("sequences/redis-blocked-port-beside-a-frozen-replica").GroupBy(line => line.Author)
+            .SelectMany(own => own.Take(12).Select(line => ($"quiet-{own.Key}", line.Text.Replace("10.44.", "10.5."))));
+
+        var diagnosis = Diagnose(Read("sequences/redis-failed-save-before-its-end"), TextOf(quiet));
+
+        Assert.Contains("several clusters: no line connects quiet-n1", diagnosis.State?.Headline);
+    }
+
+    [Fact]
     public void Two_clusters_with_the_same_names_are_noticed_because_they_ran_at_the_same_time()
     {
         var first = Read("consul-partition");

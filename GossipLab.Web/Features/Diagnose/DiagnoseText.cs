@@ -32,6 +32,7 @@ internal static class DiagnoseText
     public const string SpeaksFor = "speaks for it";
     public const string SpeaksAgainst = "speaks against it";
     public const string Matrix = "Who accused whom";
+    public const string MatrixLead = "Counts for the whole time of the logs, also of faults that are over.";
     public const string MatrixCorner = "accuser ↓, accused →";
     public const string Timeline = "Timeline";
     public const string TimelineLead =

@@ -47,6 +47,7 @@ internal static class WatchText
         "A member refutes the suspicion that it is dead. Members that do so often are overloaded or have a bad "
         + "network. A change of tags is counted too, because members announce it in the same way.";
 
+    public const string LateCuts = "A cut shows only once the members notice it.";
     public const string Join = "Join as a member…";
     public const string JoinEffect =
         "The cluster will list GossipLab, probe it and send it gossip. Its members must be able to connect to this "

@@ -376,6 +376,29 @@ public sealed class ClusterVerdictTests
         ClusterVerdict.Of([], new ClusterFacts { MissingServers = 1, LeftServers = ["n2"] }).Text);
 
     [Fact]
+    public void The_warning_about_lost_keys_hides_no_other_doubt()
+    {
+        _answer = _answer with { DataLoss = "n0 has no keys", Doubt = "n1 is out of memory." };
+
+        var verdict = Round([]).Verdict;
+
+        Assert.Equal(VerdictKind.Unknown, verdict.Kind);
+        Assert.Matches("n0 has no keys.*n1 is out of memory", verdict.Text);
+    }
+
+    [Fact]
+    public void The_headline_about_two_failed_servers_says_that_the_third_has_no_leader()
+    {
+        var leader = new LeaderFinding(VerdictKind.Unknown, "The servers may have no leader.") { IsChecked = true };
+        MemberReading[] members =
+            [new("n1", MemberCondition.Healthy), new("n2", MemberCondition.Down), new("n3", MemberCondition.Down)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { Shortage = new(1, 3), Leaders = [leader] });
+
+        Assert.Equal("2 of 3 members are down or cut off. The servers may have no leader.", verdict.Headline);
+    }
+
+    [Fact]
     public void A_new_client_does_not_replace_a_failed_server()
     {
         Round([Dead with { Servers = new ServerGroup("dc1", 1) }]);

@@ -1,0 +1,152 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds logs that report the same news as others at the same intervals, but earlier or later. A member that was frozen
+/// or cut off is late too, but it hears all news at once.
+/// </summary>
+/// <param name="log">The logs, in one time zone.</param>
+internal sealed class ClockSkewSearch(ClusterLog log)
+{
+    private const int MaxOfLog = 64;
+    private const int MaxReferences = 12;
+    private const int MinMoments = 2;
+
+    // The rules allow for smaller differences.
+    private static readonly TimeSpan MinSkew = TimeSpan.FromSeconds(2);
+
+    // With a smaller difference, some reports agree by chance.
+    private static readonly TimeSpan MinStep = TimeSpan.FromSeconds(10);
+
+    // Logs that are further apart can have two failures of one member that took the same course.
+    private static readonly TimeSpan MaxDrift = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(100);
+
+    // The reports of the logs that are on one clock so far.
+    private readonly List<List<LogEvent>> _aligned = [];
+
+    // Gossip takes some rounds to reach all members, and a broadcast one round trip.
+    private TimeSpan Spread => TimeSpan.FromMilliseconds(log.Program.ReportsProbes ? 500 : 110);
+
+    /// <summary>Returns the logs that differ from the one with which most reports agree.</summary>
+    public List<ClockSkew> Find()
+    {
+        var logs = log.Events.Where(found => !found.IsSecondPool && SharedReport.Of(found) is not null)
+            .GroupBy(found => found.Author).Select(own => own.TakeLast(MaxOfLog).ToList())
+            .OrderByDescending(own => own.Count).ToList();
+        var longest = logs.Take(MaxReferences).ToList();
+        var reference = longest.MaxBy(own => longest.Where(other => other != own).Sum(one => CountShared(own, one)));
+        if (reference is null)
+        {
+            return [];
+        }
+
+        // A log can have news in common only with one that is aligned after it.
+        _aligned.Add(reference);
+        logs.Remove(reference);
+        var firstPass = logs.OrderByDescending(own => CountShared(own, reference))
+            .Select(own => (Reports: own, Skew: Align(own))).ToList();
+        var skews = firstPass.Select(one => one.Skew is { Kind: SkewKind.Constant } ? one.Skew : Align(one.Reports));
+        return [.. skews.OfType<ClockSkew>().OrderBy(skew => skew.Author)];
+    }
+
+    private static int CountShared(List<LogEvent> own, List<LogEvent> others) =>
+        own.Count(found => IsAmong(found, others));
+
+    private static bool IsAmong(LogEvent found, List<LogEvent> others) =>
+        others.Exists(other => (other.At - found.At).Duration() <= MinSkew && AreAlike(found, other));
+
+    private static bool AreAlike(LogEvent one, LogEvent other) => SharedReport.Of(one) == SharedReport.Of(other);
+
+    private ClockSkew? Align(List<LogEvent> own)
+    {
+        _aligned.RemoveAll(reports => reports[0].Author == own[0].Author);
+        var others = _aligned.SelectMany(reports => reports).ToList();
+        var skew = Compare(own, others);
+        var shifted = own.ConvertAll(found => found with { At = found.At + (skew?.Shift ?? TimeSpan.Zero) });
+        if (skew is null or { Kind: SkewKind.Constant } && _aligned.Count < MaxReferences
+            && CountShared(shifted, others) > 0)
+        {
+            _aligned.Add(shifted);
+        }
+
+        return skew;
+    }
+
+    private ClockSkew? Compare(List<LogEvent> own, List<LogEvent> others)
+    {
+        var shared = own.FindAll(found => IsAmong(found, others));
+        if (shared.Count == own.Count
+            || FindBest(own.Except(shared), others.FindAll(found => !IsAmong(found, own))) is not [_, ..] rivals)
+        {
+            return null;
+        }
+
+        var best = rivals.OrderByDescending(same => same.Count).First();
+        var shift = Math.Round(best[best.Count / 2].Shift / Precision) * Precision;
+        var isUnique = rivals[^1][0].Shift - rivals[0][0].Shift <= MinSkew;
+
+        // A line that fits in both ways tells nothing.
+        var against = shared.FindAll(found => !IsAmong(found with { At = found.At + shift }, others));
+        if (isUnique && best.Exists(match => IsTelling(match, others)) && KindOf(best, against) is { } kind)
+        {
+            return new ClockSkew(own[0].Author, shift, kind);
+        }
+
+        return shared.Count == 0 ? new ClockSkew(own[0].Author, shift, SkewKind.Possible) : null;
+    }
+
+    // Members that restart one after the other write the same lines at the same intervals. So a pair has to be about
+    // one member, or to be the two ends of a replication that have no other partner.
+    private bool IsTelling(Match match, List<LogEvent> others) => match.Own.Kind switch
+    {
+        LogEventKind.Joined when log.Program.ReportsProbes => HasStart(match.Own.Author)
+            ? match.Own.Subject == match.Own.Author : match.Other.Subject == match.Other.Author,
+        LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => match.Own.Kind != match.Other.Kind
+            && !others.Exists(other => other.Kind == match.Own.Kind && (other.At - match.Other.At).Duration() < Spread),
+        _ => match.Own.Subject == match.Other.Subject,
+    };
+
+    private SkewKind? KindOf(List<Match> matches, List<LogEvent> against)
+    {
+        var distance = matches[0].Shift.Duration();
+        var moments = CountMoments(matches.Select(match => match.Own));
+
+        // A tail can lack the very lines that agree with the others.
+        var isPlain = against.Count == 0 && distance <= MaxDrift && HasStart(matches[0].Own.Author);
+        if (moments < (isPlain ? MinMoments : MinMoments + 1))
+        {
+            return null;
+        }
+
+        if (against.Count == 0 || distance < MinStep)
+        {
+            return moments > 2 * CountMoments(against) ? SkewKind.Constant : null;
+        }
+
+        var first = matches.Min(match => match.Other.At);
+        var last = matches.Max(match => match.Other.At);
+        return against.Exists(found => found.At >= first && found.At <= last) ? null : SkewKind.Step;
+    }
+
+    // Returns the pairs of reports for each of the distances that most moments have, in the order of the distances.
+    private List<List<Match>> FindBest(IEnumerable<LogEvent> own, List<LogEvent> others)
+    {
+        var matches = own.SelectMany(found => others.Where(other => AreAlike(found, other)).TakeLast(MaxOfLog)
+                .Select(other => new Match(found, other)))
+            .Where(match => match.Shift.Duration() <= LogClocks.MaxOffset).OrderBy(match => match.Shift).ToList();
+        var candidates = matches.Select((first, place) => matches.Skip(place).Take(MaxOfLog)
+            .TakeWhile(match => match.Shift - first.Shift <= Spread).ToList());
+        var byMoments = candidates.GroupBy(same => CountMoments(same.Select(match => match.Own)));
+        return byMoments.MaxBy(same => same.Key)?.ToList() ?? [];
+    }
+
+    private bool HasStart(int member) => log.Members[member].OwnNames.Count > 0;
+
+    private int CountMoments(IEnumerable<LogEvent> reports) =>
+        LogFacts.Split(reports.OrderBy(found => found.At), 4 * Spread).Count;
+
+    private sealed record Match(LogEvent Own, LogEvent Other)
+    {
+        public TimeSpan Shift => Other.At - Own.At;
+    }
+}

@@ -1,0 +1,81 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Recordings of Consul 1.7.3 and Redis 8.8.0, in which the times of some logs are changed.</summary>
+public sealed class ClockSkewTests
+{
+    private const string Consul = "consul-new-address-beside-shutdowns";
+    private const string Redis = "redis-failed-save-before-its-end";
+
+    [Theory]
+    [InlineData(Consul, "n2", 70, "ahead of")]
+    [InlineData(Consul, "n5", -200, "behind")]
+    [InlineData(Redis, "n1", -40, "behind")]
+    [InlineData(Redis, "n4", 25, "ahead of")]
+    public void A_clock_that_is_early_or_late_is_named_and_changes_no_incident(
+        string recording, string member, int seconds, string direction)
+    {
+        var diagnosis = Shifted(recording, (author, _) => author == member ? seconds : 0);
+
+        Assert.Equal(IncidentsOf(Of(recording)), IncidentsOf(diagnosis));
+        var note = Assert.Single(diagnosis.Notes, one => one.Contains("clock"));
+        Assert.Matches($@"^The clock of {member} seems to be [\d.]+ s {direction} that", note);
+        Assert.Equal(-seconds, diagnosis.Log.Members.Single(one => one.Name == member).Shift.TotalSeconds, 0.3);
+    }
+
+    [Fact]
+    public void Each_member_can_have_a_clock_of_its_own() => Assert.Equal(
+        IncidentsOf(Of(Consul)), IncidentsOf(Shifted(Consul, (author, _) => 13 * (author[1] - '0'))));
+
+    [Theory]
+    [InlineData(90)]
+    [InlineData(-90)]
+    [InlineData(-400)]
+    public void A_log_within_which_the_clock_was_set_is_not_used(int seconds)
+    {
+        var diagnosis = Shifted(Consul, (author, line) => author == "n5" && line.Contains("T19:33:") ? seconds : 0);
+
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("The log of n5 was set aside")
+            && note.Contains("Its clock seems to have been changed"));
+        Assert.DoesNotContain("n5", diagnosis.State?.Headline);
+    }
+
+    [Fact]
+    public void A_single_late_report_can_come_from_a_freeze_and_gets_only_a_reservation()
+    {
+        var lines = LinesOf($"sequences/{Redis}").Where(line => line.Text.Contains(" 19:11:13."));
+
+        var diagnosis = Shifted(lines, (author, _) => author == "n2" ? 30 : 0);
+
+        Assert.All(diagnosis.Log.Members, member => Assert.Equal(TimeSpan.Zero, member.Shift));
+        Assert.Contains(diagnosis.Notes, note => note.Contains("the clocks agree, which no line confirms for n2:"));
+    }
+
+    [Theory]
+    [InlineData("redis-tails-of-rolling-restart", 1000)]
+    [InlineData("redis-replication-is-denied", 20)]
+    [InlineData("consul-tails-with-a-refusing-server", 1000)]
+    [InlineData("consul-woken-member-revives-one-without-a-log", 20)]
+    [InlineData("consul-server-stays-down-and-is-reaped", 40)]
+    public void Members_that_do_the_same_one_after_the_other_keep_their_times(string recording, int tail)
+    {
+        var logs = LinesOf($"sequences/{recording}").GroupBy(line => line.Author);
+
+        var log = Parse(TextOf(logs.SelectMany(own => own.TakeLast(tail))));
+
+        Assert.All(log.Members, member => Assert.Equal(TimeSpan.Zero, member.Shift));
+    }
+
+    private static ClusterDiagnosis Shifted(string recording, Func<string, string, int> seconds) =>
+        Shifted(LinesOf($"sequences/{recording}"), seconds);
+
+    private static ClusterDiagnosis Shifted(
+        IEnumerable<(string Author, string Text)> lines, Func<string, string, int> seconds) => Diagnose(TextOf(
+        from line in lines
+        select (line.Author, LongLogs.Shift(line.Text, TimeSpan.FromSeconds(seconds(line.Author, line.Text))))));
+
+    private static string[] IncidentsOf(ClusterDiagnosis diagnosis) =>
+        [.. diagnosis.Incidents.Select(one => $"{one.Kind} {string.Join('+', one.Members)} {one.Period.Status}")];
+}
