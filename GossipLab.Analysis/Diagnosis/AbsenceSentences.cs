@@ -83,6 +83,11 @@ internal static class AbsenceSentences
             return $", or cut off from {facts.NamesOf(flagged)}, whose return the others report";
         }
 
+        if (absent.Kind == Absence.StillFlagged && CutLinks.FindHolders(facts, absent.Member) is [_, ..] holders)
+        {
+            return $" by {facts.NamesOf(holders)}";
+        }
+
         if (absent.Kind == Absence.Suspected && facts.OnlyAuthor < 0
             && facts.OutagesOf(absent.Member).LastOrDefault()?.Accusers.ToList() is [var only])
         {
@@ -132,13 +137,16 @@ internal static class AbsenceSentences
                 ("is not reached", "are not reached"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}{byWhom}", $"are {word}{byWhom}"),
+            Absence.LeftEarlier when same.TrueForAll(absent => HasReplicated(facts, absent)) =>
+                ("seems to be back", "seem to be back"),
             Absence.LeftEarlier =>
                 ("may be back after a leave or removal", "may be back after a leave or removal"),
             Absence.StillFlagged when same.Exists(absent => Recoveries.WasForgotten(facts, absent)) =>
                 ($"was back, but is forgotten or still {word}", $"were back, but are forgotten or still {word}"),
             Absence.StillFlagged when same.Exists(absent => Recoveries.IsQuiet(facts, absent.Member)) =>
-                ($"was back, but is still {word}", $"were back, but are still {word}"),
-            Absence.StillFlagged => ($"runs, but is still {word}", $"run, but are still {word}"),
+                byWhom.Length > 0 ? ($"is still {word}{byWhom}", $"are still {word}{byWhom}")
+                    : ($"was back, but is still {word}", $"were back, but are still {word}"),
+            Absence.StillFlagged => ($"runs, but is still {word}{byWhom}", $"run, but are still {word}{byWhom}"),
             Absence.Reset => ("was reset, and is outside the cluster", "were reset, and are outside the cluster"),
             Absence.Retired => ("was replaced by a new server", "were replaced by new servers"),
             Absence.Replaced => ("is back under a new id", "are back under new ids"),
@@ -172,8 +180,16 @@ internal static class AbsenceSentences
         bool WritesOn(int member) => facts.Log.Members[member].HasLog && !EndState.HasFallenSilent(facts, member);
     }
 
+    private static bool HasReplicated(LogFacts facts, AbsentMember absent) =>
+        absent.Kind == Absence.LeftEarlier && ReplicationPeers.FindAfterLog(facts, absent.Member) is not null;
+
     private static string DescribeStart(LogFacts facts, AbsentMember absent)
     {
+        if (HasReplicated(facts, absent))
+        {
+            return $"shut down at {facts.TimeOf(absent.Since.At)}";
+        }
+
         if (absent.Kind is Absence.Removed or Absence.Retired)
         {
             return $"by {facts.TimeOf(absent.Since.At)}";

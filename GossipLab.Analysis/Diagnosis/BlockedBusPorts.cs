@@ -22,6 +22,42 @@ internal static class BlockedBusPorts
             .OrderBy(lines => lines[^1].At).TakeLast(MaxIncidents).Select(lines => Describe(facts, lines)),
     ];
 
+    /// <summary>Returns whether a silent node was flagged after a restart, before anybody had reached it.</summary>
+    public static bool MayExplain(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.StoppedOrHung or FaultKind.FrozenProcess, Outages: [var outage] }
+            || outage.First.Kind == LogEventKind.Unheard
+            || facts.By(outage.Member, outage.From - NewAddresses.MaxUntilFlag, outage.From)
+                .LastOf(found => found.Kind == LogEventKind.Resumed) is not { } start)
+        {
+            return false;
+        }
+
+        // Verdicts arrive at that port, and only an answer from there clears a flag.
+        var wasReached = facts.By(outage.Member, start.At, outage.From).Any(found => found.Kind == LogEventKind.Failed)
+            || facts.About(outage.Member, start.At, outage.From).Any(found => found.Kind == LogEventKind.Joined);
+
+        // A node that runs would go on to replicate.
+        return !wasReached && !facts.Log.ReplicationDrops.Any(drop => outage.Contains(drop.At));
+    }
+
+    /// <summary>Adds to the incident of such a node that it may have run.</summary>
+    public static LikelyCause WithRival(LogFacts facts, LikelyCause cause)
+    {
+        if (!MayExplain(facts, cause))
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"{cause.Title} It had just been restarted, so it may also have run with a blocked port of the "
+                + "cluster bus.",
+            Advice = cause.Period.Until is not null ? cause.Advice
+                : $"Ask it with PING. If it answers, check the firewall for that port. If not: {cause.Advice}",
+        };
+    }
+
     private static bool HasJustBegun(LogFacts facts, List<LogEvent> lines) =>
         lines.Count > MinLines / 2 && facts.End - lines[0].At <= MaxPause / 3
         && !facts.Log.ForgetRequests.Any(found => found.Subject == lines[0].Author);

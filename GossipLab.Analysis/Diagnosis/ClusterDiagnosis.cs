@@ -228,6 +228,7 @@ public sealed record ClusterDiagnosis
         var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
         dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
         dated = UnprovedEnds.Amend(facts, PartitionSides.WithoutUnplaced(dated), state);
+        dated = CutLinks.Amend(facts, dated, state);
         dated = RaftServers.WithLostVote(facts, dated, state);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
@@ -366,7 +367,7 @@ public sealed record ClusterDiagnosis
             notes.Add(warning);
         }
 
-        notes.AddRange(ReplicationPeers.DescribeRepairedTimeouts(facts, incidents));
+        notes.AddRange(StalledReplications.DescribeRepairedTimeouts(facts, incidents));
         notes.AddRange(NewAddresses.Describe(facts, incidents)
             .Where(note => !told.Contains(note, StringComparison.Ordinal)));
 
@@ -428,7 +429,7 @@ public sealed record ClusterDiagnosis
     {
         var diagnosis = WithoutEvents(facts.Log);
         var fault = ReplicaCauses.DescribeRefused(facts)
-            ?? ReplicationPeers.DescribeUnreachedPrimary(facts, new EndState(facts.End, [], ""));
+            ?? StalledReplications.DescribeUnreachedPrimary(facts, new EndState(facts.End, [], ""));
         string?[] sentences = [OwnLines.DescribeShutdowns(facts), fault, diagnosis.Summary];
 
         // After a rotation, a broken replication can be all that the nodes of a cluster report.

@@ -51,6 +51,24 @@ internal static class DuplicateIds
             && (first.At - found.At).Duration() <= Starting;
     }
 
+    /// <summary>Returns whether a process starts while another with its id runs on.</summary>
+    public static bool StartsBesideOther(LogFacts facts, LogEvent start) =>
+        facts.About(start.Author, start.At, start.At + Starting).Any(facts.AlternatingAddresses.Contains);
+
+    /// <summary>Returns the last shutdown of a member if it has ended only one of two such nodes; or null.</summary>
+    public static LogEvent? FindShutdownOfOne(LogFacts facts, int member)
+    {
+        var turns = facts.By(member).Where(OwnLines.IsStartOrStop).TakeLast(2).ToList();
+        return turns is [.., { Kind: LogEventKind.Stopped } stop] and not [{ Kind: LogEventKind.Stopped }, _]
+            && facts.About(member, stop.At - MaxPause, stop.At).Any(facts.AlternatingAddresses.Contains) ? stop : null;
+    }
+
+    /// <summary>Says which names stand for two nodes.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts) =>
+        from member in facts.AlternatingAddresses.Select(found => found.Subject).Distinct().Order()
+        let end = FindShutdownOfOne(facts, member) is { } stop ? $" One was shut down at {facts.TimeOf(stop.At)}." : ""
+        select $"The name {facts.NameOf(member)} stands for either of the two nodes with its id.{end}";
+
     // A node reports the same address again each time that it has dropped it.
     private static int CountChanges(List<LogEvent> run) =>
         run.Zip(run.Skip(1)).Count(pair => pair.First.Address != pair.Second.Address);

@@ -48,6 +48,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
+        absent.RemoveAll(one => one.Kind == Absence.Left
+            && DuplicateIds.FindShutdownOfOne(facts, one.Member) is not null);
         absent = ReportedExits.WithDown(facts, absent);
         absent.AddRange(FindCutOff(facts, causes, absent));
         absent.AddRange(FindEarlier(facts, absent));
@@ -207,6 +209,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             || (cause is { Kind: FaultKind.Partition, Period.Until: null } && !facts.Log.Members[one.Member].HasFile)
             || (StoppedProcesses.RestsOnRefusals(cause) && cause.Members.Contains(one.Member))
             || NewAddresses.FindChangeBefore(facts, cause, one.Member) is not null
+            || (cause.Affected.Contains(one.Member)
+                && (BlockedBusPorts.MayExplain(facts, cause) || Recoveries.MayRestOnOldVerdict(facts, cause)))
             || HeldFlags.MayBeAwake(facts, cause, one.Member) || HeldFlags.MayNotHaveNoticed(facts, cause, one.Member));
 
     private static Absence? KindOf(LogFacts facts, LogOutage outage, LikelyCause? cause, HashSet<LogOutage> doubted)

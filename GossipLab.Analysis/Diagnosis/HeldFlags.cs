@@ -88,6 +88,12 @@ internal static class HeldFlags
         var outages = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
         var evidence = cause.For.Concat(DescribeStart(facts, cause)).Concat(DescribeLateEnds(facts, outages));
         var amended = cause with { For = [.. evidence] };
+        if (Recoveries.MayRestOnOldVerdict(facts, cause))
+        {
+            const string Late = "Only one log has this verdict, so it can also be late news of the failure before.";
+            amended = amended with { Title = $"{amended.Title} {Late}" };
+        }
+
         if (cause.Members.Any(member => MayNotHaveNoticed(facts, cause, member)))
         {
             const string Early = "That is not certain if the logs were copied within seconds of their last line: a "

@@ -60,7 +60,8 @@ internal static class LastLines
         {
             Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At) && !StaysOut(facts, leave),
             _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null
-                || FailedStarts.FindBlocked(facts, absent.Member) is not null,
+                || FailedStarts.FindBlocked(facts, absent.Member) is not null
+                || ReplicationPeers.FindAfterLog(facts, absent.Member) is not null,
             _ => !IsWatched(facts, absent.Member, leave.At),
         };
         return isOutdated ? absent with { Kind = Absence.LeftEarlier } : absent;
@@ -121,6 +122,12 @@ internal static class LastLines
         if (FailedStarts.FindBlocked(facts, member) is { } start)
         {
             return $"At {facts.TimeOf(start.At)}, some process had the port or the files of {name}.";
+        }
+
+        if (ReplicationPeers.FindAfterLog(facts, member) is { } line)
+        {
+            return $"{facts.NameOf(line.Author)} replicated with the address of {name} at {facts.TimeOf(line.At)}, "
+                + "after the end of its log. It may have been started by hand, or its log was copied earlier.";
         }
 
         if (FindLateJoin(facts, member) is { } join)

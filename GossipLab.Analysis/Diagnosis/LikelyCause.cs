@@ -188,6 +188,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>Whether lines state the cause, so that it does not rest on the figures.</summary>
     internal bool IsStated { get; init; }
 
+    /// <summary>Whether it is the timeout of a replication between two nodes that nobody misses.</summary>
+    internal bool IsStalledReplication { get; init; }
+
     /// <summary>For a partition: which side has most servers, or else most members.</summary>
     internal PartitionSide Majority { get; init; }
 

@@ -39,6 +39,17 @@ internal sealed class LoneRefusals(ClusterLog log)
                 + "have been removed or cut off.";
         }
 
+        var flagged = facts.AllOutages.Where(outage => outage.IsOpen && (outage.From - loss.At).Duration() <= Together)
+            .Select(outage => outage.Member)
+            .Where(id => !facts.Log.Members[id].HasFile && facts.By(loss.Author).All(found => found.Subject != id))
+            .Select(facts.NameOf).ToList();
+        if (flagged.Count > 0 && facts.Log.Members[loss.Author].IsAnonymous
+            && Resets.FindLast(facts, loss.Author) is null)
+        {
+            return $"If {name} is {LogFacts.List(flagged, "or")}, it was cut off by {at}. Otherwise it may also have "
+                + "been removed or reset.";
+        }
+
         var haveWritten = facts.Authors.Any(
             other => other != loss.Author && facts.Log.Members[other].Last > loss.At + Moment);
         return $"No other log confirms what {name} lost at {at}: it may have been removed or reset (del-node, CLUSTER "

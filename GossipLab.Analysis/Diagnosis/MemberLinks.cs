@@ -196,8 +196,8 @@ internal sealed partial class MemberLinks(
         parts = logs.ToLookup(log => log.Path);
 
         var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
-        var matches = UnnamedLogs.Match(names, events, unnamed, new(_aliases.ContainsKey, IsOfReplica, HasHostOf));
-        foreach (var (id, log) in matches)
+        var clues = new UnnamedLogs.Clues(_aliases.ContainsKey, IsOfReplica, HasHostOf, HasAddressOf);
+        foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, clues))
         {
             authors[log.Index] = LabelOf(log);
             _aliases[id] = LabelOf(log);
@@ -220,6 +220,9 @@ internal sealed partial class MemberLinks(
 
         return authors;
     }
+
+    private bool HasAddressOf(LogEvent line, string id) =>
+        line.Address >= 0 && Labels.TryGetValue(id, out var address) && addresses[line.Address] == address;
 
     private bool HasHostOf(LogSource log, string id) => Labels.TryGetValue(id, out var address)
         && events.Exists(found => found is { Kind: LogEventKind.OwnHost, Address: >= 0 } && found.Author == log.Index

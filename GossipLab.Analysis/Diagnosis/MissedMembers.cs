@@ -16,6 +16,7 @@ internal static class MissedMembers
 
     // A node can notice a cut up to half a timeout after the others. This allows for a timeout of 30 s.
     private static readonly TimeSpan MaxUnnoticed = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan MaxUnflagged = TimeSpan.FromHours(1); // Far more than any timeout in use.
     private static readonly TimeSpan Reaction = TimeSpan.FromSeconds(0.1);
     private static readonly TimeSpan MinCutOff = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
@@ -128,6 +129,11 @@ internal static class MissedMembers
         var times = Episodes.DescribeCount(facts, outages);
         var isSilent = !(facts.Log.Members[member].Last >= outages[^1].From);
         var rest = ", and continued" + (isSilent ? ", if its log is complete: it has no line since then." : ".");
+        if (isSilent && outages[^1].First.Kind == LogEventKind.Unheard && facts.End - outages[^1].End < MaxUnflagged)
+        {
+            rest += " With a cluster-node-timeout of many minutes, it can also still be away without a flag.";
+        }
+
         var isShutDown = WakesToShutDown(facts, outages[^1]);
         if (outages.TrueForAll(outage => outage.End - outage.From < MaxUnnoticed))
         {
@@ -194,10 +200,13 @@ internal static class MissedMembers
         && facts.By(outage.First.Author, loss.At - Together / 4, loss.At + Together / 4)
             .Any(found => found.Kind == LogEventKind.LostMajority);
 
-    // A node that wakes up misses the majority until the first answers arrive. It has not written at its verdict.
+    // A node that wakes up misses the majority until the first answers arrive. It has not written at its verdict,
+    // nor answered before.
     private static bool IsAtReturn(LogFacts facts, LogEvent loss, LogOutage outage) =>
         !outage.IsOpen && (outage.End - loss.At).Duration() < Moment / 2 && loss.At - outage.From > Moment
-        && !facts.By(outage.Member, outage.From, outage.From + Moment / 2).Any();
+        && !facts.By(outage.Member, outage.From, outage.From + Moment / 2).Any()
+        && !facts.About(outage.Member, outage.From, loss.At - Moment / 2).Any(one => one.Kind == LogEventKind.Joined)
+        && !(CutLinks.Find(facts, outage) is { } links && (links.Until ?? facts.End) - loss.At > Recoveries.Spreading);
 
     private static bool IsOfEarlierOutage(LogFacts facts, LogEvent loss, LogOutage outage) => loss.At < outage.From
         && facts.AllOutages.Any(other => other.Member == outage.Member && other.From < outage.From

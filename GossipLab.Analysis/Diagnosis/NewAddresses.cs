@@ -6,11 +6,11 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class NewAddresses
 {
+    /// <summary>With a timeout of up to 30 s, a node that is not reached is flagged within this time.</summary>
+    public static readonly TimeSpan MaxUntilFlag = TimeSpan.FromSeconds(45);
+
     private const int MaxTold = 3;
     private static readonly TimeSpan Together = MajorityLosses.Together;
-
-    // With a timeout of up to 30 s, a node that is not reached is flagged within this time.
-    private static readonly TimeSpan MaxUntilFlag = TimeSpan.FromSeconds(45);
 
     /// <summary>Returns the last change of address of each node, unless a replication has used that address.</summary>
     public static List<LogEvent> FindUnconfirmed(LogFacts facts)
@@ -49,7 +49,7 @@ internal static class NewAddresses
     {
         if (cause.Members is not [var member] || FindChangeBefore(facts, cause, member) is not { } change)
         {
-            return cause;
+            return BlockedBusPorts.WithRival(facts, cause);
         }
 
         return cause with

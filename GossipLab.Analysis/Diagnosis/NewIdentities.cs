@@ -50,6 +50,10 @@ internal static class NewIdentities
             .Any(outage => outage.First.Kind != LogEventKind.Unheard && EndState.HasNewId(facts, outage))
         select $"The old id of {facts.NameOf(one.Member)} is {facts.Log.Program.FailedWord}.";
 
+    /// <summary>Returns when a node whose old id stays flagged has joined under a new one; or null.</summary>
+    public static TimeSpan? FindReturn(LogFacts facts, LogOutage outage) => EndState.HasNewId(facts, outage)
+        ? FindJoin(facts, facts.By(outage.Member).Last(found => found.Kind == LogEventKind.Identified)) : null;
+
     /// <summary>Says how some members got their new ids.</summary>
     public static string DescribeOrigin(LogFacts facts, int[] members) =>
         FindStarts(facts).Any(start => members.Contains(start.Author) && Resets.FindAt(facts, start) is not null)

@@ -125,6 +125,7 @@ internal static class Onsets
         .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
         .Where(outage => outage.First.Kind != LogEventKind.Unheard
             || facts.Next(member, LogEventKind.Started, outage.From) is null)
+        .Where(outage => !(NewIdentities.FindReturn(facts, outage) < before))
         .Where(outage => !facts.Log.Program.ReportsProbes
             || outage.Listers.Any(lister => facts.Log.Members[lister].Last >= before - Noticing))
         .Select(outage => FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From))

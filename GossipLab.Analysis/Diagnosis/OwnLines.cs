@@ -236,6 +236,7 @@ internal static class OwnLines
     public static string? DescribeShutdowns(LogFacts facts)
     {
         var stops = facts.Authors.Select(member => FindFinalShutdown(facts, member)).OfType<LogEvent>().ToList();
+        stops.RemoveAll(stop => ReplicationPeers.FindAfterLog(facts, stop.Author) is not null);
         if (stops.Count == 0)
         {
             return null;

@@ -44,11 +44,17 @@ internal static class Recoveries
             && outage.From - log.Members[outage.First.Author].First <= Moment
             && earlier.Listers.Except(outage.Listers).Count(other => log.Members[other].Last >= outage.From) > 1;
 
-        // TCP repeats a packet at growing intervals, so a node can get a verdict minutes after all others.
+        // TCP repeats a packet at growing intervals, so a node can get a verdict minutes after all others, or once
+        // more from a second sender.
         bool WasOwed(LogOutage outage, LogOutage earlier) => outage.First.Kind == LogEventKind.Failed
             && outage.From - earlier.End < MaxHold && earlier.Listers.Count > 2
-            && !earlier.Listers.Overlaps(outage.Listers) && log.Members[outage.First.Author].First < earlier.From
-            && !outage.IsOpen && outage.End - outage.From < Spreading;
+            && log.Members[outage.First.Author].First < earlier.From && !outage.IsOpen
+            && outage.End - outage.From < Spreading
+            && (!earlier.Listers.Overlaps(outage.Listers) || HasLostMajority(outage.First, earlier.From));
+
+        bool HasLostMajority(LogEvent verdict, TimeSpan since) => EventIndex
+            .Within(EventIndex.AsArray(log.Events), since, verdict.At)
+            .Any(found => found.Kind == LogEventKind.LostMajority && found.Author == verdict.Author);
 
         // The only node that reports it was away when the others reported it.
         bool WasAway(LogOutage outage, LogOutage earlier) => outages.Exists(away =>
@@ -82,7 +88,7 @@ internal static class Recoveries
         [
             .. from outage in facts.AllOutages.Reverse().DistinctBy(one => one.Member).Take(MaxOutages)
                let witnesses = outage.IsOpen ? present : running
-               where !missing.Contains(outage.Member) && IsJustBack(facts, outage)
+               where !missing.Contains(outage.Member) && MayKeepFlag(facts, outage)
                    && witnesses.Exists(other => HoldsFlag(facts, other, outage.Member))
                orderby outage.Member
                select new AbsentMember(outage.Member, Absence.StillFlagged, Onsets.OfAbsence(facts, outage)),
@@ -98,6 +104,12 @@ internal static class Recoveries
             && near[false].Any() && !near[false].Any(found => found.IsFailure
                 || MajorityLosses.WasUnavailable(facts.By(found.Author), line.At));
     }
+
+    /// <summary>Returns whether an incident rests on one relayed verdict, soon after a return of its node.</summary>
+    public static bool MayRestOnOldVerdict(LogFacts facts, LikelyCause cause) =>
+        cause is { IsStated: false, Outages: [{ First.Kind: LogEventKind.Failed, Listers.Count: 1 } outage] }
+        && facts.OutagesOf(outage.Member)
+            .Any(earlier => !earlier.IsOpen && earlier.From < outage.From && outage.From - earlier.End < MaxHold);
 
     /// <summary>Returns whether no recent line shows that a node which was back still runs.</summary>
     public static bool IsQuiet(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last > Spreading
@@ -306,11 +318,14 @@ internal static class Recoveries
         return MajorityLosses.ListsAsFailed(facts.By(holder, since, facts.End).Where(one => !one.IsInferred), member);
     }
 
-    private static bool IsJustBack(LogFacts facts, LogOutage outage)
+    private static bool MayKeepFlag(LogFacts facts, LogOutage outage)
     {
         var back = outage.IsOpen ? FindSignOfLife(facts, outage) : outage.ReturnedAt;
+
+        // A flag stays for as long as a single link is cut.
+        var wasCutOff = !outage.IsOpen && !IsUncleared(facts, outage) && CutLinks.FindLoss(facts, outage) is not null;
         return back is { } at && !facts.Log.Members[outage.Member].IsRenamed
-            && (facts.End - at <= Spreading || facts.End - outage.From <= MaxHold);
+            && (facts.End - at <= Spreading || facts.End - outage.From <= MaxHold || wasCutOff);
     }
 
     // It has started again, or has just got an answer from another node.

@@ -144,13 +144,17 @@ internal static class RefusalPeriods
         var from = chain[0].From;
         var until = chain.Max(one => one.Until).GetValueOrDefault();
         var widest = chain.OrderBy(one => (one.Members.Count, one.Until - one.From)).Last();
+        var longest = chain.OrderBy(one => one.Until - one.From).Last();
+        var rest = ReferenceEquals(longest, widest) ? "" : $" In the longest, {Describe(longest)}.";
         return new Interruption(members, from, until, IsOngoing: false)
         {
             Basis = TimeBasis.Exact,
             Text = $"{facts.NamesOf(members)} refused commands {facts.Between(from, until)}, in {chain.Count} periods "
-                + $"that overlap. In one of them, {facts.NamesOf(widest.Members)} refused commands for "
-                + $"{LogFacts.Duration(widest.Until.GetValueOrDefault() - widest.From)}.",
+                + $"that overlap. In one of them, {Describe(widest)}.{rest}",
         };
+
+        string Describe(Interruption one) => $"{facts.NamesOf(one.Members)} refused commands for "
+            + LogFacts.Duration(one.Until.GetValueOrDefault() - one.From);
     }
 
     // A node under a new id waits until it is added, which other sentences tell.

@@ -176,11 +176,13 @@ internal static class RefusalSearch
         var since = facts.TimeOf(all.From);
         if (latest - all.From > Moment)
         {
-            return $"{whole}{facts.NamesOf(all.Members)} have refused commands, still going on{limit}. The first "
-                + $"began at {since}, the last at {facts.TimeOf(latest)}.";
+            return $"{whole}{facts.NamesOf(all.Members)} have been unable to serve commands, still going on{limit}. "
+                + $"The first began at {since}, the last at {facts.TimeOf(latest)}.";
         }
 
-        var text = $"{whole}{facts.NamesOf(all.Members)} {have} refused commands since {since}, still going on{limit}.";
+        // A node that freezes meanwhile refuses nothing, but does not serve either.
+        var text = $"{whole}{facts.NamesOf(all.Members)} {have} been unable to serve commands since {since}, "
+            + $"still going on{limit}.";
         return isAlone ? $"{text} {OwnView}" : text;
     }
 

@@ -170,7 +170,7 @@ internal static class ReplicaCauses
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors
         .Select(member => FindLastingLoss(facts, member)).OfType<LogEvent>().Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to its primary at {facts.TimeOf(loss.At)}, "
-            + $"and no known line shows that it replicates again.{ReplicationPeers.DescribeSilence(facts, loss)}");
+            + $"and no known line shows that it replicates again.{StalledReplications.DescribeSilence(facts, loss)}");
 
     /// <summary>Returns a sentence for each primary that has lost a replica too recently for a verdict.</summary>
     public static IEnumerable<string> DescribeJustLostReplicas(LogFacts facts) => FindWithoutReplica(facts)

@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class ReplicationPeers
 {
+    /// <summary>The other end of a replication reports the end of a process within this time.</summary>
+    public static readonly TimeSpan Closing = TimeSpan.FromMilliseconds(250);
+
     private const int MaxTold = 3;
 
     // A node writes why it drops a connection just before it writes that the connection is lost.
@@ -15,8 +18,7 @@ internal static class ReplicationPeers
     private static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns whether the author itself closed the lost connection, as it does after a timeout.</summary>
-    public static bool IsDropped(ClusterLog log, LogEvent loss) =>
-        loss.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
+    public static bool IsDropped(ClusterLog log, LogEvent loss) => IsLoss(loss)
         && EventIndex.Within(EventIndex.AsArray(log.ReplicationDrops), loss.At - Moment, loss.At)
             .Any(drop => drop.Author == loss.Author);
 
@@ -51,6 +53,26 @@ internal static class ReplicationPeers
 
         bool HadAddress(int member) => facts.Log.OwnHosts.LastOf(found => found.Author == member) is { } own
             && RefusingPrimaries.FindAddress(facts, member, own.At) == address;
+    }
+
+    /// <summary>Returns a lasting replication with an unflagged node after the end of its log; or null.</summary>
+    /// <remarks>A process that is started by hand does not write to the journal of its unit.</remarks>
+    public static LogEvent? FindAfterLog(LogFacts facts, int member)
+    {
+        if (facts.Log.Program.ReportsProbes || facts.Log.Members[member].Last is not { } end
+            || facts.OutagesOf(member).Any(outage => outage.IsOpen)
+            || (facts.AddressOfNode(member) ?? FindClosedAt(facts, end)) is not { } address)
+        {
+            return null;
+        }
+
+        var last = facts.Within(end + Closing, facts.End).LastOf(found =>
+            (IsLoss(found) || found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Synchronized)
+            && AddressIn(facts, found) == address);
+
+        // Another node can have got the address.
+        return last is { } line && !IsLoss(line)
+            && !facts.Within(end, line.At).Any(found => found.Kind == LogEventKind.Started) ? line : null;
     }
 
     /// <summary>Names a replica whose last attempt to connect has no result; null if there is none.</summary>
@@ -128,37 +150,6 @@ internal static class ReplicationPeers
         return label is not null && LogAddress.Port(label).Length > 0 ? label : null;
     }
 
-    /// <summary>Returns a sentence for each replica that runs, and has not replicated since a timeout.</summary>
-    public static IEnumerable<string> DescribeTimeouts(LogFacts facts, EndState state) => FindTimeouts(facts, state)
-        .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
-            + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If that "
-            + $"primary runs, check the network between the two.{DescribeSilence(facts, loss)}");
-
-    /// <summary>Returns a further sentence on when a connection that timed out had failed; otherwise empty.</summary>
-    public static string DescribeSilence(LogFacts facts, LogEvent loss) => !IsDropped(facts.Log, loss) ? ""
-        : " It had got nothing for repl-timeout before: with the default, since about "
-            + $"{facts.TimeOf(loss.At - StaleReplicas.ReplicationTimeout)}.";
-
-    /// <summary>Returns the first of those for the headline if no missing member explains it; otherwise null.</summary>
-    public static string? DescribeUnreachedPrimary(LogFacts facts, EndState state)
-    {
-        // The replica of a flagged primary would refuse commands, or hold an election.
-        var isAnyMissed = state.Absent.Any(one => one.Kind != Absence.Left);
-        var timeout = FindTimeouts(facts, state).FirstOf(found => !isAnyMissed || !CanFollowMissed(found));
-        if (facts.Log.IsFiltered || timeout is not { } loss)
-        {
-            return null;
-        }
-
-        var place = AddressIn(facts, loss) is { } address ? $" at {address}" : "";
-        return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check whether "
-            + "clients reach that port, and the network between the two nodes.";
-
-        bool CanFollowMissed(LogEvent found) => state.MayLackMembers
-            || state.Absent.Any(one => Names(facts, found, one.Member))
-            || facts.Log.Candidacies.Any(one => one.Author == found.Author);
-    }
-
     /// <summary>Tells of the last time that a replica got no connection for a while; null if none had.</summary>
     public static string? DescribeRepaired(LogFacts facts) => FindBreaks(facts).MaxBy(same => same[^1].At) is { } last
         ? $"Nobody was flagged as failed, but {DescribeBreak(facts, last)} No known line shows a restart: check the "
@@ -186,24 +177,13 @@ internal static class ReplicationPeers
             || incident.Members.Contains(primary) || incident.Members.Contains(failure.Author);
     }
 
-    /// <summary>Tells of the last replications that timed out beside the incidents, and were repaired.</summary>
-    public static IEnumerable<string> DescribeRepairedTimeouts(LogFacts facts, List<LikelyCause> incidents) => (
-        from loss in facts.Log.Events
-        where loss.Kind == LogEventKind.PrimaryLost && IsDropped(facts.Log, loss)
-        where !incidents.Exists(one => !one.IsHarmless && one.Period.From <= loss.At
-            && !(one.Period.Until < loss.At - StaleReplicas.ReplicationTimeout))
-        let next = facts.By(loss.Author, loss.At, facts.End)
-            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started)
-        where next?.Kind == LogEventKind.Synchronized
-        let beside = incidents.Count > 0 ? "Beside the incidents, " : ""
-        select $"{beside}{facts.NameOf(loss.Author)} got nothing from its primary until a timeout at "
-            + $"{facts.TimeOf(loss.At)}, and replicated again at {facts.TimeOf(next.GetValueOrDefault().At)}. Clients "
-            + "may not have reached that primary either: check the way to its port.").TakeLast(MaxTold);
+    private static bool IsLoss(LogEvent found) => found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost;
 
-    private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, EndState state) => facts.Authors
-        .Where(member => state.Absent.All(one => one.Member != member))
-        .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
-        .Where(loss => IsDropped(facts.Log, loss) && !SlowScripts.IsAnswerTo(facts, loss)).Take(MaxTold);
+    private static string? FindClosedAt(LogFacts facts, TimeSpan at)
+    {
+        var losses = facts.Within(at - Closing, at + Closing).Where(IsLoss);
+        return losses.Select(loss => AddressIn(facts, loss)).Distinct().ToList() is [var only] ? only : null;
+    }
 
     // The times in which a replica got no connection, unless the start or the end of a process explains them.
     private static IEnumerable<List<LogEvent>> FindBreaks(LogFacts facts) => facts.Authors
@@ -248,7 +228,8 @@ internal static class ReplicationPeers
     {
         var named = line.Kind switch
         {
-            LogEventKind.ReplicaLost => line,
+            LogEventKind.ReplicaLost or LogEventKind.ReplicaConnected => line,
+            LogEventKind.Synchronized => facts.By(line.Author, TimeSpan.MinValue, line.At).LastOf(IsAttempt),
             LogEventKind.PrimaryLost => facts.By(line.Author, line.At, line.At + Moment).FirstOf(IsAttempt),
             _ => facts.By(line.Author, line.At - MaxAttempt, line.At).LastOf(IsAttempt),
         };

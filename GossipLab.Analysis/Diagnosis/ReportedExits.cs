@@ -91,6 +91,7 @@ internal static class ReportedExits
     }
 
     private static bool EndsWithExit(LogFacts facts, int member) => FailedStarts.FindBlocked(facts, member) is null
+        && !(ReplicationPeers.FindAfterLog(facts, member)?.At > facts.Log.Members[member].Exits[^1].At)
         && facts.Log.Members[member] is var own && !(own.Last > own.Exits[^1].At + Moment);
 
     private static bool IsAbout(LogFacts facts, LikelyCause cause, ReportedEnd end) =>

@@ -107,7 +107,8 @@ internal static class RestartedPrimaries
     }
 
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
-        facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts);
+        facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts)
+            .Where(start => !DuplicateIds.StartsBesideOther(facts, start));
 
     private static bool IsWithoutCluster(LogFacts facts, LogEvent start) => facts.Restarts.Contains(start)
         && facts.Log.StandaloneStarts.Any(found =>

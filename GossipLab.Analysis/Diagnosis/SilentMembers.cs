@@ -14,8 +14,8 @@ internal static class SilentMembers
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CatchingUp = TimeSpan.FromSeconds(60);
 
-    // With a timeout of up to 60 s, a majority has declared a missing node failed by then.
-    private static readonly TimeSpan MaxVerdictDelay = TimeSpan.FromSeconds(90);
+    // No line tells the timeout. With up to 5 minutes, a majority has declared a missing node failed by then.
+    private static readonly TimeSpan MaxVerdictDelay = TimeSpan.FromMinutes(8);
 
     /// <summary>Returns these members, each with the time of its last line.</summary>
     /// <param name="facts">The log.</param>

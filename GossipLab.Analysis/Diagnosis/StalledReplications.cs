@@ -1,3 +1,5 @@
+using static GossipLab.Analysis.Diagnosis.ReplicationPeers;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class StalledReplications
 {
-    private const int MaxIncidents = 3;
+    private const int MaxTold = 3;
     private const string Silence = "Nothing had arrived for repl-timeout, by default a minute.";
 
     // A replica writes to its primary every second, but an idle primary to its replica only every 10 s.
@@ -16,16 +18,66 @@ internal static class StalledReplications
     public static List<LikelyCause> Find(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
     [
         .. FindStalls(facts, state).Where(stall => !incidents.Exists(one => IsAbout(one, stall)))
-            .Take(MaxIncidents).Select(stall => Describe(facts, stall)),
+            .Take(MaxTold).Select(stall => Describe(facts, stall)),
     ];
 
-    /// <summary>Returns a sentence on the first of them for the headline; null if there is none.</summary>
-    public static string? DescribeFirst(LogFacts facts, EndState state) => FindStalls(facts, state) is [var stall, ..]
-        ? $"The replication from {facts.NameOf(stall.Primary)} to {facts.NameOf(stall.Replica)} has timed out: check "
-            + $"whether clients reach {facts.NameOf(stall.Primary)}." : null;
+    /// <summary>Returns a sentence on the first lasting timeout for the headline; null if there is none.</summary>
+    public static string? DescribeFirst(LogFacts facts, EndState state) => DescribeUnreachedPrimary(facts, state)
+        ?? FindStalls(facts, state).Select(stall => $"The replication from {facts.NameOf(stall.Primary)} to "
+            + $"{facts.NameOf(stall.Replica)} has timed out: check whether clients reach "
+            + $"{facts.NameOf(stall.Primary)}.").FirstOrDefault();
 
-    /// <summary>Returns whether an incident is one of these.</summary>
-    public static bool Include(LikelyCause incident) => incident.For is [{ Text: Silence }];
+    /// <summary>Returns a sentence for each replica that runs with a lasting timeout, but has no incident.</summary>
+    public static IEnumerable<string> DescribeTimeouts(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
+        FindTimeouts(facts, state)
+            .Where(loss => !incidents.Exists(one => one.IsStalledReplication && one.Members.Contains(loss.Author)))
+            .Select(loss => $"{facts.NameOf(loss.Author)} gave up its connection to its primary at "
+                + $"{facts.TimeOf(loss.At)} after a timeout, and no known line shows that it replicates again. If "
+                + $"that primary runs, check the network between the two.{DescribeSilence(facts, loss)}");
+
+    /// <summary>Returns a further sentence on when a connection that timed out had failed; otherwise empty.</summary>
+    public static string DescribeSilence(LogFacts facts, LogEvent loss) => !IsDropped(facts.Log, loss) ? ""
+        : " It had got nothing for repl-timeout before: with the default, since about "
+            + $"{facts.TimeOf(loss.At - StaleReplicas.ReplicationTimeout)}.";
+
+    /// <summary>Returns the first of those for the headline if no missing member explains it; otherwise null.</summary>
+    public static string? DescribeUnreachedPrimary(LogFacts facts, EndState state)
+    {
+        // The replica of a flagged primary would refuse commands, or hold an election.
+        var isAnyMissed = state.Absent.Any(one => one.Kind != Absence.Left);
+        var timeout = FindTimeouts(facts, state).FirstOf(found => !isAnyMissed || !CanFollowMissed(found));
+        if (facts.Log.IsFiltered || timeout is not { } loss)
+        {
+            return null;
+        }
+
+        var place = AddressIn(facts, loss) is { } address ? $" at {address}" : "";
+        return $"The connection of {facts.NameOf(loss.Author)} to its primary{place} has timed out: check whether "
+            + "clients reach that port, and the network between the two nodes.";
+
+        bool CanFollowMissed(LogEvent found) => state.MayLackMembers
+            || state.Absent.Any(one => Names(facts, found, one.Member))
+            || facts.Log.Candidacies.Any(one => one.Author == found.Author);
+    }
+
+    /// <summary>Tells of the last replications that timed out beside the incidents, and were repaired.</summary>
+    public static IEnumerable<string> DescribeRepairedTimeouts(LogFacts facts, List<LikelyCause> incidents) => (
+        from loss in facts.Log.Events
+        where loss.Kind == LogEventKind.PrimaryLost && IsDropped(facts.Log, loss)
+        where !incidents.Exists(one => !one.IsHarmless && one.Period.From <= loss.At
+            && !(one.Period.Until < loss.At - StaleReplicas.ReplicationTimeout))
+        let next = facts.By(loss.Author, loss.At, facts.End)
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Started)
+        where next?.Kind == LogEventKind.Synchronized
+        let beside = incidents.Count > 0 ? "Beside the incidents, " : ""
+        select $"{beside}{facts.NameOf(loss.Author)} got nothing from its primary until a timeout at "
+            + $"{facts.TimeOf(loss.At)}, and replicated again at {facts.TimeOf(next.GetValueOrDefault().At)}. Clients "
+            + "may not have reached that primary either: check the way to its port.").TakeLast(MaxTold);
+
+    private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts, EndState state) => facts.Authors
+        .Where(member => state.Absent.All(one => one.Member != member))
+        .Select(member => ReplicaCauses.FindLastingLoss(facts, member)).OfType<LogEvent>()
+        .Where(loss => IsDropped(facts.Log, loss) && !SlowScripts.IsAnswerTo(facts, loss)).Take(MaxTold);
 
     private static List<Stall> FindStalls(LogFacts facts, EndState state)
     {
@@ -36,7 +88,7 @@ internal static class StalledReplications
 
         var running = facts.Authors.Except(state.Absent.Select(one => one.Member)).ToHashSet();
         var losses = running.Select(member => facts.By(member).LastOf(IsChange)).OfType<LogEvent>()
-            .Where(loss => ReplicationPeers.IsDropped(facts.Log, loss)).OrderBy(loss => loss.At).ToList();
+            .Where(loss => IsDropped(facts.Log, loss)).OrderBy(loss => loss.At).ToList();
         var ends =
             from loss in losses
             let peer = FindPeer(facts, loss, losses) ?? -1
@@ -76,7 +128,7 @@ internal static class StalledReplications
     // After a rotation no line ties an address to a log, but both ends give up at about the same time.
     private static int? FindPeer(LogFacts facts, LogEvent loss, List<LogEvent> losses)
     {
-        if (ReplicationPeers.AddressIn(facts, loss) is { } address && facts.NodeAt(address) is { } node)
+        if (AddressIn(facts, loss) is { } address && facts.NodeAt(address) is { } node)
         {
             return node;
         }
@@ -102,6 +154,7 @@ internal static class StalledReplications
                 + $"uses the same port as the clients, so they may not reach {primary} either.",
             Advice = $"Send PING to {primary} from the machine of {replica} and from that of a client, and check the "
                 + $"firewalls on the way. A failover would lose the writes that {replica} has not got.",
+            IsStalledReplication = true,
             From = first,
             To = last,
             Period = new IncidentPeriod(first, Until: null) { LastSeen = last },

@@ -43,7 +43,7 @@ internal static class StateRemarks
         }
         else if ((HasFault(causes, state) || facts.AllOutages.Count > 0) && !facts.Log.IsFiltered)
         {
-            remarks = remarks.Concat(ReplicationPeers.DescribeTimeouts(facts, state));
+            remarks = remarks.Concat(StalledReplications.DescribeTimeouts(facts, state, others));
             if (state.MayLackMembers)
             {
                 remarks = remarks.Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
@@ -75,6 +75,7 @@ internal static class StateRemarks
         .. StaleReplicas.DescribeSuccessions(facts, state),
         .. LoneLeaders.FindCautions(facts, causes),
         .. FailedHandovers.DescribeTimeouts(facts),
+        .. DuplicateIds.Describe(facts),
         .. RestartedPrimaries.DescribeStandalone(facts),
 
         // Without another fault, the summary quotes them.
@@ -182,8 +183,7 @@ internal static class StateRemarks
             yield return sentence;
         }
 
-        if ((ReplicationPeers.DescribeUnreachedPrimary(facts, state) ?? StalledReplications.DescribeFirst(facts, state))
-            is { } unreached)
+        if (StalledReplications.DescribeFirst(facts, state) is { } unreached)
         {
             yield return unreached;
         }
@@ -263,7 +263,7 @@ internal static class StateRemarks
         }
 
         faults.AddRange(others.Where(one => (!hasFailure || one.IsStated) && one.Members.Except(absent).Any()));
-        faults.RemoveAll(StalledReplications.Include); // They have a sentence of their own.
+        faults.RemoveAll(one => one.IsStalledReplication); // They have a sentence of their own.
         var recent = faults.FindAll(IsRecent);
         var whom = Whom(recent.SelectMany(one => one.Members.Except(one.Returned)));
         return recent.Max(one => one.Period.LastSeen) is { } last

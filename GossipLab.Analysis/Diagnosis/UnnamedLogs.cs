@@ -9,7 +9,7 @@ internal static class UnnamedLogs
     private const int MinWitnesses = 2;
     private const int MaxIds = 32;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Closing = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan Closing = ReplicationPeers.Closing;
 
     /// <summary>Returns ids with their logs. An id that several logs could have, or none, is left out.</summary>
     /// <param name="names">The names in the lines.</param>
@@ -40,7 +40,8 @@ internal static class UnnamedLogs
             ids.RemoveAll(group.Contains);
 
             // The report of the failure may have been cut off.
-            if (taken.Exists(log => LogCoverage.BeginsAfter(log, group.Min(id => id.LastFailedAt))))
+            var failedAt = group.Min(id => id.LastFailedAt);
+            if (taken.Exists(log => LogCoverage.BeginsAfter(log, failedAt) && !BeginsCutOff(events, log, failedAt)))
             {
                 continue;
             }
@@ -71,7 +72,7 @@ internal static class UnnamedLogs
         [
             .. from node in nodes.Take(MaxIds)
                let lines = node.ToList()
-               select Narrow(new FailedNode(names[node.Key], lines, logs), lines, events),
+               select Narrow(new FailedNode(names[node.Key], lines, logs), lines, events, clues),
         ];
     }
 
@@ -95,8 +96,14 @@ internal static class UnnamedLogs
         };
     }
 
+    // The first line of a node that is cut off can be its refusal, which no verdict explains.
+    private static bool BeginsCutOff(List<LogEvent> events, LogSource log, TimeSpan failedAt) =>
+        log.First - failedAt <= Recoveries.Spreading
+        && events.Exists(one => one.Author == log.Index && one.At == log.First && one.Kind == LogEventKind.Unavailable)
+        && !events.Exists(one => one.IsFailure && (one.At - log.First).Duration() <= Closing);
+
     // A node that wins an election is reached by a majority, so it is not the one that stays failed.
-    private static FailedNode Narrow(FailedNode node, List<LogEvent> lines, List<LogEvent> events)
+    private static FailedNode Narrow(FailedNode node, List<LogEvent> lines, List<LogEvent> events, Clues clues)
     {
         var failedAt = node.LastFailedAt;
         if (!lines.Exists(found => found.Kind == LogEventKind.Joined && found.At > failedAt))
@@ -115,7 +122,7 @@ internal static class UnnamedLogs
         // No node can answer again after the shutdown with which its log ends.
         var answeredAt = lines.LastOf(found => found.Kind == LogEventKind.Joined)?.At;
         node.Candidates.RemoveWhere(log => answeredAt > log.Last + Moment / 2 && EndsWithShutdown(events, log));
-        if (FindSucceeded(events, node.Candidates, failedAt) is { } owner)
+        if ((FindByAddress(events, node, clues) ?? FindSucceeded(events, node.Candidates, failedAt)) is { } owner)
         {
             node.Candidates.IntersectWith([owner]);
         }
@@ -143,7 +150,23 @@ internal static class UnnamedLogs
 
         var lost = events.LastOf(
             found => found.Kind == LogEventKind.PrimaryLost && found.Author == won.Author && found.At < won.At);
-        var ended = logs.Where(log => log.HasTimes && (lost?.At - log.Last)?.Duration() <= Closing).ToList();
+        var flagged = events.Where(found => found.IsFailure && (found.At - won.At).Duration() <= Moment);
+        return flagged.DistinctBy(found => found.Subject).Count() == 1 ? FindShutDown(events, logs, lost?.At) : null;
+    }
+
+    // A replication with the address of the id was lost just as this log ends with a shutdown.
+    private static LogSource? FindByAddress(List<LogEvent> events, FailedNode node, Clues clues)
+    {
+        var failedAt = node.LastFailedAt;
+        var named = events.Where(found => found.Kind is LogEventKind.ReplicaLost or LogEventKind.Following)
+            .Where(found => found.At < failedAt && clues.HasAddressOf(found, node.Name)).OrderBy(found => found.At);
+        var lastBreak = LogFacts.Split(named, Moment).LastOrDefault();
+        return FindShutDown(events, node.Candidates, lastBreak?[0].At);
+    }
+
+    private static LogSource? FindShutDown(List<LogEvent> events, HashSet<LogSource> logs, TimeSpan? at)
+    {
+        var ended = logs.Where(log => log.HasTimes && (at - log.Last)?.Duration() <= Closing).ToList();
         return ended is [var only] && EndsWithShutdown(events, only) ? only : null;
     }
 
@@ -174,8 +197,10 @@ internal static class UnnamedLogs
     /// <param name="HasLog">Whether the log of an id is known.</param>
     /// <param name="IsOfReplica">Whether a line is known to be that of a replica.</param>
     /// <param name="HasHostOf">Whether a log is known to be from the host of an id.</param>
+    /// <param name="HasAddressOf">Whether a line has the address of an id.</param>
     internal sealed record Clues(
-        Func<string, bool> HasLog, Func<LogEvent, bool> IsOfReplica, Func<LogSource, string, bool> HasHostOf);
+        Func<string, bool> HasLog, Func<LogEvent, bool> IsOfReplica, Func<LogSource, string, bool> HasHostOf,
+        Func<LogEvent, string, bool> HasAddressOf);
 
     private sealed class FailedNode(string name, List<LogEvent> lines, List<LogSource> logs)
     {

@@ -147,8 +147,17 @@ internal static class Witnesses
             .Where(found => found.Author >= 0 && found.Author != member)
             .Where(found => IsCharge(found) || found is { Kind: LogEventKind.Joined, IsInferred: false })
             .Reverse().DistinctBy(found => (found.Author, found.IsSecondPool)).Where(IsCharge)
+            .SelectMany(found => found.Kind == LogEventKind.Unheard ? FindShared(facts, found).Prepend(found) : [found])
             .DistinctBy(found => found.Author).OrderBy(found => found.Author),
     ];
+
+    // Without a majority, no line names the missing nodes. All that have lacked it since then are witnesses.
+    private static IEnumerable<LogEvent> FindShared(LogFacts facts, LogEvent charge) =>
+        from loss in facts.Within(charge.At, charge.At + MajorityLosses.Together)
+        where loss.Kind == LogEventKind.LostMajority && loss.Author != charge.Subject
+        where !facts.By(loss.Author, loss.At, facts.End)
+            .Any(found => found.Kind is LogEventKind.Available or LogEventKind.Started)
+        select charge with { Author = loss.Author };
 
     private static bool IsLastWord(LogFacts facts, LogEvent removal, int member) => removal.Subject == member
         && !facts.About(member, removal.At, facts.End).Any(found => found.Kind == LogEventKind.Joined);

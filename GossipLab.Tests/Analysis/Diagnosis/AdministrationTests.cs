@@ -34,7 +34,7 @@ public sealed class AdministrationTests
     {
         var effect = Assert.Single(Of("valkey-slot-deleted-at-its-owner").Interruptions);
 
-        Assert.StartsWith("r1 has refused commands", effect.Text);
+        Assert.StartsWith("r1 has been unable to serve commands", effect.Text);
     }
 
     [Fact]

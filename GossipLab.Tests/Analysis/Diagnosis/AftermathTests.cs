@@ -183,7 +183,8 @@ public sealed class AftermathTests
 
     [Fact]
     public void An_old_failure_without_a_cause_does_not_hide_a_replication_that_is_broken_now() => Assert.Contains(
-        "r4 gave up its connection to its primary", Of("valkey-tails-of-a-replication-timeout").State!.Text);
+        "The connection of r4 to its primary at 10.58.2.3:6379 has timed out",
+        Of("valkey-tails-of-a-replication-timeout").State!.Text);
 
     [Fact]
     public void A_server_that_returns_after_its_removal_has_no_vote_at_first() => Assert.Contains(

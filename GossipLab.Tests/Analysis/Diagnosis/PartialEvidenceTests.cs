@@ -91,7 +91,7 @@ public sealed class PartialEvidenceTests
 
         Assert.Equal("redis-5", diagnosis.Log.Members[Assert.Single(diagnosis.State!.Absent).Member].Name);
         var outage = Assert.Single(diagnosis.Interruptions, one => one.IsOngoing);
-        Assert.Contains("redis-1 has refused commands", outage.Text);
+        Assert.Contains("redis-1 has been unable to serve commands", outage.Text);
     }
 
     [Fact]
@@ -191,8 +191,14 @@ public sealed class PartialEvidenceTests
         Of("redis-tail-with-late-verdict", members.Split(' ')).State!.Absent, one => one.Kind == Absence.Silent);
 
     [Fact]
-    public void A_log_without_its_start_owes_a_verdict_that_is_new_to_most_nodes() =>
-        Assert.Contains("n1 has written nothing since 19:40:03", Of("redis-tail-with-new-verdict").State?.Text);
+    public void A_log_without_its_start_owes_a_verdict_that_is_new_to_most_nodes()
+    {
+        // The refusal of n2 would tie both logs to their ids.
+        var lines = LinesOf("sequences/redis-tail-with-new-verdict")
+            .Where(line => !line.Text.Contains("19:40:04.310"));
+
+        Assert.Contains("n1 has written nothing since 19:40:03", Diagnose(TextOf(lines)).State?.Text);
+    }
 
     [Theory]
     [InlineData("MM")]

@@ -8,7 +8,8 @@ public sealed class RedisSentenceTests
 {
     [Fact]
     public void Nodes_that_serve_again_are_told_from_those_that_still_refuse() => Assert.Equal(
-        "redis-6 has refused commands since 19:24:50, still going on. redis-1, redis-2, redis-3 and redis-4 also "
+        "redis-6 has been unable to serve commands since 19:24:50, still going on. "
+        + "redis-1, redis-2, redis-3 and redis-4 also "
             + "could not serve commands for some or all of the 12.9 s from 19:24:38 to 19:24:50; only those refusals "
             + "have ended.",
         Of("redis-replica-refuses-last").Interruptions[0].Text);

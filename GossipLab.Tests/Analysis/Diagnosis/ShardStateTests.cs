@@ -108,7 +108,7 @@ public sealed class ShardStateTests
     [Fact]
     public void The_cluster_is_not_unavailable_if_only_one_node_requires_all_slots() => Assert.Contains(
         Of("valkey-one-node-requires-full-coverage").Interruptions,
-        one => one.IsOngoing && one.Text.StartsWith("n4 has refused commands"));
+        one => one.IsOngoing && one.Text.StartsWith("n4 has been unable to serve commands"));
 
     [Fact]
     public void A_new_node_may_have_replaced_a_failed_one_whose_log_is_gone() => Assert.Contains(

@@ -38,8 +38,14 @@ public sealed class WeakEvidenceTests
     }
 
     [Fact]
-    public void A_replication_that_timed_out_is_told_beside_other_faults() =>
-        Assert.Contains("r5 gave up its connection to its primary at 10:33:10", Of(CutLink).State?.Text);
+    public void A_replication_that_timed_out_is_told_beside_other_faults()
+    {
+        var diagnosis = Of(CutLink);
+
+        Assert.Contains("r5 to its primary at 10.235.0.1:6379 has timed out", diagnosis.State?.Headline);
+        var timeout = Assert.Single(diagnosis.Others, one => one.Title.Contains("from r1 to r5 timed out"));
+        Assert.StartsWith("noticed at 10:33:10", diagnosis.Describe(timeout));
+    }
 
     [Fact]
     public void A_relayed_verdict_is_not_counted_as_a_second_freeze() =>
@@ -105,7 +111,7 @@ public sealed class WeakEvidenceTests
     {
         var effect = Of("valkey-only-log-of-an-isolated-node").Interruptions[0].Text;
 
-        Assert.StartsWith("r1 has refused commands", effect);
+        Assert.StartsWith("r1 has been unable to serve commands", effect);
         Assert.Contains("it may be the one that is cut off", effect);
     }
 
