@@ -15,7 +15,8 @@ internal static class AbsenceSentences
     {
         var present = some.Where(one => one.AsOf is null)
             .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
-            .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
+            .OrderBy(same => same.All(one => DividedViews.HasOutnumberedListers(facts, one)))
+            .ThenBy(same => (same.Key.Kind, same.Key.MayRun))
             .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + IdsOf(same));
         var earlier = some.Where(one => one.AsOf is not null)
             .GroupBy(one => (SecondOf(one.AsOf), SecondOf(one.RanUntil)))
@@ -132,6 +133,8 @@ internal static class AbsenceSentences
                 ("is not reached", "are not reached"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}{byWhom}", $"are {word}{byWhom}"),
+            Absence.LeftEarlier when same.TrueForAll(absent => LastLines.MissesOthers(facts, absent.Member)) =>
+                ("still missed others after its leave or removal", "still missed others after their leave or removal"),
             Absence.LeftEarlier =>
                 ("may be back after a leave or removal", "may be back after a leave or removal"),
             Absence.StillFlagged when same.Exists(absent => Recoveries.WasForgotten(facts, absent)) =>

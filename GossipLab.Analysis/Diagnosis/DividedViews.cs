@@ -53,6 +53,25 @@ internal static class DividedViews
             ? $"Only {facts.NameOf(only.Author)} reports that, and it misses several: it may itself be cut off." : null;
     }
 
+    /// <summary>Returns whether those that list a member as failed miss more members than they are.</summary>
+    public static bool HasOutnumberedListers(LogFacts facts, AbsentMember absent)
+    {
+        var verdicts = LastingOf(facts, absent.Member);
+        if (absent is not { Kind: Absence.ListedAsFailed, AsOf: null } || ByWhom(facts, verdicts).Length == 0)
+        {
+            return false;
+        }
+
+        List<int> listers = [.. verdicts.SelectMany(outage => outage.Listers).Distinct()];
+        return listers.TrueForAll(lister => CountMissed(lister) > listers.Count);
+
+        // A member that others miss too, or that has no log, does not count.
+        int CountMissed(int lister) => facts.AllOutages
+            .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && outage.Listers.Contains(lister))
+            .Where(outage => outage.Listers.IsSubsetOf(listers) && facts.Log.Members[outage.Member].HasFile)
+            .DistinctBy(outage => outage.Member).Count();
+    }
+
     /// <summary>Returns the verdicts on a member that last at the end of the logs.</summary>
     public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];

@@ -78,6 +78,17 @@ internal static class LastLines
     public static bool IsWatched(LogFacts facts, int member, TimeSpan since) => facts.Authors.Any(author =>
         author != member && facts.Log.Members[author].First <= since && facts.End - LastOf(facts, author) <= Ending);
 
+    /// <summary>Returns whether the last lines of a member about others report that it misses them.</summary>
+    public static bool MissesOthers(LogFacts facts, int member)
+    {
+        var from = LastOf(facts, member) - 2 * Ending;
+        var own = facts.By(member, from, facts.End).Where(found => !found.IsSecondPool && found.Subject != member)
+            .ToList();
+        return !own.Exists(found => found.Kind is LogEventKind.Joined or LogEventKind.Refutation)
+            && (own.Exists(found => found.IsFailure || found.Kind == LogEventKind.Suspicion)
+                || facts.Log.RaftTimeouts.Any(found => found.Author == member && found.At >= from));
+    }
+
     /// <summary>Says why members that have left may be back.</summary>
     public static IEnumerable<string> DescribeReturns(LogFacts facts, List<AbsentMember> absent) => absent
         .Where(one => one.Kind == Absence.LeftEarlier).Take(MaxTold).Select(one => DescribeReturn(facts, one.Member));

@@ -225,11 +225,14 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
 
         var misses = facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
-            .Where(found => facts.Servers.Contains(found.Author));
+            .Where(found => facts.Servers.Contains(found.Author)).ToList();
         var firsts = misses.GroupBy(found => found.Author).Select(own => own.Last().At).DefaultIfEmpty(facts.End);
 
-        // A server without a log can have led until the last of the others lost it.
-        var losses = facts.Servers.Where(server => !facts.Log.Members[server].HasLog).SelectMany(facts.OutagesOf)
+        // A server without a log can have led until the last of the others lost it. So can the last winner.
+        var leader = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(1)
+            .Select(found => found.Author).Except(misses.Select(found => found.Author));
+        var losses = facts.Servers.Where(server => !facts.Log.Members[server].HasLog).Concat(leader)
+            .SelectMany(facts.OutagesOf)
             .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false });
         return firsts.Concat(losses.Select(outage => outage.From)).Max();
     }

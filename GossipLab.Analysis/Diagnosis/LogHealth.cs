@@ -115,7 +115,7 @@ internal static class LogHealth
         return CountGroups(facts) > 1
             ? "No fault was found, but the members form groups that never saw each other. "
                 + "If they should be one cluster, check the lists of contacts."
-            : FindUncovered(facts) ?? FindUnwatched(facts);
+            : FindUncovered(facts) ?? FindUnwatched(facts) ?? FindLastMiss(facts);
 
         int[] Subjects(LogEventKind kind) =>
             [.. log.Events.Where(found => found.Kind == kind).Select(found => found.Subject).Distinct().Order()];
@@ -186,6 +186,12 @@ internal static class LogHealth
             .DefaultIfEmpty(ReplicationPeers.DescribeRepaired(facts)).OfType<string>();
         return string.Join(' ', breaks.Prepend(warnings));
     }
+
+    // That is usual just after a start, but only a later line shows that it has passed.
+    private static string? FindLastMiss(LogFacts facts) =>
+        facts.Log.Elections is [.., { Kind: LogEventKind.LeaderMissing } miss] && facts.End - miss.At < MinWatch
+        && !OwnLines.IsLeaving(facts, miss) && !RaftServers.HasRegainedContact(facts, miss.Author, miss.At)
+            ? $"{facts.AuthorOf(miss)} found no leader at the end of the logs. Add newer logs of the servers." : null;
 
     private static string? FindOtherTrouble(LogFacts facts)
     {

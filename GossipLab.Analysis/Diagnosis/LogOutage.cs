@@ -234,8 +234,11 @@ public sealed class LogOutage
             outage.ReturnedAt = meeting?.At ?? outage.ReturnedAt;
         }
 
+        // The verdict of a member that is alone comes long after its suspicion, which nobody confirms.
         bool IsAcross(LogOutage own, LogOutage other) => other._listers.Contains(own.Member)
-            && !other._listers.Overlaps(own._listers) && (other.From - own.From).Duration() <= MaxPause
+            && !other._listers.Overlaps(own._listers)
+            && byMember[other.Member].Any(miss => (miss.From - own.From).Duration() <= MaxPause
+                && (miss == other || (miss.ReturnedAt is null && miss._accusers.Contains(own.Member))))
             && !starts.Of(other.Member, other.From, TimeSpan.MaxValue).Any();
     }
 

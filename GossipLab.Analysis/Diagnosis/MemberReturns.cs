@@ -16,6 +16,12 @@ internal static class MemberReturns
     /// <summary>Takes the members that are back out of an incident that seems to last.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
+        // Verdicts come and go while such a cut lasts.
+        if (cause.Kind == FaultKind.PartialPartition)
+        {
+            return cause;
+        }
+
         var returns = Of(cause).FindAll(outage => !IsWithinSide(facts, cause, outage))
             .FindAll(outage => !IsSeenOnlyByItsSide(facts, cause, outage));
         if (cause is { Kind: FaultKind.Partition, Period.Until: not null })

@@ -325,6 +325,13 @@ internal static class Onsets
         }
 
         var outage = own.Find(one => one.Member == last.Subject && one.Contains(last.At));
+
+        // A member that was back by then has its side from the earlier time.
+        if (own.GroupBy(one => one.Member).Any(same => same.All(one => !one.IsOpen && one.End < outage?.From)))
+        {
+            return null;
+        }
+
         var wasWatched = outage?.Listers.Any(lister => facts.Log.Members[lister].First <= verdicts[0].At) == true;
         return wasWatched && outage?.From > verdicts[0].At + Noticing ? outage.From : null;
     }

@@ -45,6 +45,17 @@ internal static class PartialPartitions
             .FirstOrDefault(found => found is not null);
     }
 
+    /// <summary>Returns the members that no failed probe concerns, if gossip has crossed amid these probes.</summary>
+    public static IEnumerable<int> FindPossibleBridges(
+        LogFacts facts, HashSet<int> side, int[] others, List<LogEvent> problems)
+    {
+        var probes = problems.FindAll(found => IsProbe(found) && Crosses(side, found));
+        var hasCrossed = probes is [var first, .., var last] && last.At - first.At > 2 * Moment
+            && facts.Within(first.At + Moment, last.At - Moment).Any(found => Crosses(side, found)
+                && found is { Kind: LogEventKind.Refutation, IsSecondPool: false } && !IsOfWaking(facts, found));
+        return hasCrossed ? others.Except(MembersOf(probes)) : [];
+    }
+
     /// <summary>Returns whether a partial partition accounts for a failed connection.</summary>
     public static bool Explains(LikelyCause cause, LogEvent failure) => cause.Kind == FaultKind.PartialPartition
         && failure.Kind is LogEventKind.RaftTimeout or LogEventKind.RequestTimeout
@@ -136,7 +147,9 @@ internal static class PartialPartitions
 
     // A process that wakes up reads packets from before the cut. Its log can begin with that.
     private static bool IsOfWaking(LogFacts facts, LogEvent line) => line.Kind == LogEventKind.Refutation
-        && line.At - facts.Log.Members[line.Author].First < Moment;
+        && (line.At - facts.Log.Members[line.Author].First < Moment || facts.OutagesOf(line.Author).Any(outage =>
+            outage.Contains(line.At - Moment) && outage.FirstFailure?.At < line.At - DialTimeout
+            && !facts.By(line.Author, outage.From, line.At - Moment).Any()));
 
     // A short pause ends a fault only if a leader has reached a server in it.
     private static List<List<LogEvent>> Divide(LogFacts facts, IEnumerable<LogEvent> failures)
@@ -165,7 +178,8 @@ internal static class PartialPartitions
         var side = PartitionSides.Find(facts.MemberCount, failures, []);
         var across = failures.FindAll(found => Crosses(side, found));
         var probingSides = across.Where(IsProbe).DistinctBy(found => side.Contains(found.Author)).Count();
-        if (probingSides < 2 || failures.Count - across.Count > MaxWithinSides * failures.Count)
+        if (probingSides < 2 || failures.Count - across.Count > MaxWithinSides * failures.Count
+            || IsRemnant(facts, across))
         {
             return null;
         }
@@ -210,6 +224,15 @@ internal static class PartialPartitions
             LogEventKind.Suspicion or LogEventKind.FailedPing or LogEventKind.ConnectionTimeout => Crosses(side, found),
             _ => false,
         };
+    }
+
+    // Timeouts of Raft and of requests stay when a cause has explained them. A few stray probes make no second cut.
+    private static bool IsRemnant(LogFacts facts, List<LogEvent> across)
+    {
+        var members = MembersOf(across);
+        var probes = facts.Within(across[0].At, across[^1].At)
+            .Count(found => IsProbe(found) && members.Contains(found.Author) && members.Contains(found.Subject));
+        return 2 * across.Count(IsProbe) < probes;
     }
 
     private static LikelyCause Describe(

@@ -10,15 +10,13 @@ internal static class PartitionSides
     private const int SuspicionWeight = 1_000;
     private const int Rounds = 5;
 
-    /// <summary>Returns whether one side is declared failed only long after the last line of its members.</summary>
-    /// <remarks>A cut hits both sides at once. So what that side has missed was another fault.</remarks>
-    public static bool IsLostLongAfterItsLogs(LogFacts facts, HashSet<int> side, List<LogEvent> losses)
-    {
-        var across = losses.Where(found => side.Contains(found.Author) != side.Contains(found.Subject))
-            .ToLookup(found => side.Contains(found.Author));
-        return across.Any(own => across[!own.Key].FirstOrNull()?.At
-            > own.Max(found => facts.Log.Members[found.Author].Last) + ProbesToVerdict * facts.ProbeInterval);
-    }
+    // From the first suspicion of a member that has ended until the verdict of most others.
+    private static readonly TimeSpan Agreement = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns whether the sides report their losses too far apart for one cut.</summary>
+    public static bool IsOfTwoFaults(
+        LogFacts facts, HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> losses) =>
+        IsLostLongAfterItsLogs(facts, side, losses) || MissesOthersLongAfter(facts, side, suspicions);
 
     /// <summary>Returns whether a member hangs: it is silent, and its machine is reached from the other side.</summary>
     public static bool HangsAcross(LogFacts facts, int member, IReadOnlyList<int> other, TimeSpan from, TimeSpan to) =>
@@ -31,6 +29,58 @@ internal static class PartitionSides
         .Intersect(problems.Select(found => found.Author))
         .Except(problems.Where(found => !found.IsFailure).Select(found => found.Author))
         .Except(problems.Select(found => found.Subject));
+
+    /// <summary>Returns the members without a log whose side does not follow from who misses them.</summary>
+    public static IEnumerable<int> FindUnproved(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems)
+    {
+        var side = smaller.ToHashSet();
+        var reports = problems.ToLookup(found => found.Subject);
+        var probing = problems.Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
+            .Select(found => side.Contains(found.Author)).ToHashSet();
+        return smaller.Concat(larger).Where(member => !facts.Log.Members[member].HasLog && !IsProved(member));
+
+        bool IsProved(int member)
+        {
+            var across = reports[member].Where(found => !IsWithin(found)).ToList();
+            if (across is not [var first, ..])
+            {
+                return false;
+            }
+
+            // A repair carries each verdict to both sides. One without any failed probe can be of another fault.
+            if (across.TrueForAll(found => found.IsFailure)
+                && (reports[member].Any(IsWithin) || !probing.Contains(side.Contains(first.Author))))
+            {
+                return false;
+            }
+
+            return IsKeptByItsSide(first) || IsKeptByItsSide(across[^1]);
+        }
+
+        // A member that both sides have lost can be on either.
+        bool IsKeptByItsSide(LogEvent report) => facts.About(report.Subject, TimeSpan.MinValue, report.At + Agreement)
+            .LastOf(found => found is { IsAnnouncement: true, IsSecondPool: false } && IsWithin(found))
+            is null or { Kind: LogEventKind.Joined };
+
+        bool IsWithin(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject);
+    }
+
+    /// <summary>Returns the members that nobody misses, and that miss only those which both sides miss.</summary>
+    public static IEnumerable<int> FindBystanders(LogFacts facts, HashSet<int> side, List<LogEvent> problems)
+    {
+        var near = problems is [var first, ..] ? facts.Within(first.At, problems[^1].At + Agreement) : [];
+        var shared = near.Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
+            .Where(found => side.Contains(found.Author) == side.Contains(found.Subject))
+            .Select(found => found.Subject).ToHashSet();
+        return problems.GroupBy(found => found.Author).Where(own => own.All(found => shared.Contains(found.Subject)))
+            .Where(own => !own.Any(found => found.IsFailure))
+            .Select(own => own.Key).Except(problems.Select(found => found.Subject));
+    }
+
+    /// <summary>Returns the members that a side has met within a time, after it first missed one.</summary>
+    public static IEnumerable<int> FindMet(LogFacts facts, int[] side, TimeSpan from, TimeSpan to) => side
+        .SelectMany(member => facts.By(member, from, to).SkipWhile(found => found.Kind != LogEventKind.Suspicion))
+        .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }).Select(found => found.Subject);
 
     /// <summary>Returns the members of a side that it had lost for good before a cut, and so did not probe.</summary>
     public static IEnumerable<int> FindExcluded(LogFacts facts, int[] side, TimeSpan from) => side.Where(member =>
@@ -115,6 +165,27 @@ internal static class PartitionSides
         .DistinctBy(found => found.Subject).Where(first => first.IsFailure && side.Contains(first.Author))
         .Any(first => side.Contains(first.Subject) && !facts.Log.Members[first.Subject].HasLog);
 
+    /// <summary>Returns the sentences that name the sides.</summary>
+    public static string Describe(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
+    {
+        // A failed member without a log can run on either side.
+        var unseen = facts.AllOutages.Where(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile)
+            .Select(outage => outage.Member).Except(smaller).Except(larger);
+        if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0 && !unseen.Any())
+        {
+            return $"{facts.NameOf(smaller[0])} was cut off from all others.";
+        }
+
+        var one = NamesOf([.. smaller.Except(unknown)]);
+        var other = NamesOf([.. larger.Except(unknown).Except(companions)]);
+        var rest = unknown.Length == 0 ? "" : $" No known line tells the side of {facts.NamesOf(unknown)}.";
+        var joined = companions.Length == 0 ? "" : $" {facts.NamesOf(companions)} joined the side of {one} meanwhile.";
+        return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}"
+            + DescribeUnseen(facts, smaller.Except(unknown).Except(companions));
+
+        string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
+    }
+
     /// <summary>Returns the reservation for members of the smaller side that no log shows running; or "".</summary>
     public static string DescribeUnseen(LogFacts facts, IEnumerable<int> side)
     {
@@ -167,5 +238,24 @@ internal static class PartitionSides
 
         var smaller = sides.Sum() > 0 ? -1 : 1;
         return [.. order.Where(member => sides[member] == smaller)];
+    }
+
+    /// <summary>Returns whether one side is declared failed only long after the last line of its members.</summary>
+    /// <remarks>A cut hits both sides at once. So what that side has missed was another fault.</remarks>
+    private static bool IsLostLongAfterItsLogs(LogFacts facts, HashSet<int> side, List<LogEvent> losses)
+    {
+        var across = losses.Where(found => side.Contains(found.Author) != side.Contains(found.Subject))
+            .ToLookup(found => side.Contains(found.Author));
+        return across.Any(own => across[!own.Key].FirstOrNull()?.At
+            > own.Max(found => facts.Log.Members[found.Author].Last) + ProbesToVerdict * facts.ProbeInterval);
+    }
+
+    /// <summary>Returns whether a side misses only third members, and only long after it was last missed.</summary>
+    private static bool MissesOthersLongAfter(LogFacts facts, HashSet<int> side, List<LogEvent> suspicions)
+    {
+        var authors = suspicions.Select(found => found.Author).ToHashSet();
+        var last = suspicions.LastOf(found => authors.Contains(found.Subject))?.At;
+        return suspicions.DistinctBy(found => side.Contains(found.Author))
+            .Any(first => first.At > last + ProbesToVerdict * facts.ProbeInterval);
     }
 }

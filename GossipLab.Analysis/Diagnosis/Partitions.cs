@@ -113,7 +113,7 @@ internal static class Partitions
             || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
             || AreOfOneProbe(facts, suspicions) || HasLostOwnMember(facts, side, suspicions, lasting)
             || HaveMetMeanwhile(facts, side, suspicions) || PartitionSides.IsMissedFirstWithin(facts, side, events)
-            || PartitionSides.IsLostLongAfterItsLogs(facts, side, losses))
+            || PartitionSides.IsOfTwoFaults(facts, side, suspicions, losses))
         {
             return null;
         }
@@ -402,23 +402,6 @@ internal static class Partitions
         return rest.Length > 0 && rest.Length < grown.Length ? (rest, grown) : (smaller, larger);
     }
 
-    private static string NameSides(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
-    {
-        if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0)
-        {
-            return $"{facts.NameOf(smaller[0])} was cut off from all others.";
-        }
-
-        var one = NamesOf([.. smaller.Except(unknown)]);
-        var other = NamesOf([.. larger.Except(unknown).Except(companions)]);
-        var rest = unknown.Length == 0 ? "" : $" No known line tells the side of {facts.NamesOf(unknown)}.";
-        var joined = companions.Length == 0 ? "" : $" {facts.NamesOf(companions)} joined the side of {one} meanwhile.";
-        return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}"
-            + PartitionSides.DescribeUnseen(facts, smaller.Except(unknown).Except(companions));
-
-        string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
-    }
-
     private static HashSet<int> MembersOf(List<LogEvent> events) =>
         [.. events.SelectMany(found => new[] { found.Author, found.Subject })];
 
@@ -459,15 +442,16 @@ internal static class Partitions
             .. PartitionSides.FindExcluded(facts, larger, from), .. PartitionSides.FindUnprobed(smaller, problems),
             .. larger.Where(member => PartitionSides.HangsAcross(facts, member, smaller, from, to)),
             .. PartitionSides.FindUnreturned(facts, inSmaller, problems),
-
-            // A member without a log that no line names can be on either side: it may just not have been probed yet.
-            .. smaller.Concat(larger).Except(MembersOf(problems)).Where(member => !facts.Log.Members[member].HasLog),
+            .. PartitionSides.FindUnproved(facts, smaller, larger, problems),
+            .. PartitionSides.FindBystanders(facts, inSmaller, problems),
+            .. PartitionSides.FindMet(facts, smaller, from, to).Intersect(gone.Unplaced),
+            .. PartialPartitions.FindPossibleBridges(facts, inSmaller, larger, problems),
         ];
         var companions = FindCompanions(facts, smaller, [.. larger.Union(down).Except(smaller)], problems);
         int[] unknown = [.. doubted.Except(companions).Order()];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
-            Title = NameSides(facts, smaller, larger, companions, unknown),
+            Title = PartitionSides.Describe(facts, smaller, larger, companions, unknown),
             Unplaced = unknown,
             Advice = Advice,
             Majority = PartitionSides.FindMajority(facts, smaller, larger),

@@ -165,6 +165,7 @@ internal static class SecondPool
         problems.RemoveAll(found => CannotSendInFirst(facts, found));
         problems.RemoveAll(found => accusers.Count == 1 && MissesSeveral(facts, found));
         problems.RemoveAll(found => IsListedInFirst(facts, found));
+        problems.RemoveAll(found => IsUnmetInFirst(facts, found));
 
         // Logs that begin with these lines have had no time to show the same fault in the first pool.
         if (problems.Count < MinProblems
@@ -186,6 +187,15 @@ internal static class SecondPool
             || facts.Log.Members[problems[0].Author].First < problems[0].At - 2 * After;
         return timeouts.Count > 0 && hasOnset ? ServerLinks.Describe(facts, problems, timeouts)
             : Describe(facts, problems, timeouts.Count > 0 || ServerLinks.HasLostLeader(facts, problems));
+    }
+
+    // A process that has never met a server in the first pool cannot miss it there.
+    private static bool IsUnmetInFirst(LogFacts facts, LogEvent problem)
+    {
+        var restart = facts.Restarts.LastOf(found => found.Author == problem.Author && found.At < problem.At);
+        var join = facts.About(problem.Subject, TimeSpan.MinValue, problem.At).LastOf(found =>
+            found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author == problem.Author);
+        return facts.OnlyAuthor >= 0 && join?.At < restart?.At - Before;
     }
 
     private static Explanation Describe(LogFacts facts, List<LogEvent> problems, bool hasRaftTrouble)

@@ -10,7 +10,7 @@ internal static class UnprovedEnds
     public static LikelyCause Amend(LogFacts facts, LikelyCause incident, EndState state)
     {
         if (incident is not { Kind: FaultKind.Partition or FaultKind.SendRefused, Period.Until: { } until }
-            || !facts.Log.Program.ReportsProbes || !incident.Members.All(StaysOut))
+            || !facts.Log.Program.ReportsProbes || !incident.Members.All(one => StaysOut(one) || StillMisses(one)))
         {
             return incident;
         }
@@ -20,6 +20,12 @@ internal static class UnprovedEnds
             Period = incident.Period with { Until = null, LastSeen = incident.To < until ? incident.To : until },
             Against = [.. incident.Against.Where(doubt => doubt != OwnLines.OverByEnd)],
         };
+
+        // The logs of the other side can have ended before they missed it.
+        bool StillMisses(int member) => incident.Kind == FaultKind.Partition
+            && incident.Outages.Any(outage => outage.IsOpen && outage.Listers.Contains(member))
+            && !facts.Within(incident.Period.From, facts.End)
+                .Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Refutation && found.Concerns(member));
 
         bool StaysOut(int member) => state.Absent.Any(one => one.Member == member && one.Kind != Absence.Retired)
             && facts.OutagesOf(member)

@@ -37,7 +37,7 @@ internal static class Witnesses
             state.AsOf(one) ?? DateGone(facts, incident, one, state) ?? DateCut(facts, incident, one, state)).ToList();
         if (times.Count == 0 || times.Contains(null))
         {
-            return incident;
+            return WithSilentSide(facts, incident);
         }
 
         return incident with { Period = incident.Period with { LastSeen = times.Max(), IsFlagHeld = false } };
@@ -117,6 +117,20 @@ internal static class Witnesses
         }
 
         return witnesses.Max(witness => LastOf(facts, witness));
+    }
+
+    // A side that is cut off keeps trying the others. Once it is silent, they miss it with or without a cut.
+    private static LikelyCause WithSilentSide(LogFacts facts, LikelyCause cut)
+    {
+        if (cut is not { Kind: FaultKind.Partition, Period.Status: IncidentStatus.Ongoing }
+            || !facts.Log.Program.ReportsProbes)
+        {
+            return cut;
+        }
+
+        var last = cut.Members.Max(member => facts.Log.Members[member].Last);
+        return facts.End - last > Reconnection + Moment && last >= cut.Period.From
+            ? cut with { Period = cut.Period with { LastSeen = last, IsFlagHeld = false } } : cut;
     }
 
     // That its own side misses a member too does not show that the cut lasts.

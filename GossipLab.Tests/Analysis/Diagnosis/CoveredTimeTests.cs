@@ -10,7 +10,7 @@ public sealed class CoveredTimeTests
     [InlineData("consul-tails-with-a-stale-removal", "s1 may be back after a leave or removal", "taken for failed")]
     [InlineData("consul-copied-before-a-restart", "listed n3 as alive at 14:53:19", "has left")]
     [InlineData("redis-tails-with-a-killed-refuser", "n6 refused commands as of its last line at 04:19:28", "refuses")]
-    [InlineData("consul-tails-of-two-sides", "are listed as failed by c4;", "are listed as failed;")]
+    [InlineData("consul-tails-of-two-sides", "are listed as failed by c4.", "are listed as failed.")]
     [InlineData("consul-servers-after-a-cut", "c5 (noticed at 04:19:42)", "c4 and c5")]
     [InlineData("valkey-tails-of-a-promotion", "n3 is down (noticed at 15:03:09)", "n6")]
     [InlineData("valkey-tails-of-a-promotion", "n5 has written nothing since 15:03:14", "n6")]

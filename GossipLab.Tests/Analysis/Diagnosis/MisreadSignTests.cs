@@ -117,7 +117,7 @@ public sealed class MisreadSignTests
     {
         var diagnosis = Of("consul-cut-follows-a-mute-member");
 
-        var cut = Assert.Single(diagnosis.Causes, cause => cause.Title.StartsWith("n4 "));
+        var cut = Assert.Single(diagnosis.Causes, cause => cause.Title.Contains(": n4 on one side"));
 
         Assert.StartsWith("noticed at 22:55:40", diagnosis.Describe(cut));
     }
