@@ -41,18 +41,16 @@ internal sealed record ClockSkew(int Author, TimeSpan Shift, SkewKind Kind)
         return divided.FirstOrDefault();
     }
 
-    /// <summary>Returns a note if some of the skews are only possible; otherwise none.</summary>
-    public static IEnumerable<string> DescribePossible(ClusterLog log, List<ClockSkew> skews)
+    /// <summary>Returns a note if some of the skews are only possible; otherwise null.</summary>
+    public static string? DescribePossible(ClusterLog log, List<ClockSkew> skews)
     {
-        if (skews.FindAll(skew => skew.Kind == SkewKind.Possible) is [_, ..] possible)
-        {
-            var names = possible.ConvertAll(skew => log.Members[skew.Author].Name);
-            yield return "This answer holds only if the clocks agree, which no line confirms for "
-                + $"{LogFacts.List(names)}: other logs have similar reports at other times.";
-        }
+        var possible = skews.FindAll(skew => skew.Kind == SkewKind.Possible);
+        var names = possible.ConvertAll(skew => log.Members[skew.Author].Name);
+        return names.Count == 0 ? null : "This answer holds only if the clocks agree, which no line confirms for "
+            + $"{LogFacts.List(names)}: other logs have similar reports at other times.";
     }
 
     private static string DescribeStep(TimeSpan step) =>
-        $"Its clock seems to have been changed by {LogFacts.Duration(step.Duration())}: a part of it has the news of "
+        $"Its clock seems to have been changed by {LogFacts.Duration(step.Duration())}: a part of it has events of "
         + "the other logs at other times. Give only its lines after the change.";
 }

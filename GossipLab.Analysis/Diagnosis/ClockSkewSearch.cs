@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds logs that report the same news as others at the same intervals, but earlier or later. A member that was frozen
-/// or cut off is late too, but it hears all news at once.
+/// Finds logs that report the same events as others at the same intervals, but earlier or later. A member that was frozen
+/// or cut off is late too, but it hears all at once.
 /// </summary>
 /// <param name="log">The logs, in one time zone.</param>
 internal sealed class ClockSkewSearch(ClusterLog log)
@@ -40,7 +40,7 @@ internal sealed class ClockSkewSearch(ClusterLog log)
             return [];
         }
 
-        // A log can have news in common only with one that is aligned after it.
+        // A log can have reports in common only with one that is aligned after it.
         _aligned.Add(reference);
         logs.Remove(reference);
         var firstPass = logs.OrderByDescending(own => CountShared(own, reference))
@@ -118,14 +118,15 @@ internal sealed class ClockSkewSearch(ClusterLog log)
             return null;
         }
 
-        if (against.Count == 0 || distance < MinStep)
+        // Reports between those that are displaced agree only by chance.
+        var first = matches.Min(match => match.Other.At);
+        var last = matches.Max(match => match.Other.At);
+        if (against.Count == 0 || distance < MinStep || against.Exists(found => found.At >= first && found.At <= last))
         {
             return moments > 2 * CountMoments(against) ? SkewKind.Constant : null;
         }
 
-        var first = matches.Min(match => match.Other.At);
-        var last = matches.Max(match => match.Other.At);
-        return against.Exists(found => found.At >= first && found.At <= last) ? null : SkewKind.Step;
+        return SkewKind.Step;
     }
 
     // Returns the pairs of reports for each of the distances that most moments have, in the order of the distances.

@@ -76,6 +76,9 @@ public sealed record ClusterLog
     /// <summary>A log within which the clock was set; null if there is none.</summary>
     internal UnusableLog? SteppedLog { get; init; }
 
+    /// <summary>A sentence about logs whose clocks may differ from the others; null if there are none.</summary>
+    internal string? ClockDoubt { get; init; }
+
     /// <summary>The connections to the port of Raft over which a leader has begun to replicate.</summary>
     internal IReadOnlyList<LogEvent> RaftConnections => Side.Of(LogEventKind.RaftReached);
 

@@ -224,7 +224,7 @@ internal sealed class ClusterLogBuilder
         return shifted with
         {
             SteppedLog = ClockSkew.FindStepped(log, sources, skews),
-            Assumptions = [.. shifted.Assumptions, .. ClockSkew.DescribePossible(log, skews)],
+            ClockDoubt = ClockSkew.DescribePossible(log, skews),
         };
     }
 

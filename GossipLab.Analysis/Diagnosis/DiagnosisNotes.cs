@@ -44,7 +44,7 @@ internal static class DiagnosisNotes
 
         var direction = shift > TimeSpan.Zero ? "behind" : "ahead of";
         return $"The clock of {names} seems to be {LogFacts.Duration(shift.Duration())} {direction} that of this "
-            + "answer, judging by news that several logs report. Its times were corrected, except in quoted lines.";
+            + "answer, judging by events that several logs report. Its times were corrected, except in quoted lines.";
     }
 
     private static IEnumerable<string> Find(ClusterLog log)
@@ -71,6 +71,12 @@ internal static class DiagnosisNotes
         {
             yield return "Lines in syslog do not tell primaries from replicas, so a loss of data can go unnoticed "
                 + "here. Give the log files if the nodes write any.";
+        }
+
+        // A filter drops the reports that agree.
+        if (log is { ClockDoubt: { } doubt, IsFiltered: false })
+        {
+            yield return doubt;
         }
 
         if (log.IsConverted)

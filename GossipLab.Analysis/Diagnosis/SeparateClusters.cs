@@ -48,9 +48,13 @@ internal static class SeparateClusters
     // A machine has one agent, but it can have several nodes of Redis, and each machine the same ports.
     private static string? FindDoubledFiles(ClusterLog log)
     {
-        var doubled = log.Members.Where(member => member.HasLog).GroupBy(member => LogPaths.NameOf(member.Paths[0]))
-            .Where(same => same.DistinctBy(member => member.Paths[0]).Count() > 1).Select(same => same.Key).ToList();
-        return log.Program.ReportsProbes && doubled.Count >= MinNamesakes
+        var files = log.Members.Where(member => member.HasLog)
+            .SelectMany(member => member.Paths.Distinct(), (member, path) => (member.Name, Path: path))
+            .GroupBy(file => LogPaths.NameOf(file.Path)).Where(same => same.DistinctBy(file => file.Path).Count() > 1)
+            .ToList();
+        var doubled = files.ConvertAll(same => same.Key);
+        var hasTwoAuthors = files.Exists(same => same.DistinctBy(file => file.Name).Count() > 1);
+        return log.Program.ReportsProbes && doubled.Count >= MinNamesakes && hasTwoAuthors
             ? $"several folders have a file for each of {ListOf(doubled)}" : null;
     }
 
