@@ -118,10 +118,10 @@ internal sealed class ClockSkewSearch(ClusterLog log)
             return null;
         }
 
-        // Reports between those that are displaced agree only by chance.
+        // A single report agrees only by chance, and so do those between the displaced ones.
         var first = matches.Min(match => match.Other.At);
         var last = matches.Max(match => match.Other.At);
-        if (against.Count == 0 || distance < MinStep || against.Exists(found => found.At >= first && found.At <= last))
+        if (against.Count <= 1 || distance < MinStep || against.Exists(found => found.At >= first && found.At <= last))
         {
             return moments > 2 * CountMoments(against) ? SkewKind.Constant : null;
         }
