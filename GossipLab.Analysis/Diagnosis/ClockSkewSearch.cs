@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds logs that report the same events as others at the same intervals, but earlier or later. A member that was frozen
-/// or cut off is late too, but it hears all at once.
+/// Finds logs that report the same events as others at the same intervals, but earlier or later. A member that was
+/// frozen or cut off is late too, but it hears all at once.
 /// </summary>
 /// <param name="log">The logs, in one time zone.</param>
 internal sealed class ClockSkewSearch(ClusterLog log)
