@@ -31,7 +31,7 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     public List<ClockSkew> Find()
     {
         var logs = log.Events.Where(found => !found.IsSecondPool && SharedReport.Of(found) is not null)
-            .GroupBy(found => found.Author).Select(own => own.TakeLast(MaxOfLog).ToList())
+            .GroupBy(found => found.Author).Select(own => WithoutRetries(own).TakeLast(MaxOfLog).ToList())
             .OrderByDescending(own => own.Count).ToList();
         var longest = logs.Take(MaxReferences).ToList();
         var reference = longest.MaxBy(own => longest.Where(other => other != own).Sum(one => CountShared(own, one)));
@@ -47,6 +47,22 @@ internal sealed class ClockSkewSearch(ClusterLog log)
             .Select(own => (Reports: own, Skew: Align(own))).ToList();
         var skews = firstPass.Select(one => one.Skew is { Kind: SkewKind.Constant } ? one.Skew : Align(one.Reports));
         return [.. skews.OfType<ClockSkew>().OrderBy(skew => skew.Author)];
+    }
+
+    // An attempt that is repeated every second fits any shift.
+    private static IEnumerable<LogEvent> WithoutRetries(IEnumerable<LogEvent> own)
+    {
+        var latest = new Dictionary<(LogEventKind, int), TimeSpan>();
+        foreach (var found in own)
+        {
+            var key = (found.Kind, found.Subject);
+            if (!latest.TryGetValue(key, out var before) || found.At - before > MinSkew)
+            {
+                yield return found;
+            }
+
+            latest[key] = found.At;
+        }
     }
 
     private static int CountShared(List<LogEvent> own, List<LogEvent> others) =>
