@@ -11,6 +11,9 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     private const int MaxReferences = 12;
     private const int MinMoments = 2;
 
+    // With fewer logs, the real partner of a replication can be among the missing ones.
+    private const int MinWithReplicas = 6;
+
     // The rules allow for smaller differences.
     private static readonly TimeSpan MinSkew = TimeSpan.FromSeconds(2);
 
@@ -118,6 +121,7 @@ internal sealed class ClockSkewSearch(ClusterLog log)
         LogEventKind.Joined when log.Program.ReportsProbes => HasStart(match.Own.Author)
             ? match.Own.Subject == match.Own.Author : match.Other.Subject == match.Other.Author,
         LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => match.Own.Kind != match.Other.Kind
+            && log.Members.Count(member => member.HasFile) >= MinWithReplicas
             && !others.Exists(other => other.Kind == match.Own.Kind && (other.At - match.Other.At).Duration() < Spread),
         _ => match.Own.Subject == match.Other.Subject,
     };

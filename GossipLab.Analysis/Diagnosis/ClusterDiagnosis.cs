@@ -134,7 +134,7 @@ public sealed record ClusterDiagnosis
         causes = WithAftermath(facts, causes, state);
         AddUnnamed(facts, causes, state, unexplained);
         state = StateRemarks.Add(facts, causes, unexplained, state);
-        causes = causes.ConvertAll(cause => Reservations.WithLikelyRepair(facts, cause));
+        causes = causes.ConvertAll(cause => FarSides.WithRepair(facts, Reservations.WithLikelyRepair(facts, cause)));
         var interruptions = InterruptionSearch.Find(facts, state);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
@@ -284,6 +284,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(RefusingPrimaries.FindStopped(facts, causes));
         causes.AddRange(FailedStarts.Find(facts, causes));
         causes.AddRange(RaftPort.FindFailed(facts, causes));
+        causes.AddRange(FarSides.FindStopped(facts, causes));
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
         causes.AddRange(UnassignedSlots.Find(facts));

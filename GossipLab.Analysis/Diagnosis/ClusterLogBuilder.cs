@@ -361,7 +361,7 @@ internal sealed class ClusterLogBuilder
     // report their start.
     private void LearnOwnName(LogSource source, LogEvent found, ReadOnlySpan<char> line)
     {
-        var isInSuccession = source.Joins.First is not null && found.At - source.Joins.Last <= StartDuration;
+        var isInSuccession = source.Joins.Last != default && found.At - source.Joins.Last <= StartDuration;
         if (found.Kind == LogEventKind.Started && !found.IsLateStart)
         {
             source.StartingSince = found.At;
@@ -369,6 +369,10 @@ internal sealed class ClusterLogBuilder
         else if (found.IsLateStart && isInSuccession && source is { OwnNames: [], Joins.First: { } first })
         {
             source.LikelyName ??= first;
+        }
+        else if (found.Kind == LogEventKind.Rejoining && !isInSuccession)
+        {
+            source.Joins = (null, found.At); // It has listed itself before the log begins.
         }
         else if (found.Kind is LogEventKind.Identified or LogEventKind.Resumed)
         {

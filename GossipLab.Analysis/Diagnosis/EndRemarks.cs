@@ -6,6 +6,16 @@ internal static class EndRemarks
     private const string SharedStart =
         "They were missed only when the majority was lost, and may have failed at different times.";
 
+    /// <summary>Returns a probe that the port of a member accepted after its last refusal; null without one.</summary>
+    public static LogEvent? FindReopening(LogFacts facts, LogOutage outage)
+    {
+        var lines = facts.About(outage.Member, outage.From, outage.IsOpen ? facts.End : outage.End);
+        var closed = lines.Where(found => found.Kind == LogEventKind.ConnectionRefused)
+            .Concat(RaftPort.During(facts, outage)).Max(found => (TimeSpan?)found.At);
+        return lines.FirstOf(found => found.At > closed + StoppedProcesses.Ending
+            && found is { Kind: LogEventKind.ConnectionSilent, IsSync: false, IsSecondPool: false });
+    }
+
     /// <summary>Returns them as sentences.</summary>
     public static IEnumerable<string> Find(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
@@ -18,6 +28,12 @@ internal static class EndRemarks
             && UnassignedSlots.CanExplain(facts, ends[0].From))
         {
             yield return "A running primary that the others were told to forget looks the same.";
+        }
+
+        if (ends is [{ MayHang: true, Outage: { } outage }] && FindReopening(facts, outage) is { } probe)
+        {
+            yield return $"Its port was closed, and open again at {facts.TimeOf(probe.At)}: a new process seems to "
+                + "have started, and gave no answer.";
         }
 
         // A process that hangs accepts connections, but not if its machine stands still, or if it is cut off too.

@@ -73,6 +73,14 @@ internal static class EndedLogs
 
         var witnesses = facts.Authors
             .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxQuiet);
+
+        // A verdict reaches every member of its side, so further empty logs speak against it.
+        if (facts.Log.Program.ReportsProbes && !facts.Log.Members[outage.Member].HasLog)
+        {
+            witnesses += Enumerable.Range(0, facts.MemberCount).Count(other =>
+                facts.Log.Members[other] is { HasFile: true, HasLog: false } && !facts.About(other).Any());
+        }
+
         return 2 * outage.Listers.Count > witnesses
             || (2 * outage.Listers.Count == witnesses && !ListRunningMember(facts, outage));
     }

@@ -96,7 +96,7 @@ internal static class LogCoverage
     /// <summary>Returns whether a log has a suspicion with the lines about its connection, which precede it.</summary>
     public static bool CoversProbe(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.From, outage.To).Any(found => found.Kind == LogEventKind.Suspicion
-            && facts.Log.Members[found.Author].First < found.At);
+            && facts.Log.Members[found.Author].First < found.At - facts.ProbeInterval / 2);
 
     /// <summary>
     /// Returns the end of an outage, or its last sign before a time that no log covers. After such a time, accusations

@@ -14,10 +14,10 @@ internal static class OwnSideFailures
         cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) && !outage.First.IsSecondPool
         && outage.Accusers.Except(cause.Members).Any() && outage.Listers.Except(cause.Members).Any();
 
-    /// <summary>Returns whether a member of the smaller side still hangs in the eyes of that side.</summary>
+    /// <summary>Returns whether a member of the smaller side hangs in the eyes of that side.</summary>
     public static bool HangsOnSmallerSide(LogOutage outage, LikelyCause cut) => cut.Members.Contains(outage.Member)
-        && outage is { IsOpen: true, IsListening: true, First.IsSecondPool: false }
-        && outage.Accusers.Any(cut.Members.Contains);
+        && outage is { IsFailed: true, IsListening: true, First.IsSecondPool: false }
+        && outage.Accusers.Any(cut.Members.Contains) && (outage.IsOpen || outage.Accusers.All(cut.Members.Contains));
 
     /// <summary>Returns an incident without a cause for each that accepted connections on its own side.</summary>
     public static IEnumerable<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) => (

@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class PartialPartitions
 {
+    private const string TooSoon = "If you copied the logs just after the sides met, copy them again: a remaining part "
+        + "of the cut shows only later.";
+
     private const int MaxFailures = 20_000;
     private const int MinTimeouts = 2;
     private const double MaxWithinSides = 0.05;
@@ -129,7 +132,12 @@ internal static class PartialPartitions
 
         var start = facts.Within(until - Aftermath / 2, until).LastOf(found => found.Kind == LogEventKind.Started
             && found.At > cut.From && !cut.Problems.Any(one => IsProbe(one) && one.Author == found.Author));
-        return start is not { Author: var member } ? cut : cut with
+        if (start is not { Author: var member })
+        {
+            return facts.End - until > Aftermath / 2 ? cut : cut with { Advice = $"{cut.Advice} {TooSoon}" };
+        }
+
+        return cut with
         {
             Title = $"{cut.Title} The sides met again by {facts.TimeOf(until)}, just after the start of "
                 + $"{facts.NameOf(member)}. If that member reaches both, it passes on their gossip, and the cut can "
@@ -305,9 +313,11 @@ internal static class PartialPartitions
         return log.HasFile && isSilent && end - outage.From > DialTimeout && outage.Accusers.Count > 1;
     }
 
-    // A quick restart leads to no verdict, and members of any side miss it.
+    // Members of any side miss one that restarts. A quick restart leads to no verdict.
     private static bool IsOfRestart(LogFacts facts, LogEvent failure) =>
-        facts.Next(failure.Subject, LogEventKind.Started, failure.At - DialTimeout)?.At <= failure.At + 2 * DialTimeout;
+        facts.Next(failure.Subject, LogEventKind.Started, failure.At - DialTimeout) is { } start
+        && (start.At <= failure.At + 2 * DialTimeout
+            || facts.Log.Members[failure.Subject].FindSilenceBefore(failure.At)?.To >= start.At - Moment);
 
     // That member may have been down then, and members of any side miss it.
     private static bool PrecedesLogOfSubject(LogFacts facts, LogEvent failure) =>

@@ -54,8 +54,12 @@ internal static class PartitionSides
                 return false;
             }
 
-            return IsKeptByItsSide(first) || IsKeptByItsSide(across[^1]);
+            return IsCoveredByItsSide(first) && (IsKeptByItsSide(first) || IsKeptByItsSide(across[^1]));
         }
+
+        // Logs that begin later can lack the verdict of the smaller side.
+        bool IsCoveredByItsSide(LogEvent report) => !side.Contains(report.Subject)
+            || !(smaller.Min(member => facts.Log.Members[member].First) > report.At + Agreement);
 
         // A member that both sides have lost can be on either.
         bool IsKeptByItsSide(LogEvent report) => facts.About(report.Subject, TimeSpan.MinValue, report.At + Agreement)
@@ -156,7 +160,7 @@ internal static class PartitionSides
             return side.Length < others.Length;
         }
 
-        return RaftServers.HaveMajority(facts, others) || (!RaftServers.HaveMajority(facts, side) && side[0] == 0);
+        return RaftServers.HaveMajority(facts, others) || (!RaftServers.HaveMajority(facts, side) && side is [0, ..]);
     }
 
     /// <summary>Returns whether a side has lost one of its members without a log before the others miss it.</summary>

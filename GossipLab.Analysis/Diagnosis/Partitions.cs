@@ -431,7 +431,8 @@ internal static class Partitions
             side = [.. side.Union(joined).Order()];
         }
 
-        var isSmaller = PartitionSides.IsSmaller(facts, side, others);
+        int[] idle = side.Length == others.Length ? [.. PartitionSides.FindBystanders(facts, lost, problems)] : [];
+        var isSmaller = PartitionSides.IsSmaller(facts, [.. side.Except(idle)], [.. others.Except(idle)]);
         var (smaller, larger) = isSmaller
             ? WithCompanions(facts, side, others, problems) : WithCompanions(facts, others, side, problems);
         var inSmaller = smaller.ToHashSet();

@@ -328,7 +328,8 @@ internal static class RaftPort
             && later.Exists(one => one.Kind == LogEventKind.LeaderMissing && one.Author != found.Author);
     }
 
-    private static LikelyCause DescribeEnd(LogFacts facts, int member, List<LogEvent> refusals)
+    /// <summary>Returns the incident of a server whose end only refused connections show.</summary>
+    public static LikelyCause DescribeEnd(LogFacts facts, int member, List<LogEvent> refusals)
     {
         var first = refusals[0].At;
         var when = facts.Log.Members[member].Last is { } last && facts.TimeOf(last) != facts.TimeOf(first)

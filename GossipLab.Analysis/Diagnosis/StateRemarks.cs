@@ -58,6 +58,11 @@ internal static class StateRemarks
             amended = amended.WithHeadline(lone);
         }
 
+        if (FarSides.DescribeSilence(facts, causes, state) is { } silence)
+        {
+            amended = amended.WithHeadline(silence);
+        }
+
         if (SeparateClusters.FindDoubt(facts.Log) is { } doubt)
         {
             amended = amended.WithHeadline(doubt);

@@ -344,7 +344,8 @@ internal static class StoppedProcesses
             Outage = outage,
             EndedAt = endedAt,
             IsRefusing = isRefusing,
-            MayHang = !isClosed && (!showsHangs || IsSomebodyListening(facts, outage)),
+            MayHang = isClosed ? EndRemarks.FindReopening(facts, outage) is not null
+                : !showsHangs || IsSomebodyListening(facts, outage),
         };
     }
 

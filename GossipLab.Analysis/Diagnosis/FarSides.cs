@@ -1,0 +1,81 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Follows the other side of a lasting partition, with probes. Those who are cut off miss it whether it runs or not, so
+/// its end and a repair can both go unreported.
+/// </summary>
+internal static class FarSides
+{
+    // Serf tries a failed member 30 s after its last attempt, which takes up to 10 s.
+    private static readonly TimeSpan MaxQuiet = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan DialTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns an incident for each of its servers that is reached again, and refuses connections.</summary>
+    public static List<LikelyCause> FindStopped(LogFacts facts, List<LikelyCause> causes)
+    {
+        var told = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
+        return
+        [
+            .. causes.SelectMany(cut => FindRefusals(facts, cut)).GroupBy(found => found.Subject)
+                .Where(same => !told.Contains(same.Key) && RaftPort.StillRefuses(facts, same.Key))
+                .Where(same => OwnLines.FindFinalShutdown(facts, same.Key) is null)
+                .Select(same => RaftPort.DescribeEnd(facts, same.Key, [.. same])),
+        ];
+    }
+
+    /// <summary>Returns a partition as "last seen" if the machines of its other side answer again.</summary>
+    public static LikelyCause WithRepair(LogFacts facts, LikelyCause cut)
+    {
+        var refusals = FindRefusals(facts, cut);
+        if (refusals is not [var first, ..])
+        {
+            return cut;
+        }
+
+        var names = facts.NamesOf([.. refusals.Select(found => found.Subject).Distinct().Order()]);
+        return cut with
+        {
+            Title = $"{cut.Title} From {facts.TimeOf(first.At)} on, connections to {names} were refused and no longer "
+                + "timed out, so the network may be repaired.",
+            Period = cut.Period with { LastSeen = first.At },
+        };
+    }
+
+    /// <summary>Names the members of such a side if all of its logs end early; otherwise returns null.</summary>
+    public static string? DescribeSilence(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        if (causes.FindLast(cause => IsLasting(facts, cause)) is not { } cut)
+        {
+            return null;
+        }
+
+        var side = facts.Authors.Except(cut.Members).ToList();
+        var last = side.Max(member => facts.Log.Members[member].Last);
+        int[] unnamed = [.. side.Except(state.Absent.Select(one => one.Member)).Order()];
+        return unnamed.Length > 0 && last is { } at && facts.End - at > MaxQuiet
+            ? $"The logs do not tell the state of {facts.NamesOf(unnamed)}: that side has no line after "
+                + $"{facts.TimeOf(at)}." : null;
+    }
+
+    private static bool IsLasting(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.Partition, Period.Until: null } && facts.Log.Program.ReportsProbes;
+
+    // A firewall that rejects connections does so from the start of the cut.
+    private static List<LogEvent> FindRefusals(LogFacts facts, LikelyCause cut)
+    {
+        if (!IsLasting(facts, cut) || facts.Log.RaftTimeouts.Where(Crosses).ToList() is not [.., var last] timeouts)
+        {
+            return [];
+        }
+
+        var unreached = timeouts.Select(found => found.Subject).ToHashSet();
+        return
+        [
+            .. facts.Log.RaftRefusals.Where(found => Crosses(found) && unreached.Contains(found.Subject))
+                .Where(found => found.At > last.At - DialTimeout && facts.Log.Members[found.Subject].Last < found.At),
+        ];
+
+        bool Crosses(LogEvent found) => found.At >= cut.From && found.Subject < facts.MemberCount
+            && cut.Members.Contains(found.Author) && !cut.Members.Contains(found.Subject);
+    }
+}
