@@ -113,6 +113,7 @@ internal static class DiagnoseCommand
             summary = diagnosis.Summary,
             coverage = diagnosis.Coverage,
             notes = diagnosis.Notes,
+            premise = diagnosis.Premise,
             state = diagnosis.State is { } state ? JsonOf(state, diagnosis.Log) : null,
             interruptions = diagnosis.Interruptions.Select(one => new
             {

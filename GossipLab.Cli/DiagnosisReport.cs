@@ -43,6 +43,11 @@ internal static class DiagnosisReport
                 + $"{figure.Simulated:N0} simulated{(figure.IsMatch ? "" : " (differs)")}")));
         }
 
+        if (diagnosis.Premise is { } premise)
+        {
+            text.Append(Line($"\n{premise}"));
+        }
+
         AddMessages(text, log);
         text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, "
             + log.DescribeMemberCount()));

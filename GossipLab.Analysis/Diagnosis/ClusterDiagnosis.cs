@@ -87,6 +87,11 @@ public sealed record ClusterDiagnosis
     /// <summary>What limits the result: lines that were not used, shifted clocks, risks in the configuration.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>What no line can prove about the input; null unless several logs were compared.</summary>
+    public string? Premise => State is null || Log.Members.Count(member => member.HasFile) < 2 ? null
+        : "Unless it says otherwise, this answer assumes logs of one cluster, copied at the same time, and clocks that "
+            + "agree within 2 s.";
+
     /// <summary>Those of the notes that tell what the obvious repair would miss or destroy.</summary>
     public IReadOnlyList<string> Cautions { get; init; } = [];
 
@@ -228,7 +233,7 @@ public sealed record ClusterDiagnosis
         var dated = ReplacedServers.Amend(facts, LastingCuts.Amend(facts, Onsets.Amend(facts, incident)));
         dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
         dated = UnprovedEnds.Amend(facts, PartitionSides.WithoutUnplaced(dated), state);
-        dated = CutLinks.Amend(facts, dated, state);
+        dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, dated, state);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));

@@ -12,7 +12,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
 
     /// <summary>Whether the text says that further members may be down, which no line can show.</summary>
-    public bool MayLackMembers { get; private init; }
+    public bool MayLackMembers { get; internal init; }
 
     /// <summary>The start of the text: whether the quorum is lost, and who is missing.</summary>
     public string Headline { get; private init; } = "";

@@ -50,6 +50,7 @@ internal static class EndedLogs
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
                 .Any(found => IsOfOwnFault(facts, found, outage.From))
             && !SuspectsItsAccusers(facts, outage) && !HasDoubtfulAccuser(facts, outage)
+            && !outage.Listers.All(lister => Witnesses.StillTries(facts, outage.Member, lister))
             && !IsUnmissedByOthers(facts, outage) && !(isHearsay && IsListedByIsolated(facts, outage))
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);

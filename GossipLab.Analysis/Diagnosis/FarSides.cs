@@ -16,7 +16,7 @@ internal static class FarSides
         var told = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
         return
         [
-            .. causes.SelectMany(cut => FindRefusals(facts, cut)).GroupBy(found => found.Subject)
+            .. causes.SelectMany(cut => FindRefusals(facts, cut)).GroupBy(found => found.Subject).OrderBy(same => same.Key)
                 .Where(same => !told.Contains(same.Key) && RaftPort.StillRefuses(facts, same.Key))
                 .Where(same => OwnLines.FindFinalShutdown(facts, same.Key) is null)
                 .Select(same => RaftPort.DescribeEnd(facts, same.Key, [.. same])),
@@ -41,20 +41,25 @@ internal static class FarSides
         };
     }
 
-    /// <summary>Names the members of such a side if all of its logs end early; otherwise returns null.</summary>
-    public static string? DescribeSilence(LogFacts facts, List<LikelyCause> causes, EndState state)
+    /// <summary>Returns the state with the members of such a side if all of its logs end early.</summary>
+    public static EndState WithSilence(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         if (causes.FindLast(cause => IsLasting(facts, cause)) is not { } cut)
         {
-            return null;
+            return state;
         }
 
         var side = facts.Authors.Except(cut.Members).ToList();
         var last = side.Max(member => facts.Log.Members[member].Last);
         int[] unnamed = [.. side.Except(state.Absent.Select(one => one.Member)).Order()];
-        return unnamed.Length > 0 && last is { } at && facts.End - at > MaxQuiet
-            ? $"The logs do not tell the state of {facts.NamesOf(unnamed)}: that side has no line after "
-                + $"{facts.TimeOf(at)}." : null;
+        if (unnamed.Length == 0 || last is not { } at || facts.End - at <= MaxQuiet)
+        {
+            return state;
+        }
+
+        var doubt = $"Nothing shows the state of {facts.NamesOf(unnamed)}: no log of that side goes beyond "
+            + $"{facts.TimeOf(at)}.";
+        return state.WithHeadline(doubt) with { MayLackMembers = true };
     }
 
     private static bool IsLasting(LogFacts facts, LikelyCause cause) =>

@@ -44,6 +44,17 @@ internal static class FrozenProcesses
             : cause with { Outages = [earlier, .. cause.Outages], Period = cause.Period with { From = earlier.From } };
     }
 
+    /// <summary>Returns whether a member hung when it was first missed, and woke up behind a cut.</summary>
+    public static bool HungBeforeCut(LogFacts facts, LikelyCause cut) =>
+        cut is { Kind: FaultKind.Partition, Members: [var member] }
+        && cut.Outages.FirstOrDefault(outage => outage.Member == member) is { FirstFailure: { } verdict } first
+        && !facts.By(member, cut.Period.From, verdict.At + Settling).Any()
+        && PartitionSides.HangsAcross(facts, member, [.. first.Accusers], first.From, first.To);
+
+    /// <summary>Adds such a freeze to the title of its cut.</summary>
+    public static LikelyCause WithFreezeBeforeCut(LogFacts facts, LikelyCause cut) => !HungBeforeCut(facts, cut) ? cut
+        : cut with { Title = $"{cut.Title} When it was first missed, it seems to have hung: the cut began later." };
+
     private static Explanation? FindAmong(LogFacts facts, IEnumerable<LogOutage> all)
     {
         var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.

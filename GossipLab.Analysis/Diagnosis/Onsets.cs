@@ -367,8 +367,8 @@ internal static class Onsets
     {
         if (cause.Kind == FaultKind.Partition)
         {
-            return cause.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority)?.At
-                > from + MissedMembers.MaxDelay;
+            var loss = cause.Problems.FirstOf(found => found.Kind == LogEventKind.LostMajority);
+            return loss?.At > from + MissedMembers.MaxDelay || FrozenProcesses.HungBeforeCut(facts, cause);
         }
 
         if (cause is { Kind: FaultKind.StoppedProcess, Members: [var only] }

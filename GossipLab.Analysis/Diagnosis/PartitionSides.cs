@@ -81,6 +81,19 @@ internal static class PartitionSides
             .Select(own => own.Key).Except(problems.Select(found => found.Subject));
     }
 
+    /// <summary>Returns the members that no chain of accusations across a cut links to most of the others.</summary>
+    /// <remarks>Such a pair can lie either way across it.</remarks>
+    public static IEnumerable<int> FindUnlinked(
+        LogFacts facts, HashSet<int> side, IEnumerable<LogEvent> problems, int[] unplaced)
+    {
+        var across = problems.Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion)
+            .Where(found => side.Contains(found.Author) != side.Contains(found.Subject))
+            .Where(found => !unplaced.Contains(found.Subject)).ToList();
+        var groups = DisjointSets.Of(facts.Log, across);
+        return across.SelectMany(found => new[] { found.Author, found.Subject }).Distinct().GroupBy(groups.RootOf)
+            .OrderByDescending(group => group.Count()).Skip(1).SelectMany(group => group);
+    }
+
     /// <summary>Returns the members that a side has met within a time, after it first missed one.</summary>
     public static IEnumerable<int> FindMet(LogFacts facts, int[] side, TimeSpan from, TimeSpan to) => side
         .SelectMany(member => facts.By(member, from, to).SkipWhile(found => found.Kind != LogEventKind.Suspicion))

@@ -449,7 +449,8 @@ internal static class Partitions
             .. PartialPartitions.FindPossibleBridges(facts, inSmaller, larger, problems),
         ];
         var companions = FindCompanions(facts, smaller, [.. larger.Union(down).Except(smaller)], problems);
-        int[] unknown = [.. doubted.Except(companions).Order()];
+        var unlinked = PartitionSides.FindUnlinked(facts, inSmaller, problems, doubted);
+        int[] unknown = [.. doubted.Concat(unlinked).Except(companions).Order()];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
             Title = PartitionSides.Describe(facts, smaller, larger, companions, unknown),

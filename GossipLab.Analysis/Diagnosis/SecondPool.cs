@@ -108,9 +108,10 @@ internal static class SecondPool
             .Any(found => found is { IsFailure: true, IsSecondPool: false })
         && !HasStartBefore(facts, problem);
 
-    // The log of a server that begins after others have lost it in the first pool lacks its own view of that.
+    // The log of a server that begins after others have lost it or its peer in the first pool lacks its own view.
     private static bool IsListedInFirst(LogFacts facts, LogEvent problem) => facts.OutagesOf(problem.Author)
-        .Any(outage => outage is { IsOpen: true, First.IsSecondPool: false } && LogCoverage.BeginsLate(facts, outage));
+        .Concat(facts.OutagesOf(problem.Subject)).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }
+            && LogCoverage.BeginsAfter(facts.Log.Members[problem.Author], outage.From));
 
     // A server that is cut off for a short time does not probe every member of the first pool meanwhile.
     private static bool MissesSeveral(LogFacts facts, LogEvent problem) => facts

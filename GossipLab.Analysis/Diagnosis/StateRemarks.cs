@@ -58,11 +58,7 @@ internal static class StateRemarks
             amended = amended.WithHeadline(lone);
         }
 
-        if (FarSides.DescribeSilence(facts, causes, state) is { } silence)
-        {
-            amended = amended.WithHeadline(silence);
-        }
-
+        amended = FarSides.WithSilence(facts, causes, amended);
         if (SeparateClusters.FindDoubt(facts.Log) is { } doubt)
         {
             amended = amended.WithHeadline(doubt);

@@ -37,7 +37,10 @@ internal static class UnreliableMembers
 
         var counts = misses.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one);
         var member = counts.MaxBy(one => one.Value).Key;
-        var own = misses.FindAll(found => found.Concerns(member));
+
+        // The failure of another member is not where the trouble of this one begins.
+        var own = misses.Where(found => found.Concerns(member)).SkipWhile(found => found.Subject != member
+            && facts.OutagesOf(found.Subject).Any(outage => outage.IsFailed && outage.Contains(found.At))).ToList();
         int[] peers = [.. own.Select(one => one.Author == member ? one.Subject : one.Author).Distinct().Order()];
         var isMutual = own.Exists(found => found.Author == member) && own.Exists(found => found.Subject == member);
         return isMutual && peers.Length >= MinPeers && own.Count >= MinShare * misses.Count

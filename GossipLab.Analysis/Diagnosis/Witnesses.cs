@@ -46,6 +46,13 @@ internal static class Witnesses
     /// <summary>Returns the members whose last word on another is that it fails.</summary>
     public static int[] Of(LogFacts facts, int member) => [.. FindCharges(facts, member).Select(one => one.Author)];
 
+    /// <summary>Returns whether one member has tried to reconnect to another, and has not met it since.</summary>
+    /// <remarks>In a tail, that can be all that is left of a verdict.</remarks>
+    public static bool StillTries(LogFacts facts, int author, int subject) => !facts.Log.Program.ReconnectsToAll
+        && facts.About(subject).LatestFirst().Where(found => !found.IsSecondPool)
+            .TakeWhile(found => found.Kind != LogEventKind.Joined)
+            .Any(found => found.Kind == LogEventKind.Reconnecting && found.Author == author);
+
     // Only a member that can still run behind a cut shows that the cut lasts.
     private static bool IsOut(LikelyCause incident, int member, EndState state)
     {
@@ -195,7 +202,14 @@ internal static class Witnesses
     // A log without an id can be that of a failed node.
     private static bool IsMissed(LogFacts facts, int witness, List<AbsentMember> absent) =>
         absent.Exists(one => one.Member == witness) || facts.OutagesOf(witness).Any(outage => outage.IsOpen)
-        || LastLines.MayBeFailed(facts, witness) || LastEvidence.FindRefusing(facts).Contains(witness);
+        || LastLines.MayBeFailed(facts, witness) || LastEvidence.FindRefusing(facts).Contains(witness)
+        || EndsBehindCut(facts, witness) || Of(facts, witness).Any(other => StillTries(facts, other, witness));
+
+    // Tails can lack the verdict on a witness. At its end it misses one that runs on, and that nobody else misses.
+    private static bool EndsBehindCut(LogFacts facts, int witness) =>
+        facts.By(witness).LastOrNull() is { Kind: LogEventKind.Suspicion, IsSecondPool: false } last
+        && facts.Log.Members[last.Subject].First > last.At
+        && facts.About(last.Subject).All(found => found.Author == witness || found.Kind != LogEventKind.Suspicion);
 
     // A member that takes part all the time would have missed a witness that has ended.
     private static bool Watches(LogFacts facts, int author, TimeSpan since, List<AbsentMember> absent) =>
