@@ -36,9 +36,18 @@ internal static class DividedViews
         return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
     }
 
-    /// <summary>Says that one member alone has missed several since before the logs began; otherwise null.</summary>
+    /// <summary>Says that one member alone misses several; otherwise null.</summary>
     public static string? DescribeSoleAccuser(LogFacts facts, EndState state)
     {
+        var running = state.Absent.Where(one => one is { Kind: Absence.ListedAsFailed, AsOf: null })
+            .Select(one => one.Member).Where(member => LastingOf(facts, member).Exists(one => RanOn(facts, one)));
+        var accused = running.Take(MaxNamed).GroupBy(member => LoneVerdicts.FindLoneAccuser(facts, member));
+        if (accused.ToList() is [{ Key: { } accuser } members]
+            && members.All(member => Witnesses.Of(facts, member).SequenceEqual([accuser])))
+        {
+            return $"Only {facts.NameOf(accuser)} misses {facts.NamesOf([.. members])}: it may itself be cut off.";
+        }
+
         if (!state.Absent.Any(one => one.Kind == Absence.FailedEarlier)
             || state.Absent.Any(one => one.Kind is not (Absence.FailedEarlier or Absence.Left)))
         {

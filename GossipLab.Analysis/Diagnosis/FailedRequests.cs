@@ -95,7 +95,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
                 + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
-                + "for TCP. Check also that the servers run. A test write through each agent shows whether it works.",
+                + "for TCP at both ends. Check also that the servers run. A test write through each agent shows "
+                + "whether it works.",
             Against = FindEnd(facts) is null || repair is not null ? [] : [new(OverBySilence, [])],
             From = From,
             To = Attempts[^1].At,

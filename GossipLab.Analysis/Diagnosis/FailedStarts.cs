@@ -77,6 +77,12 @@ internal static class FailedStarts
             steps.Add($"Correct the configuration with which {facts.NamesOf(rejected)} cannot start.");
         }
 
+        if (steps.Count == 0 && cause.Kind == FaultKind.Shutdown
+            && cause.Members.Any(member => facts.By(member).LastOrDefault().IsLoadFailure))
+        {
+            steps.Add("The start after it has failed: see that incident.");
+        }
+
         // A shutdown is no longer planned work if the start after it fails.
         if (steps.Count == 0 || cause.Advice is not (StoppedProcesses.ShutdownAdvice or ReplicaCauses.ShutdownAdvice))
         {

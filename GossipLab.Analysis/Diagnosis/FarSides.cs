@@ -16,7 +16,8 @@ internal static class FarSides
         var told = causes.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members).ToHashSet();
         return
         [
-            .. causes.SelectMany(cut => FindRefusals(facts, cut)).GroupBy(found => found.Subject).OrderBy(same => same.Key)
+            .. causes.SelectMany(cut => FindRefusals(facts, cut))
+                .GroupBy(found => found.Subject).OrderBy(same => same.Key)
                 .Where(same => !told.Contains(same.Key) && RaftPort.StillRefuses(facts, same.Key))
                 .Where(same => OwnLines.FindFinalShutdown(facts, same.Key) is null)
                 .Select(same => RaftPort.DescribeEnd(facts, same.Key, [.. same])),

@@ -62,15 +62,17 @@ internal sealed class IncidentSearch(LogFacts facts)
     {
         var explained = causes.SelectMany(cause => cause.Outages).ToHashSet();
         explained.UnionWith(_skipped.SelectMany(period => period.Outages));
-        return facts.AllOutages.Where(outage => outage.IsFailed && !explained.Contains(outage))
+        var rest = facts.AllOutages.Where(outage => outage.IsFailed && !explained.Contains(outage))
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringEnd(outage, cause)))
             .Where(outage => !causes.Exists(cause => Consistency.IsDuringDowntime(outage, cause)))
             .Where(outage => !causes.Exists(cause => Consistency.IsOfSameSilence(facts, outage, cause)))
-            .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage))
+            .Where(outage => !StaleVerdicts.IsOfCutOffSide(facts, causes, outage)).ToList();
+        var ofAccusers = LoneAccusers.Find(facts, rest);
+        return rest.Except(ofAccusers.SelectMany(incident => incident.Outages))
             .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
             .ThenBy(outages => (facts.End - outages.Last().End).Ticks / ProblemPeriod.Pause.Ticks)
             .SelectMany(outages => Divide([.. outages]))
-            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages)));
+            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages))).Concat(ofAccusers);
     }
 
     /// <summary>Returns what the reader has to know about the causes.</summary>

@@ -313,8 +313,12 @@ internal static class LastEvidence
         var was = suspicions.Count == 1 ? "was" : "were last";
         return $"{names}{same} {was} called \"possibly failing\" {at}, which can last or end without a line";
 
-        bool IsOld(LogEvent suspicion) => !MajorityLosses.WasUnavailable(facts.By(suspicion.Author), TimeSpan.MaxValue)
-            && facts.Next(suspicion.Author, LogEventKind.LostMajority, suspicion.At) is not null;
+        // Only a node that hears the majority reaches a verdict.
+        bool IsOld(LogEvent suspicion) =>
+            facts.Next(suspicion.Author, LogEventKind.LostMajority, suspicion.At) is { } loss
+            && (!MajorityLosses.WasUnavailable(facts.By(loss.Author), TimeSpan.MaxValue)
+                || facts.By(loss.Author).LastOf(found => found.Kind
+                    is LogEventKind.DeclaredFailed or LogEventKind.LostMajority)?.Kind == LogEventKind.DeclaredFailed);
     }
 
     private static IEnumerable<LogOutage> FindVerdicts(LogFacts facts, HashSet<int> named) => facts.AllOutages
@@ -425,7 +429,9 @@ internal static class LastEvidence
 
     private static string NameOf(LogFacts facts, Refusal refusal)
     {
-        var primary = $"the primary of {facts.NameOf(refusal.First.Author)} at {refusal.Address}";
+        var isReplaced = facts.Next(refusal.First.Author, LogEventKind.Promoted, refusal.First.At) is not null;
+        var role = isReplaced ? "former primary" : "primary";
+        var primary = $"the {role} of {facts.NameOf(refusal.First.Author)} at {refusal.Address}";
         return refusal.Owner is { } owner ? $"{primary} ({facts.NameOf(owner).Split(' ')[0]})" : primary;
     }
 

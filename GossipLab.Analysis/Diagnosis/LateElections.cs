@@ -66,7 +66,7 @@ internal sealed class LateElections
             return false;
         }
 
-        return HasTermEnded(winner, term, report) || IsSilentAndFailed(winner, report.At)
+        return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
             || StaysFailedForAuthor(winner, report);
     }
 
@@ -108,6 +108,11 @@ internal sealed class LateElections
         return since is { } last && at - last > Ending
             && Listings.Of(winner, last, at).LastOrNull() is { IsFailure: true };
     }
+
+    // Its side can elect a server that the others have lost.
+    private bool IsBehindCut(LogEvent report) =>
+        Listings.Of(report.Author, TimeSpan.MinValue, report.At + Ending).LastOrNull() is { IsFailure: true }
+        && !Returns.Of(report.Author, report.At - Ending, report.At + Moment).Any();
 
     // A member that returns learns of the members that run together with the reports that it has missed.
     private bool StaysFailedForAuthor(int winner, LogEvent report) => !(_log.Members[winner].Last > report.At)

@@ -37,7 +37,7 @@ internal static class LogCoverage
         return facts.OnlyAuthor >= 0
             ? $"This log seems to be an excerpt: it has only {period}. Give whole logs, from well before the problem."
             : $"These logs seem to be excerpts: only {period}, when that of {facts.NameOf(latest)} begins, is "
-                + "covered by all. Give whole logs, or cut all at the same time, well before the problem.";
+                + "covered by all. Give whole logs, from well before the problem.";
     }
 
     /// <summary>Returns a sentence and a space if two logs are apart, and no third spans the gap; or null.</summary>

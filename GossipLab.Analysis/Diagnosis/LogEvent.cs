@@ -440,6 +440,9 @@ public enum LogEventKind
     /// <summary>The author replaces the peers of Raft with those of a file that an administrator has written.</summary>
     PeersRecovered,
 
+    /// <summary>A node connects to the author with changes from the former primary that the author lacks.</summary>
+    ReplicaAhead,
+
     /// <summary>The author, a leader, takes the subject out of the catalog, because the gossip lacks it.</summary>
     Reaped,
 

@@ -61,8 +61,8 @@ internal static class LoneLeaders
     public static string? AdviseOnReturn(LogFacts facts, IReadOnlyList<int> servers) => FindLasting(facts)
         .FirstOf(alone => !servers.Contains(alone.Author) && FindOthers(facts, alone).Intersect(servers).Any())
         is { } lone
-            ? $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. If that "
-                + "one has the data that you want to keep, move the old data folder away first, and let it join empty."
+            ? $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. To keep "
+                + $"the data of {facts.NameOf(lone.Author)}, move the data folder of {facts.NamesOf(servers)} aside."
             : null;
 
     /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
@@ -70,7 +70,8 @@ internal static class LoneLeaders
         from line in facts.Log.Side.Of(LogEventKind.PeersRecovered).TakeLast(1)
         where FindLasting(facts).All(alone => alone.Author != line.Author)
         select $"{facts.NameOf(line.Author)} took the peers of Raft from peers.json at {facts.TimeOf(line.At)}. Such a "
-            + "recovery loses writes that only the servers outside that file had.";
+            + "recovery loses writes that only the servers outside that file had. With their old data, those can "
+            + "elect a second leader.";
 
     private static bool IsSplit(List<LikelyCause> causes, int server) =>
         causes.Exists(cause => cause.Kind == FaultKind.SplitBrain && cause.Members.Contains(server));

@@ -47,7 +47,8 @@ internal static class LostService
         return causes.ConvertAll(cause => cause with
         {
             Advice = AdviseAfterRestart(causes, cause) ?? AdviseOnLaterFailure(facts, causes, cause, IsLost(cause))
-                ?? AdviseOnEndOfAll(cause) ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
+                ?? AdviseOnEndOfAll(cause) ?? AdviseAfterRecovery(facts, causes, cause)
+                ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
         });
 
         string? AdviseOnEndOfAll(LikelyCause cause) => haveAllEnded && !IsLost(cause) && Consistency.IsEnd(cause)
@@ -245,11 +246,6 @@ internal static class LostService
         var hasServer = cause.Members.Any(facts.Servers.Contains);
         return cause switch
         {
-            { Period.Until: null } when Consistency.IsEnd(cause)
-                && LoneLeaders.AdviseOnReturn(facts, cause.Members) is { } advice => advice,
-            _ when IsLastingEnd(cause) && WasElectedWithout(facts, cause) => "A leader was elected although most "
-                + "servers are down. If that was a recovery with peers.json, do not start them with their old data: "
-                + $"they can elect a second leader. Add the present log of each server that runs. {cause.Advice}",
             _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
                 + $"writes need a majority of the servers. {cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
@@ -282,11 +278,30 @@ internal static class LostService
             && gap.From <= cause.Period.Until && gap.LastMiss >= cause.Period.From + MaxElection;
     }
 
-    private static bool WasElectedWithout(LogFacts facts, LikelyCause end) =>
-        facts.Servers.Count >= RaftServers.UsualMinimum
-        && 2 * end.Members.Count(facts.Servers.Contains) > facts.Servers.Count
+    private static string? AdviseAfterRecovery(LogFacts facts, List<LikelyCause> causes, LikelyCause cause)
+    {
+        var ends = causes.FindAll(one => one.Period.Until is null && Consistency.IsEnd(one)
+            && one.Members.Any(facts.Servers.Contains));
+        if (!ends.Contains(cause))
+        {
+            return null;
+        }
+
+        if (LoneLeaders.AdviseOnReturn(facts, cause.Members) is { } advice)
+        {
+            return advice;
+        }
+
+        var own = cause.Kind == FaultKind.Shutdown ? "" : $" {cause.Advice}";
+        return !WasElectedWithout(facts, ends) ? null : "A leader was elected although most servers are down. If that "
+            + "was a recovery with peers.json, do not start them with their old data: they can elect a second leader. "
+            + $"Add the present log of each server that runs.{own}";
+    }
+
+    private static bool WasElectedWithout(LogFacts facts, List<LikelyCause> ends) =>
+        RaftServers.HaveMajority(facts, ends.SelectMany(end => end.Members))
         && facts.Log.Elections.LastOrNull() is { IsElection: true } election
-        && end.Outages.Count > 0 && end.Outages.All(outage => election.At > outage.From + MaxElection);
+        && election.At > ends.SelectMany(end => end.Outages).Max(outage => (TimeSpan?)outage.From) + MaxElection;
 
     private static bool WasVoterRemoved(LogFacts facts, int server) => facts.OutagesOf(server)
         .Select(outage => Removals.FindForced(facts, outage)).OfType<LogEvent>()

@@ -7,7 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class NewIdentities
 {
     private const string Advice = "Add the node to the cluster again unless CLUSTER NODES lists its new id, make it a "
-        + "replica if it was one (CLUSTER REPLICATE), and remove its old id.";
+        + "replica if it was one or was replaced (CLUSTER REPLICATE), and remove its old id.";
 
     // Seen with Redis 8.8.0: a replica copies whatever answers at the address of its primary.
     private const string Rescue = "If it was a primary and no replica has taken over, stop it first: its replica would "

@@ -71,6 +71,11 @@ internal static class Onsets
         }
 
         var from = StartOf(facts, cause);
+        if (PartitionSides.FindProvedStart(facts, cause, from) is { } proved)
+        {
+            return cause with { Period = cause.Period with { From = proved, Basis = TimeBasis.Open } };
+        }
+
         var basis = cause switch
         {
             _ when IsStatedAt(facts, cause, from) => TimeBasis.Exact,
@@ -126,6 +131,7 @@ internal static class Onsets
         .Where(outage => outage.First.Kind != LogEventKind.Unheard
             || facts.Next(member, LogEventKind.Started, outage.From) is null)
         .Where(outage => !(NewIdentities.FindReturn(facts, outage) < before))
+        .Where(outage => !StaleVerdicts.HasRunLater(facts, outage))
         .Where(outage => !facts.Log.Program.ReportsProbes
             || outage.Listers.Any(lister => facts.Log.Members[lister].Last >= before - Noticing))
         .Select(outage => FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From))

@@ -13,10 +13,24 @@ internal static class PartitionSides
     // From the first suspicion of a member that has ended until the verdict of most others.
     private static readonly TimeSpan Agreement = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns whether the sides report their losses too far apart for one cut.</summary>
+    /// <summary>Returns whether the losses are too far apart for one cut, or of no member that ran.</summary>
     public static bool IsOfTwoFaults(
         LogFacts facts, HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> losses) =>
-        IsLostLongAfterItsLogs(facts, side, losses) || MissesOthersLongAfter(facts, side, suspicions);
+        IsLostLongAfterItsLogs(facts, side, losses) || MissesOthersLongAfter(facts, side, suspicions)
+        || !suspicions.Concat(losses).Any(found => IsOfRunningMember(facts, found) || IsMutual(facts, found));
+
+    /// <summary>Returns when a running member is first missed, if a cut begins long before that; or null.</summary>
+    /// <remarks>Those that were missed earlier may have ended.</remarks>
+    public static TimeSpan? FindProvedStart(LogFacts facts, LikelyCause cut, TimeSpan from)
+    {
+        if (cut.Kind != FaultKind.Partition || facts.Log.Program is not { ReportsProbes: true, SendsOverTcp: false })
+        {
+            return null;
+        }
+
+        var proved = cut.Problems.FirstOf(found => IsOfRunningMember(facts, found))?.At;
+        return proved > from + 2 * Agreement ? proved : null;
+    }
 
     /// <summary>Returns whether a member hangs: it is silent, and its machine is reached from the other side.</summary>
     public static bool HangsAcross(LogFacts facts, int member, IReadOnlyList<int> other, TimeSpan from, TimeSpan to) =>
@@ -256,6 +270,12 @@ internal static class PartitionSides
         var smaller = sides.Sum() > 0 ? -1 : 1;
         return [.. order.Where(member => sides[member] == smaller)];
     }
+
+    private static bool IsMutual(LogFacts facts, LogEvent accusation) =>
+        facts.OutagesOf(accusation.Author).Any(outage => outage.Listers.Contains(accusation.Subject));
+
+    private static bool IsOfRunningMember(LogFacts facts, LogEvent accusation) =>
+        facts.Log.Members[accusation.Subject].Last >= accusation.At - Agreement;
 
     /// <summary>Returns whether one side is declared failed only long after the last line of its members.</summary>
     /// <remarks>A cut hits both sides at once. So what that side has missed was another fault.</remarks>

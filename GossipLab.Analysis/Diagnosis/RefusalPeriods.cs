@@ -33,6 +33,12 @@ internal static class RefusalPeriods
                 + $"{LogFacts.Duration(refusal.At - first.At)}, so requests to it may have failed before that";
         }
 
+        if (verdict is { Subject: var node } && FindEnd(facts, node, refusal.At) is { } ended)
+        {
+            return $"; {facts.NameOf(node)} seems to have ended {LogFacts.Duration(refusal.At - ended)} earlier, so "
+                + "requests to it may have failed before that";
+        }
+
         return "; requests to the failed primary may have failed before that";
     }
 
@@ -213,5 +219,12 @@ internal static class RefusalPeriods
                 first = null;
             }
         }
+    }
+
+    private static TimeSpan? FindEnd(LogFacts facts, int node, TimeSpan verdict)
+    {
+        var lost = new LostConnections(facts);
+        return facts.OutagesOf(node).Where(outage => (outage.From - verdict).Duration() <= Moment)
+            .Where(lost.IsIdentified).Select(lost.FindEndOf).FirstOrDefault(end => end < verdict - Moment);
     }
 }

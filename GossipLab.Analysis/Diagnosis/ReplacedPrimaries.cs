@@ -29,7 +29,8 @@ internal static class ReplacedPrimaries
         var rivals = facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted)
             .Select(won => FindRival(facts, won)).OfType<ReplacedPrimary>();
         return Group(rivals).Select(same => Warn(same, DescribeRivals(facts, same)))
-            .Concat(Group(FindCutOff(facts)).Select(same => Warn(same, DescribeCutOff(facts, same))));
+            .Concat(Group(FindCutOff(facts)).Select(same => Warn(same, DescribeCutOff(facts, same))))
+            .Concat(DescribeDropped(facts));
     }
 
     /// <summary>Returns the primary that served on with the majority during a takeover; null if none did.</summary>
@@ -54,6 +55,20 @@ internal static class ReplacedPrimaries
         facts.Next(request.Author, LogEventKind.ReplicaConnected, request.At) is null
             ? " Until it rejoins, an old primary may still have them." : "";
 
+    // This also shows the writes that a frozen primary acknowledges when it wakes up.
+    private static IEnumerable<DataWarning> DescribeDropped(LogFacts facts)
+    {
+        var refusals = facts.Log.Side.Of(LogEventKind.ReplicaAhead).LatestFirst()
+            .DistinctBy(found => found.Author).Take(MaxTold).Reverse().ToList();
+        if (refusals.Count > 0)
+        {
+            yield return new DataWarning(refusals, "Data seems to be lost: a node that connected to "
+                + $"{DataLosses.ListWithTimes(facts, refusals)} had changes of the former primary that its successor "
+                + "never got (\"Requested offset for second ID\"). It drops them with its new copy, although clients "
+                + "may have been told OK.");
+        }
+    }
+
     private static IEnumerable<ReplacedPrimary> FindCutOff(LogFacts facts) => facts.Log.Events
         .Where(loss => loss.Kind == LogEventKind.LostMajority && StaleReplicas.IsOfPrimary(facts, loss))
         .Where(loss => WasReplaced(facts, loss))
@@ -64,6 +79,12 @@ internal static class ReplacedPrimaries
         var flag = facts.OutagesOf(loss.Author).FirstOrDefault(outage => outage.From >= loss.At);
         var at = flag is not null && MissedMembers.FindLossBeforeTakeover(facts, flag) == loss ? flag.From : loss.At;
         var near = facts.Within(at - MaxDetection / 2, at + MaxDetection / 2).ToList();
+
+        // A replica that was away too takes over only when it is back.
+        var until = facts.By(loss.Author, loss.At, facts.End).FirstOf(found => OwnLines.IsStartOrStop(found)
+            || found.Kind is LogEventKind.Available or LogEventKind.Following)?.At ?? facts.End;
+        near.AddRange(facts.Within(loss.At, until).Where(found => found.Kind == LogEventKind.Promoted
+            && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment / 10) == loss.Author));
         return near.Exists(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
             && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author
                 && !IsOfOtherShard(found));

@@ -75,7 +75,7 @@ internal static class RestartedPrimaries
         where !facts.Log.Program.ReportsProbes && BeginsLog(facts, start)
         let run = RunOf(facts, start)
         where StaysPrimary(facts, run) && LoadOf(facts, run) is not (null or LogEventKind.AppendFileLoaded)
-        where !run.Exists(found => found.Kind == LogEventKind.ReplicaConnected)
+        where !run.Exists(found => found.Kind == LogEventKind.ReplicaConnected) || IsCopiedWithoutWarning(facts, run)
         let keys = LoadOf(facts, run) == LogEventKind.LoadedNothing ? " without keys" : ""
         select $"{facts.NameOf(start.Author)} restarted from a snapshot{keys} at {facts.TimeOf(start.At)}, and went on "
             + "as primary. If it had crashed, the writes since that snapshot are lost: check DBSIZE.").Take(MaxTold);
@@ -164,6 +164,12 @@ internal static class RestartedPrimaries
     private static bool WasCopied(LogFacts facts, List<LogEvent> run) => facts.Within(run[0].At, run[0].At + MaxCopy)
         .Any(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing
             && found.Author != run[0].Author && IsCopiedAt(run, found.At));
+
+    // A replica that has restarted too needs a whole copy in any case.
+    private static bool IsCopiedWithoutWarning(LogFacts facts, List<LogEvent> run) =>
+        run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } request && WasCopied(facts, run)
+        && !facts.Within(request.At, request.At + Greeting).Any(found => found.Kind == LogEventKind.Synchronized)
+        && !facts.DataWarnings.Exists(warning => warning.At >= run[0].At && warning.At - run[0].At <= MaxCopy);
 
     private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
         run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && (found.At - at).Duration() <= MaxCopy);

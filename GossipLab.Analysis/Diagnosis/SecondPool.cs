@@ -168,6 +168,12 @@ internal static class SecondPool
         problems.RemoveAll(found => IsListedInFirst(facts, found));
         problems.RemoveAll(found => IsUnmetInFirst(facts, found));
 
+        // Both pools miss a server that has ended, but a tail can lack the lines of the first.
+        var ended = facts.Servers.FindAll(server => facts.Log.Members[server].HasLog
+            && RaftPort.StillRefuses(facts, server));
+        problems.RemoveAll(found => ended.Contains(found.Subject) && !HasStartBefore(facts, found)
+            && found.At > facts.Log.Members[found.Subject].Last);
+
         // Logs that begin with these lines have had no time to show the same fault in the first pool.
         if (problems.Count < MinProblems
             || (problems[^1].At - problems[0].At < Moment && !HasStartBefore(facts, problems[0])))
@@ -186,9 +192,18 @@ internal static class SecondPool
         var timeouts = ServerLinks.FindTimeouts(facts, problems);
         var hasOnset = HasStartBefore(facts, problems[0])
             || facts.Log.Members[problems[0].Author].First < problems[0].At - 2 * After;
+        if (timeouts.Count > 0 && !hasOnset && facts.Servers.Exists(server => MissesInFirst(facts, server, problems)))
+        {
+            return null;
+        }
+
         return timeouts.Count > 0 && hasOnset ? ServerLinks.Describe(facts, problems, timeouts)
             : Describe(facts, problems, timeouts.Count > 0 || ServerLinks.HasLostLeader(facts, problems));
     }
+
+    private static bool MissesInFirst(LogFacts facts, int server, List<LogEvent> problems) =>
+        problems.FirstOf(found => found.Concerns(server)) is { } first
+        && MissesSeveral(facts, first with { Author = server });
 
     // A process that has never met a server in the first pool cannot miss it there.
     private static bool IsUnmetInFirst(LogFacts facts, LogEvent problem)

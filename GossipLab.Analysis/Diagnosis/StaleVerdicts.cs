@@ -70,7 +70,8 @@ internal static class StaleVerdicts
             ? incident with { Period = incident.Period with { LastSeen = incident.To } } : incident;
     }
 
-    private static bool HasRunLater(LogFacts facts, LogOutage outage)
+    /// <summary>Returns whether a failed member shows signs of life after all its witnesses have ended.</summary>
+    public static bool HasRunLater(LogFacts facts, LogOutage outage)
     {
         if (outage is not { IsOpen: true, Listers.Count: <= MaxListers } || facts.Log.Members[outage.Member].IsRenamed
             || outage.Listers.Max(lister => facts.Log.Members[lister].Last) is not { } last)

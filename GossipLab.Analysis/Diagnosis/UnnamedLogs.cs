@@ -167,7 +167,7 @@ internal static class UnnamedLogs
     private static LogSource? FindShutDown(List<LogEvent> events, HashSet<LogSource> logs, TimeSpan? at)
     {
         var ended = logs.Where(log => log.HasTimes && (at - log.Last)?.Duration() <= Closing).ToList();
-        return ended is [var only] && EndsWithShutdown(events, only) ? only : null;
+        return ended is [var only] && EndsWithExit(events, only) ? only : null;
     }
 
     // A node that was removed does not report the failure either.
@@ -188,6 +188,9 @@ internal static class UnnamedLogs
 
     private static bool EndsWithShutdown(List<LogEvent> events, LogSource log) =>
         events.FindLast(found => found.Author == log.Index).Kind is LogEventKind.Stopped or LogEventKind.Exited;
+
+    private static bool EndsWithExit(List<LogEvent> events, LogSource log) =>
+        EndsWithShutdown(events, log) || events.FindLast(found => found.Author == log.Index).IsCrash;
 
     private static TimeSpan FirstLineAfter(List<LogEvent> events, LogSource log, TimeSpan from) => events
         .Where(found => found.Author == log.Index && found.At > from).Select(found => found.At)

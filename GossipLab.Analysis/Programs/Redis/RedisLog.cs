@@ -203,6 +203,10 @@ internal static class RedisLog
             OfAuthor(" timeout: no data nor PING received", LogEventKind.ReplicationDropped),
             OfAuthor(" asks for synchronization", LogEventKind.ReplicaConnected) with { Read = ReadAddressBefore },
             OfAuthor("Trying a partial resynchronization", LogEventKind.ReplicationResumed) with { Read = ReadOffset },
+            OfAuthor("Requested offset for second ID was ", LogEventKind.ReplicaAhead) with
+            {
+                Condition = RedisOffsets.DifferByChanges,
+            },
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Loading RDB produced by", LogEventKind.Loading),
@@ -225,7 +229,7 @@ internal static class RedisLog
             + "primary can be lost.",
         [FaultKind.FrozenProcess] = "Look for a slow command (SLOWLOG GET), a slow fork (latest_fork_usec), swapping "
             + "or a paused machine. To survive such pauses, raise cluster-node-timeout; \"Tune\" finds the value for "
-            + "your redis.conf.",
+            + "your redis.conf. A primary that was replaced meanwhile loses the writes that it takes as it wakes up.",
         [FaultKind.Shutdown] =
             "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
         [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. A primary that returns "

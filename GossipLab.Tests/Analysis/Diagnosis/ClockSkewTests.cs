@@ -69,6 +69,23 @@ public sealed class ClockSkewTests
         Assert.All(log.Members, member => Assert.Equal(TimeSpan.Zero, member.Shift));
     }
 
+    [Fact]
+    public void Two_nodes_of_different_shards_are_not_taken_for_the_ends_of_a_replication()
+    {
+        var logs = LinesOf("sequences/valkey-empty-primaries-restart-in-turn").GroupBy(line => line.Author);
+
+        var log = Parse(TextOf(logs.Where(own => own.Key is "r1" or "r6").SelectMany(own => own.TakeLast(40))));
+
+        Assert.All(log.Members, member => Assert.Equal(TimeSpan.Zero, member.Shift));
+    }
+
+    [Fact]
+    public void An_answer_that_compares_logs_says_what_it_assumes()
+    {
+        Assert.Contains("clocks that agree", Of(Consul).Premise);
+        Assert.Null(Diagnose(PartsOf($"sequences/{Consul}")[0]).Premise);
+    }
+
     private static ClusterDiagnosis Shifted(string recording, Func<string, string, int> seconds) =>
         Shifted(LinesOf($"sequences/{recording}"), seconds);
 

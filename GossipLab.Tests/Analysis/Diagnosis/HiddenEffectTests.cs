@@ -108,10 +108,10 @@ public sealed class HiddenEffectTests
     public void A_primary_that_is_replaced_while_it_runs_behind_a_cut_may_have_the_only_copy_of_writes()
     {
         // 656 writes were acknowledged, and 544 keys remained.
-        var warning = Assert.Single(Of(CutOffPrimary).DataWarnings);
-
-        Assert.StartsWith(
-            "Data may be lost: r3, a primary, was cut off before it began to refuse commands at 02:58:11", warning);
+        Assert.Collection(Of(CutOffPrimary).DataWarnings,
+            cut => Assert.StartsWith(
+                "Data may be lost: r3, a primary, was cut off before it began to refuse commands at 02:58:11", cut),
+            offsets => Assert.Contains("r5 at 02:56:21 and r4 at 02:58:17 had changes", offsets));
     }
 
     [Fact]

@@ -198,6 +198,7 @@ public sealed class PartialEvidenceTests
             .Where(line => !line.Text.Contains("19:40:04.310"));
 
         Assert.Contains("n1 has written nothing since 19:40:03", Diagnose(TextOf(lines)).State?.Text);
+        Assert.Contains("n1 is down (noticed at 19:40:31)", Of("redis-tail-with-new-verdict").State?.Text);
     }
 
     [Theory]

@@ -1,0 +1,37 @@
+using System.Globalization;
+
+namespace GossipLab.Analysis.Programs.Redis;
+
+/// <summary>
+/// Compares offsets of a replication. A primary without any client also gets ahead of a replica that it does not reach,
+/// because its pings count. Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+internal static class RedisOffsets
+{
+    private const int PingBytes = 14;
+
+    // A primary drops a silent replica after a minute, and can ping it every second until then.
+    private const int MaxPings = 70;
+
+    // Before a shutdown, a primary asks its replicas for their offset (REPLCONF GETACK).
+    private const int QueryBytes = 37;
+
+    /// <summary>Returns whether the first offset of a text is ahead of the last by more than such messages.</summary>
+    /// <param name="text">The end of a line, such as "852, but I can reply up to 809".</param>
+    public static bool DifferByChanges(ReadOnlySpan<char> text)
+    {
+        const string Separator = ", but I can reply up to ";
+        var place = text.IndexOf(Separator, StringComparison.Ordinal);
+        return place > 0 && ReadNumber(text) - ReadNumber(text[(place + Separator.Length)..]) is > 0 and var lead
+            && !CanBePings(lead) && !CanBePings(lead - QueryBytes);
+    }
+
+    private static bool CanBePings(long bytes) => bytes is >= 0 and <= MaxPings * PingBytes && bytes % PingBytes == 0;
+
+    private static long? ReadNumber(ReadOnlySpan<char> text)
+    {
+        var end = text.IndexOfAnyExceptInRange('0', '9');
+        var digits = end < 0 ? text : text[..end];
+        return long.TryParse(digits, CultureInfo.InvariantCulture, out var value) ? value : null;
+    }
+}

@@ -1,0 +1,67 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What a failover or a recovery costs: recordings of Redis 8.8.0, Valkey 9.1.0 and Consul 1.7.3.</summary>
+public sealed class DroppedWriteTests
+{
+    // n2 and n3 were frozen and replaced. Only n3 acknowledged a SET when it woke up, and its successor lacks that.
+    private const string Frozen = "redis-frozen-primary-takes-a-write";
+
+    [Fact]
+    public void A_former_primary_that_is_ahead_of_its_successor_has_lost_writes() =>
+        Assert.Contains("connected to n6 at 02:39:36 had changes", Assert.Single(Of(Frozen).DataWarnings));
+
+    [Theory]
+    [InlineData(14, 0)]
+    [InlineData(6 * 14, 0)]
+    [InlineData(14 + 37, 0)]
+    [InlineData(29, 1)]
+    [InlineData(1000 * 14, 1)]
+    public void A_lead_that_pings_and_a_shutdown_account_for_is_no_loss(int bytes, int warnings)
+    {
+        var text = Read($"sequences/{Frozen}").Replace("ID was 852,", $"ID was {809 + bytes},");
+
+        Assert.Equal(warnings, Diagnose(text).DataWarnings.Count);
+    }
+
+    [Fact]
+    public void The_effect_of_a_failover_tells_how_long_the_primary_had_been_gone() =>
+        Assert.Contains(Of(Frozen).Interruptions, one => one.Text.Contains("n1 seems to have ended 5.8 s earlier"));
+
+    [Fact]
+    public void A_late_failover_also_calls_for_saving_the_primary_behind_the_cut() => Assert.Contains(
+        Of("redis-replica-returns-without-its-primary").DataWarnings, text => text.Contains("n2, a primary, was cut"));
+
+    [Fact]
+    public void A_replica_that_has_restarted_too_does_not_show_that_a_snapshot_was_complete() => Assert.Contains(
+        Of("redis-rotated-before-a-shard-restarts").Notes, note => note.StartsWith("n4 restarted from a snapshot"));
+
+    [Fact]
+    public void A_crash_report_ties_a_log_to_the_primary_that_is_then_replaced() =>
+        Assert.StartsWith("n2 crashed", Assert.Single(Of("redis-crash-beside-an-empty-log").Incidents).Title);
+
+    [Fact]
+    public void A_replica_that_has_taken_over_has_only_a_former_primary() =>
+        Assert.Contains("the former primary of n5", Of("redis-tails-of-a-takeover").State?.Headline);
+
+    [Fact]
+    public void Suspicions_from_behind_a_cut_leave_the_headline_when_their_author_hears_the_majority() =>
+        Assert.DoesNotContain("possibly failing", Of("valkey-rotated-before-a-cut-and-a-kill").State?.Headline);
+
+    [Fact]
+    public void A_shutdown_is_not_fine_if_the_next_start_cannot_load_the_data() => Assert.Contains(
+        Diagnose(Read("journals/redis-replica-with-a-damaged-file")).Causes,
+        one => one.Advice.StartsWith("The start after it has failed"));
+
+    [Theory]
+    [InlineData(FaultKind.Shutdown)]
+    [InlineData(FaultKind.StoppedProcess)]
+    public void Servers_that_ended_in_different_ways_are_not_to_be_started_beside_a_new_leader(FaultKind kind)
+    {
+        var causes = Of("consul-recovery-without-the-log-of-the-leader").Causes;
+
+        Assert.Contains("do not start them with their old data", Assert.Single(causes, one => one.Kind == kind).Advice);
+    }
+}
