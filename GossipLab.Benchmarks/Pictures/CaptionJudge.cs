@@ -267,7 +267,7 @@ public sealed class CaptionJudge
         Add($"(?:The generation rises to|(?:Both|All) get generation|They share generation) {Count}",
             n => Newest == n[0]);
         Add("Most messages are redundant now", _ => !_run.IsPushMode || Up.Any(IsPushing));
-        Add("Only one primary and its replicas store it", _ => Cluster.Census.Informed
+        Add("Only the nodes of one shard store it", _ => Cluster.Census.Informed
             <= 1 + ReplicaModel.CountOf(_run.Options.Node));
         Add($"All have stopped sending {Count}, so {Count} nodes? will never receive it",
             n => !Up.Any(IsPushing) && Up.Count() - Holders(n[0]) == n[1]);

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Labs.Playback.Narration;
 
@@ -45,6 +46,22 @@ public sealed class InfectionTrees
         {
             _values[node.Index] = (Encode(sender, node), (byte)Math.Clamp(round, 0, byte.MaxValue));
             _recentValues |= 1UL << node.Index;
+        }
+    }
+
+    internal void OnMemberEvent(in TraceStamp stamp, in NodeEvent what, NodeId sender)
+    {
+        if (what.Kind == NodeEventKind.BeliefChanged)
+        {
+            // Nobody has told a node its own verdict, even if a message has brought the last vote for it.
+            var isOwnVerdict = what.From == stamp.Node && what.State != MemberState.Alive;
+            OnBelief(stamp.Node, what.Subject, isOwnVerdict ? NodeId.None : sender);
+        }
+        else if (stamp.Protocols is { Membership.Replicas: { } replicas } protocols
+            && protocols.FindRule(what.Rule) == replicas.Promoted)
+        {
+            // An arrow from the replaced primary would look as if it still fed the new one.
+            OnValue(stamp.Node, NodeId.None, round: 0);
         }
     }
 

@@ -252,11 +252,9 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words, ItemNarrato
             return;
         }
 
+        Trees.OnMemberEvent(stamp, what, sender);
         if (what.Kind == NodeEventKind.BeliefChanged)
         {
-            // Nobody has told a node its own verdict, even if a message has brought the last vote for it.
-            var isOwnVerdict = what.From == stamp.Node && what.State != MemberState.Alive;
-            Trees.OnBelief(stamp.Node, what.Subject, isOwnVerdict ? NodeId.None : sender);
             AdoptIfAccused(stamp, what);
             _isChanged |= what.Rule == Rule.MemberReaped && what.Subject == _member?.Member;
         }

@@ -229,7 +229,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         var lead = $"{Quantity.Of(informed)} of {Quantity.Of(running)} nodes {verb} {value}.";
         if (facts.Storage == ValueStorage.MemoryOfOneShard)
         {
-            return new(new(lead, tone, "Only one primary and its replicas store it."), $"shard has {value}");
+            return new(new(lead, tone, "Only the nodes of one shard store it."), $"shard has {value}");
         }
 
         if (facts.HasPushingStopped)

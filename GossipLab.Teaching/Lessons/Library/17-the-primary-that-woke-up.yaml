@@ -22,8 +22,8 @@ scenario:
 steps:
   - title: A replica takes over
     text: >-
-      Three Redis primaries have one replica each. n1 and its replica n0 hold one key, with the value 7. The node
-      timeout is 5 seconds. Now n1 freezes.
+      Three Redis primaries have one replica each. n1 and its replica n0 form a shard, whose key has the value 7. The
+      node timeout is 5 seconds. Now n1 freezes.
     from: now >= 5
     show:
       subject: 1
@@ -74,7 +74,7 @@ steps:
         - { text: it sends the client to n0, when: "count('Redis.WriteMoved') > 0" }
         - { text: it refuses the write, when: "count('Redis.WriteRefused') > 0" }
     explain: >-
-      It acknowledges the write. n1 has not heard of the election yet, and asks nobody before it answers. For a moment
+      It acknowledges the write. n1 has not heard of the election yet, so it also sends n0 a copy. For a moment
       the key has two primaries: n1 with 9, and n0 with 7.
     claims:
       - says: It acknowledges the write. ... n0 with 7
@@ -84,7 +84,7 @@ steps:
   - title: What is left of the write
     text: >-
       n1 has told its client that 9 is written, and n0 still has 7. Both take themselves for the primary of this key.
-      Now they hear from each other.
+      The copy of 9 is on its way to n0.
     from: now >= 20.005
     show:
       subject: value
@@ -100,8 +100,8 @@ steps:
         - { text: "9, the last acknowledged write", when: holders(9) == 2 }
         - { text: "7, the older one", when: holders(7) == 2 }
     explain: >-
-      n0 and n1 end with 7: the acknowledged 9 is lost. The elected primary stays the primary, whoever has the newer
-      data. So n1 became a replica, and replaced its data with a copy from n0.
+      n0 and n1 end with 7: the acknowledged 9 is lost. As the elected primary, n0 ignored the copy of 9. Then
+      n1 became a replica, and replaced its data with a copy from n0.
     claims:
       - says: n0 and n1 end with ... a copy from n0
         when: holders(7) == 2 && count_at('Redis.Demoted', n1) == 1 && count_at('Redis.WriteLost', n1) == 1

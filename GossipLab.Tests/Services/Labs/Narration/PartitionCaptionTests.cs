@@ -78,7 +78,7 @@ public sealed class PartitionCaptionTests
 
         var said = SaidBetween(replicated, 1, 9);
 
-        Assert.Contains("2 of 6 nodes have 7. Only one primary and its replicas store it.", said);
+        Assert.Contains("2 of 6 nodes have 7. Only the nodes of one shard store it.", said);
     }
 
     [Fact]
