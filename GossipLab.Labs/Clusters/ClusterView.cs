@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Labs.Clusters;
 
@@ -46,6 +47,9 @@ public record ClusterView
 
     /// <summary>Number of nodes whose reports are being received.</summary>
     public int ObservedNodes { get; init; }
+
+    /// <summary>The words of a watched program for the states of members; null for any other cluster.</summary>
+    public MemberWords? WatchedWords { get; init; }
 
     /// <summary>The newest known generation.</summary>
     public Generation Newest { get; init; }

@@ -49,7 +49,8 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
             Paused = nodes.Count(node => node.Process == ProcessState.Paused),
             Informed = census.Informed,
             Unknown = census.Unknown,
-            ObservedNodes = nodes.Count(node => node.IsObserved),
+            ObservedNodes = nodes.Count(node => IsReporting(cluster, node)),
+            WatchedWords = options.Watched?.Words,
             Newest = census.Newest,
             Values = [.. census.Values],
             InformedAt = cluster.InformedAt,
@@ -97,6 +98,10 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
         cluster.SetReadings(report.Members);
         return (problems, report);
     }
+
+    // The verdict misses an answer before the question for it has timed out.
+    private static bool IsReporting(ObservedCluster cluster, ClusterNode node) => node.IsObserved
+        && cluster.FindReading(node.Id) is not { Condition: MemberCondition.Silent or MemberCondition.Down };
 
     private static ClusterNode RowOf(ObservedCluster cluster, ClusterNode node)
     {

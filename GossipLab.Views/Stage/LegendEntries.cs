@@ -70,7 +70,7 @@ internal static class LegendEntries
         // A phone shows only the first entries, so those about the subject come first.
         return
         [
-            .. Beliefs(view, protocol?.Words ?? MemberWords.Default),
+            .. Beliefs(view, view.WatchedWords ?? protocol?.Words ?? MemberWords.Default),
             .. Holdings(view), .. Rings(view),
             .. Gauges(view, protocol?.Gauges ?? []), .. Messages,
             .. from type in new ProtocolStack(protocol, PayloadOf(view)).Messages

@@ -8,7 +8,16 @@ public static class MemberlistProgram
         + "5.5 s to detect a crash after any visitor.";
 
     /// <summary>The exchange of member lists, which all programs on the library answer.</summary>
-    public static ProgramQuery Query { get; } = new(7946) { UsesSwim = true };
+    public static ProgramQuery Query { get; } = new(7946)
+    {
+        UsesSwim = true,
+
+        // Consul and Nomad also list a server as left that has crashed and was removed.
+        Words = new()
+        {
+            Left = new("left", "lists {subject} as left or removed", "list {subject} as left or removed"),
+        },
+    };
 
     /// <summary>The entry of the catalog.</summary>
     public static ProgramDefinition Definition { get; } = new("memberlist", "memberlist")

@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.SimulatedBaseline;
@@ -53,6 +54,24 @@ public sealed class RemovedMemberTests : IDisposable
         Show(60, "aaaaa laaaa laaaa -aaaa -aaaa");
 
         Assert.Equal((NodeMark.Dead, 4), Ring);
+    }
+
+    [Fact]
+    public void A_member_whose_answer_is_overdue_does_not_count_as_reporting()
+    {
+        _reader.First = new("n0", MemberCondition.Silent) { IsPending = true };
+
+        Assert.Equal(4, Show(60, "aaaaa aaaaa aaaaa aaaaa aaaaa").ObservedNodes);
+    }
+
+    [Fact]
+    public void The_caption_does_not_take_a_removal_for_a_leave()
+    {
+        Show(60, "aaaaa laaaa daaaa daaaa daaaa");
+
+        var said = new BeliefTally(_cluster.Narration, new(0)).Describe(WatchedProgram.Memberlist.Query.Words, null);
+
+        Assert.StartsWith("1 of 4 lists n0 as left or removed.", said.Sentence.Text, StringComparison.Ordinal);
     }
 
     [Fact]
