@@ -296,6 +296,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
         if (_asking.Add(member.Address))
         {
+            Cluster.OnAsked(number, Now);
             AskAsync().Observe(error => answers.TryWrite((number, member, Unreadable(error))));
         }
         else

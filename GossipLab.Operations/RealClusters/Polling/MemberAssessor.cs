@@ -336,6 +336,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
             Refusal = cluster.IsRefusing(member) ? cluster.ProblemOf(member) : null,
             AnswerAge = now - cluster.AnsweredAt(member),
+            Silence = now - (cluster.UnansweredSince(member) ?? now),
             IsPending = (!tally.Answers || isUnfinished) && condition != MemberCondition.Gone
                 && cluster.ProblemOf(member) is null,
             Doubters = tally.Others - tally.Alive,

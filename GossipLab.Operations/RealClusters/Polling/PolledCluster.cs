@@ -27,6 +27,9 @@ internal sealed class PolledCluster
     /// <summary>Returns the time of the last answer of a member; null if it never answered.</summary>
     public Instant? AnsweredAt(int member) => _rows[member].AnsweredAt;
 
+    /// <summary>Returns when a member was first asked after its last answer; null if it was not.</summary>
+    public Instant? UnansweredSince(int member) => _rows[member].UnansweredSince;
+
     /// <summary>Returns the reason why the last question to a member failed; null if it was answered.</summary>
     public string? ProblemOf(int member) => _rows[member].Problem?.Text;
 
@@ -161,10 +164,14 @@ internal sealed class PolledCluster
         }
 
         row.AnsweredAt = now;
+        row.UnansweredSince = null;
         row.Answer = Shrink(answer);
         row.Problem = null;
         return changes;
     }
+
+    /// <summary>Records that a member is asked.</summary>
+    public void OnAsked(int member, Instant now) => _rows[member].UnansweredSince ??= now;
 
     /// <summary>Records that a question to a member failed. Its last beliefs are kept, but not current.</summary>
     public void OnFailed(int member, ReachProblem problem) => _rows[member].Problem = problem;
@@ -233,6 +240,8 @@ internal sealed class PolledCluster
         public bool IsFixed { get; set; }
 
         public Instant? AnsweredAt { get; set; }
+
+        public Instant? UnansweredSince { get; set; }
 
         public PollAnswer? Answer { get; set; }
 

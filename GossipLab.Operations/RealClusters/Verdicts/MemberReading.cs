@@ -36,6 +36,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Time since its last answer; null if there was none.</summary>
     public TimeSpan? AnswerAge { get; init; }
 
+    /// <summary>Time since the first question that it has not answered; zero if there is none.</summary>
+    public TimeSpan Silence { get; init; }
+
     /// <summary>Whether a question to it is still open, so that its answer may change the verdict.</summary>
     public bool IsPending { get; init; }
 

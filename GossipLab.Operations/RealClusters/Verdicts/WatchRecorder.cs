@@ -29,7 +29,7 @@ internal sealed class WatchRecorder
             Since = since > now - Length ? since : now - Length,
             At = now,
             Roles = RolesOf(members, facts),
-            History = history.Concat(started).TakeLast(MaxEpisodes).ToImmutableArray(),
+            History = history.Concat(started).OrderBy(one => one.From).TakeLast(MaxEpisodes).ToImmutableArray(),
             Suspicions = (_last?.Suspicions ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Suspected),
             Refutations = (_last?.Refutations ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Refuted),
         };
@@ -62,7 +62,19 @@ internal sealed class WatchRecorder
     private IEnumerable<MemberEpisode> Begin(MemberReading member, DateTimeOffset now)
     {
         var before = _before.GetValueOrDefault(member.Name);
-        foreach (var kind in (EpisodeKind[])[EpisodeKind.Silent, EpisodeKind.Suspected, EpisodeKind.Failed])
+
+        // A question fails seconds after it was sent. By then the others can have declared the member dead.
+        var silentFrom = before is { Answers: true } or { IsPending: true } ? now - member.Silence : now;
+        if (Lasts(EpisodeKind.Silent, member) && !Lasts(EpisodeKind.Silent, before))
+        {
+            yield return new MemberEpisode(member.Name, EpisodeKind.Silent, silentFrom, To: null);
+        }
+        else if (member is { Condition: MemberCondition.Down, IsPending: false } && silentFrom < now)
+        {
+            yield return new MemberEpisode(member.Name, EpisodeKind.Silent, silentFrom, now);
+        }
+
+        foreach (var kind in (EpisodeKind[])[EpisodeKind.Suspected, EpisodeKind.Failed])
         {
             if (Lasts(kind, member) && !Lasts(kind, before))
             {

@@ -36,7 +36,8 @@ internal sealed class ProblemTracker
             }
 
             var isDeadToAll = problem.Belief == ObservedBelief.Dead && problem.Believers == problem.Observers;
-            Instant? firstSeen = cluster.Now > Instant.Zero + FirstLook ? cluster.Now : null;
+            var start = cluster.Now - (reading?.Silence ?? TimeSpan.Zero);
+            Instant? firstSeen = cluster.Now > Instant.Zero + FirstLook ? start : null;
             var since = before is null ? firstSeen : before.Since;
             var hasFailed = problem.Belief == ObservedBelief.Dead || reading is { HasFailed: true };
             _problems[node.Id] = problem with
@@ -147,7 +148,7 @@ internal sealed class ProblemTracker
 /// <param name="Observers">Number of other members whose beliefs are known.</param>
 public sealed record MemberProblem(NodeId Member, ObservedBelief Belief, int Believers, int Observers)
 {
-    /// <summary>The moment when the problem was first seen; null if it was there when watching began.</summary>
+    /// <summary>The first doubt or unanswered question; null if it was there when watching began.</summary>
     public Instant? Since { get; init; }
 
     /// <summary>Whether the cluster has removed the member after its failure.</summary>

@@ -125,6 +125,22 @@ public sealed class RemovedMemberTests : IDisposable
         Assert.Equal((ring, badges), (Ring.Kind, (int)_cluster.MarkOf(new(0)).Badges));
     }
 
+    [Theory]
+    [InlineData(MemberCondition.Silent)]
+    [InlineData(MemberCondition.Down)]
+    public void A_freeze_begins_with_the_first_question_that_got_no_answer(MemberCondition condition)
+    {
+        var recorder = new WatchRecorder();
+        recorder.Record([new("n0", MemberCondition.Healthy)], new(), DateTimeOffset.UnixEpoch);
+        _reader.First = new("n0", condition) { Silence = TimeSpan.FromSeconds(5) };
+
+        var report = recorder.Record([_reader.First], new(), DateTimeOffset.UnixEpoch.AddSeconds(60));
+        var view = Show(60, "aaaaa daaaa daaaa daaaa daaaa");
+
+        Assert.Equal((EpisodeKind.Silent, 55), (report.History[0].Kind, report.History[0].From.Second));
+        Assert.Equal(Instant.FromMilliseconds(55_000), view.Problems[0].Since);
+    }
+
     private static MemberState StateOf(char letter) =>
         letter switch { 'a' => MemberState.Alive, 'd' => MemberState.Dead, _ => MemberState.Left };
 
