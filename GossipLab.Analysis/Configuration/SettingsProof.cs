@@ -16,7 +16,7 @@ public sealed record SettingsProof(bool IsGiven, string Text)
 
     /// <summary>The proof for a file of the program itself.</summary>
     internal static SettingsProof OwnFile { get; } = new(IsGiven: true,
-        "This is about the text as the program's own file: flags, variables and further files can override it.");
+        "This assumes that you gave the program's own file, and that no flag, variable or other file overrides it.");
 
     /// <summary>The missing proof for a text that another tool makes a configuration of.</summary>
     internal static SettingsProof Unevaluated { get; } = Missing("It is neither the program's own file nor a plain "

@@ -98,6 +98,10 @@ public sealed class TimeoutSearch
         _ => TuningVerdict.Open,
     };
 
+    /// <summary>The verdict that fits the headline: open if that is a warning, although the timeout holds.</summary>
+    public TuningVerdict HeadlineVerdict =>
+        Verdict == TuningVerdict.Holds && Caveats.Any() ? TuningVerdict.Open : Verdict;
+
     /// <summary>The advice, or the first doubt that can make it false; null until the search is complete.</summary>
     public string? Headline { get; private set; }
 
@@ -106,6 +110,9 @@ public sealed class TimeoutSearch
 
     /// <summary>The headline and the details as one text; null until the search is complete.</summary>
     public string? Answer => Headline is null ? null : $"{Headline} {Details}".Replace('\n', ' ');
+
+    private IEnumerable<string> Caveats =>
+        Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
 
     private bool IsDuration => Configuration.Timeout.Unit != SettingUnit.None;
 
@@ -319,15 +326,14 @@ public sealed class TimeoutSearch
             _ => ($"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death.", "Shorten the pauses. "),
         };
-        var caveats = Configuration.Caveats.Append(Configuration.FindWriteObstacle(_replicas)).OfType<string>();
         var details = $"{reason}{size}".TrimEnd();
         string[] parts = Configuration switch
         {
             { IsComplete: false } =>
-                ["The timeout in effect is unknown.", .. caveats, $"\nOnly if it is {given}: {advice}", details],
+                ["The timeout in effect is unknown.", .. Caveats, $"\nOnly if it is {given}: {advice}", details],
             { Proof: { IsGiven: false } proof } =>
-                [.. caveats, SettingsProof.Headline, proof.Text, $"\n{SettingsProof.Condition} {advice}", details],
-            _ => [.. caveats, advice, details, Configuration.Proof.Scope],
+                [.. Caveats, SettingsProof.Headline, proof.Text, $"\n{SettingsProof.Condition} {advice}", details],
+            _ => [.. Caveats, advice, details, Configuration.Proof.Scope],
         };
         var rest = string.Join(' ', parts[1..]);
         var paragraphs = rest.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

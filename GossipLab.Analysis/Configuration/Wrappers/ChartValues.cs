@@ -40,7 +40,7 @@ internal static class ChartValues
 
         var unset = count is null ? $"The default of {string.Join('.', countPath)} was not checked for 0. " : "";
         return ChangeStart(root) ? Unknown
-            : new(IsGiven: true, $"{unset}This is about the text as the only values of the chart {chart}.");
+            : new(IsGiven: true, $"{unset}This assumes that these are the only values of the chart {chart}.");
     }
 
     /// <summary>Returns whether values replace the command of a program, or add to it from elsewhere.</summary>

@@ -116,7 +116,8 @@ public sealed class TimeoutSearchTests
         search.Play(() => true);
 
         Assert.Matches(@"writes then work again after a median of 1\d(\.\d)? s instead of [78](\.\d)? s\. "
-            + @"This is for 3 primaries with 1 replica each\. This is about the text as the program's own file: .*\.$",
+            + @"This is for 3 primaries with 1 replica each\. "
+            + @"This assumes that you gave the program's own file, .*\.$",
             search.Answer);
         Assert.Equal(6, search.After?.Example.Nodes);
         Assert.NotNull(search.Configuration.Write(search.After!.Node)); // Checked above.
@@ -138,6 +139,7 @@ public sealed class TimeoutSearchTests
 
         Assert.Contains(words, search.Answer, StringComparison.Ordinal);
         Assert.Equal(replicas > 1, search.Before!.Failover is not null);
+        Assert.Equal(replicas > 1 ? TuningVerdict.Holds : TuningVerdict.Open, search.HeadlineVerdict);
     }
 
     // Valkey 9.1.0 with 15 + 15 nodes and a timeout of 16 s failed over in 1 of 8 pauses of 20 s, on a busy machine.
