@@ -204,6 +204,21 @@ public sealed class LabJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task Applied_settings_bring_the_whole_stage_back_on_a_phone()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync($"{ManualHello}&tab=more");
+        await visit.Find("parameter-fan-out").FillAsync("4");
+        await visit.Page.Keyboard.PressAsync("Tab");
+        await visit.Page.EvaluateAsync("() => scrollTo(0, 400)");
+
+        await visit.Find("parameter-apply").ClickAsync();
+
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-epoch", "2");
+        await visit.Page.WaitForFunctionAsync("() => scrollY === 0");
+    }
+
+    [Fact]
     public async Task A_wrong_parameter_is_explained_in_place_and_changes_nothing()
     {
         await using var visit = await browser.VisitAsync();

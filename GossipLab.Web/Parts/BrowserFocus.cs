@@ -17,4 +17,7 @@ internal static class BrowserFocus
     /// <param name="isFirstRender">Whether the article has just appeared. A focus within it then stays too.</param>
     public static Task MoveFocusAsync(this IJSRuntime js, string id, bool isFirstRender) =>
         js.CallModuleAsync(Module, "follow", $"#{id}", isFirstRender);
+
+    /// <summary>Scrolls the stage of the lab into view.</summary>
+    public static Task ShowStageAsync(this IJSRuntime js) => js.CallModuleAsync(Module, "showStage");
 }

@@ -3,6 +3,7 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Views.Links;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Rules;
@@ -84,6 +85,12 @@ public sealed partial class LabScreen(
     }
 
     private static string Invariant(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
+
+    private async Task ApplyAsync(Scenario scenario)
+    {
+        await _state.ReplayAsync(scenario);
+        await Js.ShowStageAsync();
+    }
 
     private void Refresh()
     {

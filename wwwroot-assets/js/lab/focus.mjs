@@ -13,3 +13,8 @@ export function follow(selector, isNew) {
   target.focus({ preventScroll: true });
   target.scrollIntoView({ block: "nearest", behavior: isStill ? "instant" : "smooth" });
 }
+
+/** Scrolls back to the stage of the lab. On a phone, the settings below it push it off the screen. */
+export function showStage() {
+  document.querySelector(".stage-area")?.scrollIntoView({ block: "end" });
+}
