@@ -35,6 +35,9 @@ public abstract record WatchedCluster(IReadOnlyList<WatchedMember> Members)
     /// </summary>
     public GossipNodeOptions? Protocol { get; init; }
 
+    /// <summary>The roles when watching began, if the simulator can take them. Default null.</summary>
+    public WatchedShards? Shards { get; init; }
+
     /// <summary>Number of members that do not vote on failures, such as replicas. Default 0.</summary>
     public int NonVoters { get; init; }
 

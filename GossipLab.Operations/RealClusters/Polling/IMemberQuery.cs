@@ -173,6 +173,9 @@ internal sealed record PolledMember(string Name, string Address, MemberState Sta
     /// <summary>Whether it is a primary of a Redis Cluster.</summary>
     public bool IsPrimary { get; init; }
 
+    /// <summary>The name of its primary; null if it is no replica.</summary>
+    public string? Primary { get; init; }
+
     /// <summary>Whether it serves slots of a Redis Cluster.</summary>
     public bool HasSlots { get; init; }
 }

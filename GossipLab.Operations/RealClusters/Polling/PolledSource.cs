@@ -84,6 +84,7 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
             Watched = new PolledSource(poller, logs)
             {
                 Protocol = query.FindProtocol(poller.Listed),
+                Shards = WatchedShards.Find(poller.Listed, query.FindProtocol),
                 IsSlowerThanSimulated = query.IsSlowerThanSimulated(poller.Program),
                 NonVoters = query.Rules.VotesBySlots ? poller.Listed.Count(member => !member.HasSlots) : 0,
                 Joining = query.Rules.UsesSwim ? () => FindMembership(request, poller.Listed, limits) : null,

@@ -1,8 +1,11 @@
+using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Operations.RealClusters.Watching;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Watch;
@@ -68,6 +71,30 @@ public sealed class WatchedStateTests
         var death = new MemberProblem(new(2), ObservedBelief.Dead, 2, 2) { Detection = TimeSpan.FromSeconds(8.6) };
 
         Assert.StartsWith(WatchText.TooClose, ProblemText.ExpectationOf(view, death)?.Text);
+    }
+
+    [Theory]
+    [InlineData("c", "dbecfa", 1)]
+    [InlineData("b", "bcadef", 0)]
+    public void The_replay_has_the_real_roles_if_the_shards_have_one_size(string primaryOfE, string order, int replicas)
+    {
+        static PolledMember Member(string name, string? primary = null) =>
+            new(name, "", MemberState.Alive, 0) { Primary = primary, HasSlots = primary is null };
+        PolledMember[] members =
+            [Member("b"), Member("c"), Member("a"), Member("d", "b"), Member("e", primaryOfE), Member("f", "a")];
+        var redis = ComparedDetector.RedisWith(5);
+        var watched = new WatchedNodes([], null) { Protocol = redis, Shards = WatchedShards.Find(members, _ => redis) };
+
+        var scenario = WatchLinks.ScenarioOf(new RealClusterView
+        {
+            Nodes = 6,
+            Names = new(members.Select(member => member.Name)),
+            Options = new() { Watched = watched },
+            Outages = [new(new(10_000_000), new KillNode(new(2)))],
+        });
+
+        Assert.Equal((order, replicas), (string.Concat(scenario.NodeNames), ReplicaModel.CountOf(scenario.Node)));
+        Assert.Equal("a", scenario.NameOf(CommandValidator.NodeOf(scenario.Commands[0].Command)));
     }
 
     [Fact]

@@ -12,6 +12,7 @@ using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Pages;
 using GossipLab.Web.Pages.Labs;
+using GossipLab.Web.Pages.Operate;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;
@@ -27,6 +28,16 @@ public sealed class LabScreenTests : MudContext
     {
         Services.AddSingleton(TimeProvider.System);
         Services.AddScoped<Visitor>();
+    }
+
+    [Fact]
+    public async Task Only_the_replay_of_a_watched_cluster_says_that_it_is_no_recording()
+    {
+        await using var replay = LabRig.Open(WatchLinks.ScenarioOf(new() { Nodes = 3 }));
+        await using var other = LabRig.Open(Link.Scenario);
+
+        Assert.Contains("not a recording", RenderScreen(replay).Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain("not a recording", RenderScreen(other).Markup, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -15,15 +15,15 @@ internal sealed class NodeNumbering
 
     /// <summary>Creates the numbering.</summary>
     /// <param name="before">The number of nodes before the change.</param>
-    /// <param name="nodes">The nodes after the change, in order of their new numbers.</param>
-    public NodeNumbering(int before, IReadOnlyList<NodeDraft> nodes)
+    /// <param name="nodes">The old numbers in the order of the new ones; null for a new node.</param>
+    public NodeNumbering(int before, IReadOnlyList<int?> nodes)
     {
         _numbers = new int[before];
         _after = nodes.Count;
         Array.Fill(_numbers, -1);
         for (var number = 0; number < nodes.Count; number++)
         {
-            if (nodes[number].Source is { } source)
+            if (nodes[number] is { } source)
             {
                 _numbers[source] = number;
             }

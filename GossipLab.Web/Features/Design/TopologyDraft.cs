@@ -81,7 +81,7 @@ internal sealed class TopologyDraft
         Zones.RemoveAll(zone => zone.Nodes.Count == 0);
         var nodes = Nodes.ToList();
         var network = _scenario.Network;
-        var numbered = new NodeNumbering(_scenario.Nodes, nodes).Apply(_scenario);
+        var numbered = new NodeNumbering(_scenario.Nodes, [.. nodes.Select(node => node.Source)]).Apply(_scenario);
         return numbered with
         {
             Nodes = nodes.Count,

@@ -1,5 +1,7 @@
 using System.Globalization;
+using GossipLab.Core.Nodes;
 using GossipLab.Operations.RealClusters;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Watch;
@@ -29,6 +31,7 @@ internal static class WatchText
     public const string AliveTo = "alive to";
     public const string BeforeWatching = "first problem before watching began";
     public const string Replay = "Replay in the lab";
+    public const string ReplayTitle = "A simulation, not a recording.";
     public const string ReplayHint =
         "A simulated run of this size, in which the same nodes stop and return at the same times as in the last "
         + "ten minutes";
@@ -97,6 +100,18 @@ internal static class WatchText
     public static string Believers(string belief, int believers, int observers) => believers == observers
         ? string.Create(CultureInfo.InvariantCulture, $"{belief} all {observers:N0} others")
         : string.Create(CultureInfo.InvariantCulture, $"{belief} {believers:N0} of {observers:N0} others");
+
+    public static string ReplayLimits(GossipNodeOptions node)
+    {
+        var roles = (ReplicaModel.Of(node), ReplicaModel.CountOf(node)) switch
+        {
+            (null, _) => "It has no leader.",
+            (_, 0) => "All nodes are primaries here, so it has no failover.",
+            _ => "It starts with the roles from when watching began.",
+        };
+        return "It repeats when members stopped and resumed answering, without your network or load. "
+            + $"Your cluster may have reacted differently. {roles}";
+    }
 
     public static string Began(string time) => $"first problem {time} ago";
 

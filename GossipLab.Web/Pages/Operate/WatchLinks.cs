@@ -6,6 +6,7 @@ using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Views.Links;
+using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Tune;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -14,6 +15,8 @@ namespace GossipLab.Web.Pages.Operate;
 /// <summary>Links from a watched cluster to the lab and to the search for settings, with what was observed.</summary>
 internal static class WatchLinks
 {
+    private const string ReplayName = "watched";
+
     private static readonly TimeSpan Before = TimeSpan.FromSeconds(1);
 
     /// <summary>
@@ -32,7 +35,7 @@ internal static class WatchLinks
         {
             Scenario = scenario,
             StandAt = Instant.Zero + OutageHistory.WarmUp - Before,
-            Selected = CommandValidator.NodeOf(view.Outages[0].Command),
+            Selected = CommandValidator.NodeOf(scenario.Commands[0].Command),
         });
     }
 
@@ -56,9 +59,26 @@ internal static class WatchLinks
     }
 
     /// <summary>Returns the simulated run with the members and the outages of a watched cluster.</summary>
-    public static Scenario ScenarioOf(RealClusterView view) => new()
+    public static Scenario ScenarioOf(RealClusterView view)
     {
-        Name = "watched",
+        var plain = WithoutRoles(view);
+        var names = plain.NodeNames.ToList();
+        if (view.Options.Watched?.Shards is not { } shards || !shards.Names.Order().SequenceEqual(names.Order()))
+        {
+            return plain;
+        }
+
+        var numbering = new NodeNumbering(plain.Nodes, [.. shards.Names.Select(name => names.IndexOf(name))]);
+        var replicated = numbering.Apply(plain) with { NodeNames = shards.Names, Node = shards.Protocol };
+        return ScenarioValidator.Validate(replicated).Count == 0 ? replicated : plain;
+    }
+
+    /// <summary>Returns whether a run was made from a watched cluster.</summary>
+    public static bool IsReplay(Scenario scenario) => scenario.Name == ReplayName;
+
+    private static Scenario WithoutRoles(RealClusterView view) => new()
+    {
+        Name = ReplayName,
         Nodes = view.Nodes,
         NodeNames = NamesOf(view),
         Node = view.Options.Watched?.Protocol ?? view.Options.Simulated with { MembershipKind = MembershipKind.Swim },

@@ -394,6 +394,7 @@ internal sealed class RedisNodeList(string address)
             Note = state == MemberState.Alive && hasLink ? null : NoteOf(node, silence),
             Role = RoleOf(node),
             IsPrimary = node.IsPrimary,
+            Primary = node.IsPrimary ? null : node.Primary,
             HasSlots = node.Slots > 0,
         };
     }
