@@ -213,7 +213,7 @@ public sealed record StageScene(int Nodes, int Epoch)
             .. from index in Enumerable.Range(0, run.Cluster.NodeCount)
                let id = new NodeId(index)
                let node = run.Cluster.Condition(id).IsUp ? run.Cluster.Node(id).Protocol : null
-               select (node as FailureDetectorNode)?.Role ?? "",
+               select run.Names.In((node as FailureDetectorNode)?.Role ?? ""),
         ];
     }
 

@@ -1,6 +1,8 @@
 using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Verdicts;
@@ -95,6 +97,7 @@ public sealed class WatchedStateTests
 
         Assert.Equal((order, replicas), (string.Concat(scenario.NodeNames), ReplicaModel.CountOf(scenario.Node)));
         Assert.Equal("a", scenario.NameOf(CommandValidator.NodeOf(scenario.Commands[0].Command)));
+        Assert.Equal(replicas > 0, StageScene.Of(new LabRun(scenario), 1).States.Contains("replica of b"));
     }
 
     [Fact]

@@ -109,7 +109,7 @@ internal static class WatchText
             (_, 0) => "All nodes are primaries here, so it has no failover.",
             _ => "It starts with the roles from when watching began.",
         };
-        return "It repeats when members stopped and resumed answering, without your network or load. "
+        return "It has the outages that GossipLab saw, but not your network or load. "
             + $"Your cluster may have reacted differently. {roles}";
     }
 
