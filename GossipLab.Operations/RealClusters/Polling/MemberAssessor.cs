@@ -328,6 +328,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var isAwaited = isContact && cluster.AnsweredAt(member) is null && cluster.ProblemOf(member) is null;
         var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
+        if (condition == MemberCondition.Gone)
+        {
+            cluster.OnGone(member);
+        }
+
         var listed = cluster.Member(member);
         var answer = cluster.AnswerOf(member);
         var isUnfinished = answer is { NeedsSecondAnswer: true } or { Redirect: RedirectCheck.Pending };

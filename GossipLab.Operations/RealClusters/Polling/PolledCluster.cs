@@ -173,6 +173,9 @@ internal sealed class PolledCluster
     /// <summary>Records that a member is asked.</summary>
     public void OnAsked(int member, Instant now) => _rows[member].UnansweredSince ??= now;
 
+    /// <summary>Records that a member is gone, so that its silence until now is no problem if it returns.</summary>
+    public void OnGone(int member) => _rows[member].UnansweredSince = null;
+
     /// <summary>Records that a question to a member failed. Its last beliefs are kept, but not current.</summary>
     public void OnFailed(int member, ReachProblem problem) => _rows[member].Problem = problem;
 

@@ -13,6 +13,24 @@ public sealed class PolledClusterTests
     public PolledClusterTests() => _cluster.Add([Alive("n0"), Alive("n1"), Alive("n2")]);
 
     [Fact]
+    public void A_silence_lasts_from_the_first_question_until_an_answer_or_a_leave()
+    {
+        var cluster = new PolledCluster();
+        cluster.Add([new("n0", "10.0.0.1:7946", MemberState.Alive, 1)]);
+
+        cluster.OnAsked(0, new(1));
+        cluster.OnAsked(0, new(2));
+        Assert.Equal(new Instant(1), cluster.UnansweredSince(0));
+
+        cluster.OnAnswered(0, new(null, []), new(3));
+        Assert.Null(cluster.UnansweredSince(0));
+
+        cluster.OnAsked(0, new(4));
+        cluster.OnGone(0);
+        Assert.Null(cluster.UnansweredSince(0));
+    }
+
+    [Fact]
     public void Beliefs_of_members_that_did_not_answer_are_unknown()
     {
         var changes = Answer(0, [Alive("n0"), Alive("n1"), Alive("n2")], At(1));
