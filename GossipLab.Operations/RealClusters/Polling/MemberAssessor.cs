@@ -328,6 +328,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         var isAwaited = isContact && cluster.AnsweredAt(member) is null && cluster.ProblemOf(member) is null;
         var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
+        if (condition == MemberCondition.Gone)
+        {
+            cluster.OnGone(member);
+        }
+
         var listed = cluster.Member(member);
         var answer = cluster.AnswerOf(member);
         var isUnfinished = answer is { NeedsSecondAnswer: true } or { Redirect: RedirectCheck.Pending };
@@ -336,6 +341,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Address = listed.IsNamedById && listed.Address is not ([] or [':', ..]) ? listed.Address : null,
             Refusal = cluster.IsRefusing(member) ? cluster.ProblemOf(member) : null,
             AnswerAge = now - cluster.AnsweredAt(member),
+            Silence = now - (cluster.UnansweredSince(member) ?? now),
             IsPending = (!tally.Answers || isUnfinished) && condition != MemberCondition.Gone
                 && cluster.ProblemOf(member) is null,
             Doubters = tally.Others - tally.Alive,

@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.SimulatedBaseline;
@@ -56,6 +57,24 @@ public sealed class RemovedMemberTests : IDisposable
     }
 
     [Fact]
+    public void A_member_whose_answer_is_overdue_does_not_count_as_reporting()
+    {
+        _reader.First = new("n0", MemberCondition.Silent) { IsPending = true };
+
+        Assert.Equal(4, Show(60, "aaaaa aaaaa aaaaa aaaaa aaaaa").ObservedNodes);
+    }
+
+    [Fact]
+    public void The_caption_does_not_take_a_removal_for_a_leave()
+    {
+        Show(60, "aaaaa laaaa daaaa daaaa daaaa");
+
+        var said = new BeliefTally(_cluster.Narration, new(0)).Describe(WatchedProgram.Memberlist.Query.Words, null);
+
+        Assert.StartsWith("1 of 4 lists n0 as left or removed.", said.Sentence.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_joining_member_gets_a_ring_only_if_others_do_not_learn_of_it()
     {
         const string Lists = "aaaaa aaaaa -aaaa -aaaa -aaaa";
@@ -104,6 +123,22 @@ public sealed class RemovedMemberTests : IDisposable
         _cluster.SetProcessState(new(0), ProcessState.Unknown);
 
         Assert.Equal((ring, badges), (Ring.Kind, (int)_cluster.MarkOf(new(0)).Badges));
+    }
+
+    [Theory]
+    [InlineData(MemberCondition.Silent)]
+    [InlineData(MemberCondition.Down)]
+    public void A_freeze_begins_with_the_first_question_that_got_no_answer(MemberCondition condition)
+    {
+        var recorder = new WatchRecorder();
+        recorder.Record([new("n0", MemberCondition.Healthy)], new(), DateTimeOffset.UnixEpoch);
+        _reader.First = new("n0", condition) { Silence = TimeSpan.FromSeconds(5) };
+
+        var report = recorder.Record([_reader.First], new(), DateTimeOffset.UnixEpoch.AddSeconds(60));
+        var view = Show(60, "aaaaa daaaa daaaa daaaa daaaa");
+
+        Assert.Equal((EpisodeKind.Silent, 55), (report.History[0].Kind, report.History[0].From.Second));
+        Assert.Equal(Instant.FromMilliseconds(55_000), view.Problems[0].Since);
     }
 
     private static MemberState StateOf(char letter) =>
