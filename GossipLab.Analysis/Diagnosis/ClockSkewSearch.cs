@@ -106,12 +106,29 @@ internal sealed class ClockSkewSearch(ClusterLog log)
 
         // A line that fits in both ways tells nothing.
         var against = shared.FindAll(found => !IsAmong(found with { At = found.At + shift }, others));
-        if (isUnique && best.Exists(match => IsTelling(match, others)) && KindOf(best, against) is { } kind)
+        if (isUnique && best.Exists(match => IsTelling(match, others)) && KindOf(best, against) is { } kind
+            && !MayBeSecondStart(best, others))
         {
             return new ClockSkew(own[0].Author, shift, kind);
         }
 
-        return shared.Count == 0 ? new ClockSkew(own[0].Author, shift, SkewKind.Possible) : null;
+        var isConfirmed = shared.Count > 0 || own.Exists(found => IsMutual(found, others));
+        return isConfirmed ? null : new ClockSkew(own[0].Author, shift, SkewKind.Possible);
+    }
+
+    // Two members that meet list each other at the same moment.
+    private bool IsMutual(LogEvent join, List<LogEvent> others) => join.Kind == LogEventKind.Joined
+        && others.Exists(other => other.Kind == join.Kind && other.Author == join.Subject
+            && other.Subject == join.Author && (other.At - join.At).Duration() <= Spread);
+
+    // A new container has a new log, and each start takes the same course. Only a verdict is unique to one run.
+    private bool MayBeSecondStart(List<Match> matches, List<LogEvent> others)
+    {
+        var author = matches[0].Own.Author;
+        var first = log.Members[author].First;
+        return !matches.Exists(match => match.Own.IsFailure) && matches[0].Shift < -MinStep
+            && others.LastOf(found => found.Subject == author && found.At < first)
+                is { IsFailure: true } or { Kind: LogEventKind.Left };
     }
 
     // Members that restart one after the other write the same lines at the same intervals. So a pair has to be about

@@ -43,6 +43,7 @@ internal static class DataLosses
         warnings.AddRange(StaleReplicas.Describe(facts));
         warnings.AddRange(ReplacedPrimaries.Describe(facts));
         warnings.AddRange(EmptyServers.DescribeLoss(facts));
+        warnings.AddRange(LoneLeaders.DescribeLoss(facts));
         return warnings;
     }
 
@@ -58,6 +59,13 @@ internal static class DataLosses
             var when = facts.Between(unsure.Min(load => load.At), unsure.Max(load => load.At));
             yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard. "
                 + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
+        }
+
+        foreach (var load in facts.Authors.SelectMany(member => FindCopiesOfUnseen(facts, member)).TakeLast(MaxTold))
+        {
+            yield return $"{facts.NameOf(load.Author)} was replaced as primary, and dropped its keys for a new copy at "
+                + $"{facts.TimeOf(load.At)}. Writes that had not reached its successor are lost. The log of that one "
+                + "can tell whether there were any.";
         }
 
         var copies = facts.Authors.SelectMany(member => FindUnexplainedCopies(facts, member).TakeLast(1));
@@ -104,6 +112,15 @@ internal static class DataLosses
         where !FindSources(facts, load).Any() && !facts.By(member, loss.At - Moment, load.At)
             .Any(found => found.IsFailure || found.Kind == LogEventKind.Mentioned)
         select (loss, load);
+
+    // A former primary that has nothing but what its successor has can usually continue without a copy.
+    private static IEnumerable<LogEvent> FindCopiesOfUnseen(LogFacts facts, int member) =>
+        from turn in facts.By(member)
+        where turn.Kind == LogEventKind.Mentioned && StaleReplicas.IsOfPrimary(facts, turn)
+        where facts.Next(member, LogEventKind.ReplicationResumed, turn.At)?.At <= turn.At + Moment
+        from load in facts.By(member, turn.At, turn.At + MaxReconnect).Where(IsChangeOfData).Take(1)
+        where load.Kind == LogEventKind.LoadedKeys && !FindSources(facts, load).Any()
+        select load;
 
     // A replica that restarts has only what it had saved, until it has copied a primary that ran on.
     private static IEnumerable<LogEvent> FindAfterRestarts(LogFacts facts, int member)

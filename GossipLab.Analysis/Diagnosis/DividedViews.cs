@@ -22,7 +22,9 @@ internal static class DividedViews
         var isShared = 2 * listers.Length > facts.Sizes.At(first.From)
             || !facts.Authors.Except(listers).Except([first.Member]).Any();
         var isOfOneSide = outages.Any(outage => RanOn(facts, outage) || AccusedMeanwhile(facts, outage).Any()
-            || outage.Listers.All(lister => WasMissed(facts, lister, outage)));
+            || outage.Listers.All(lister => WasMissed(facts, lister, outage))
+            || facts.AllOutages.Any(other => outage.IsOpen && RanOn(facts, other)
+                && other.Listers.IsSupersetOf(outage.Listers)));
         return !isShared && isOfOneSide && listers.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(listers)}" : "";
     }
 
@@ -39,13 +41,9 @@ internal static class DividedViews
     /// <summary>Says that one member alone misses several; otherwise null.</summary>
     public static string? DescribeSoleAccuser(LogFacts facts, EndState state)
     {
-        var running = state.Absent.Where(one => one is { Kind: Absence.ListedAsFailed, AsOf: null })
-            .Select(one => one.Member).Where(member => LastingOf(facts, member).Exists(one => RanOn(facts, one)));
-        var accused = running.Take(MaxNamed).GroupBy(member => LoneVerdicts.FindLoneAccuser(facts, member));
-        if (accused.ToList() is [{ Key: { } accuser } members]
-            && members.All(member => Witnesses.Of(facts, member).SequenceEqual([accuser])))
+        if (DescribeFewAccusers(facts, state) is { } few)
         {
-            return $"Only {facts.NameOf(accuser)} misses {facts.NamesOf([.. members])}: it may itself be cut off.";
+            return few;
         }
 
         if (!state.Absent.Any(one => one.Kind == Absence.FailedEarlier)
@@ -114,6 +112,30 @@ internal static class DividedViews
             yield return "Members that ran have missed each other, which points to the network (such as a partition) "
                 + "or to overload.";
         }
+    }
+
+    // Those who miss a running member, and more members than they are, can be the smaller side of a cut.
+    private static string? DescribeFewAccusers(LogFacts facts, EndState state)
+    {
+        var listed = state.Absent.Where(one => one is { Kind: Absence.ListedAsFailed, AsOf: null })
+            .Select(one => one.Member).Order().ToList();
+        if (!facts.Log.Program.ReportsProbes || listed.Count > MaxNamed
+            || !listed.SelectMany(member => LastingOf(facts, member)).Any(outage => RanOn(facts, outage)))
+        {
+            return null;
+        }
+
+        int[] accusers = [.. listed.SelectMany(member => Witnesses.Of(facts, member)).Distinct().Order()];
+        var names = facts.NamesOf(listed);
+        return accusers switch
+        {
+            _ when accusers.Intersect(listed).Any() => null,
+            [var only] when listed.Exists(member => LoneVerdicts.FindLoneAccuser(facts, member) == only) =>
+                $"Only {facts.NameOf(only)} misses {names}: it may itself be cut off.",
+            [_, _, ..] when accusers.Length < listed.Count =>
+                $"Only {facts.NamesOf(accusers)} miss {names}: they may themselves be cut off.",
+            _ => null,
+        };
     }
 
     private static bool RanOn(LogFacts facts, LogOutage outage) =>

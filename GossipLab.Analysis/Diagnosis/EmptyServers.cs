@@ -46,9 +46,17 @@ internal static class EmptyServers
     {
         var starts = facts.Restarts.Where(start => HasLostState(facts, start)).LatestFirst()
             .DistinctBy(start => start.Author).ToList();
-        if (starts.Count == 0 || facts.Servers.Except(starts.Select(start => start.Author)).Any()
-            || starts.Exists(start => facts.By(start.Author, starts[^1].At, start.At).Any(one => one.At < start.At)))
+        int[] rest = [.. facts.Servers.Except(starts.Select(start => start.Author))];
+        if (starts.Count <= rest.Length || rest.Any(server => facts.Log.Members[server].HasFile)
+            || starts.Exists(start => MayHaveRunAt(facts, start, starts[^1].At)))
         {
+            yield break;
+        }
+
+        if (rest.Length > 0)
+        {
+            yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}: the other "
+                + "servers came back without the state of Raft. Add the missing logs, and check the keys.");
             yield break;
         }
 
@@ -57,7 +65,13 @@ internal static class EmptyServers
             + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
     }
 
-    // A server that has never known a leader has nothing to lose.
+    // Without the lines of the old process, only the others show that it was away.
+    private static bool MayHaveRunAt(LogFacts facts, LogEvent start, TimeSpan at) => facts.Starts.BeginsLog(start)
+        ? start.At - at > StartDuration && !facts.OutagesOf(start.Author).Any(outage => outage.Contains(at))
+        : facts.By(start.Author, at, start.At).Any(one => one.At < start.At);
+
+    // A server that has never known a leader has nothing to lose. The log of a new container cannot tell that.
     private static bool HasLostState(LogFacts facts, LogEvent start) => start.Number == 0
-        && facts.Log.Elections.Any(found => found.IsElection && found.Author == start.Author && found.At < start.At);
+        && facts.Log.Elections.Any(found => found.IsElection && found.At < start.At
+            && (found.Author == start.Author || facts.Starts.BeginsLog(start)));
 }

@@ -32,7 +32,7 @@ internal static class EndGroups
             return together;
         }
 
-        var turns = ends.TakeWhile((end, place) => end.Restart is not null
+        var turns = ends.TakeWhile((end, place) => end.Restart is not null && !WasMissedBefore(facts, end)
             && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(facts, ends[..(place + 1)])
             && !((end.Until - end.Start - (ends[0].Until - ends[0].Start))?.Duration() > MaxDifference)).ToList();
         return turns.Count >= ManyMembers ? turns : together;
@@ -82,6 +82,10 @@ internal static class EndGroups
         return distance <= 2 * Moment
             || (isBackTogether && distance <= maxDistance && !RanOn(facts, one, other) && !RanOn(facts, other, one));
     }
+
+    // It ended during another incident, so its restart tells nothing about the time that it was away.
+    private static bool WasMissedBefore(LogFacts facts, ProcessEnd end) => end is { Outage: null, Shutdown: null }
+        && facts.OutagesOf(end.Member).Any(outage => outage.IsFailed && outage.Contains(end.From));
 
     // It wrote well after the other one was missed.
     private static bool RanOn(LogFacts facts, ProcessEnd one, ProcessEnd other) =>

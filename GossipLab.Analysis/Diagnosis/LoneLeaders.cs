@@ -65,13 +65,41 @@ internal static class LoneLeaders
                 + $"the data of {facts.NameOf(lone.Author)}, move the data folder of {facts.NamesOf(servers)} aside."
             : null;
 
+    /// <summary>Warns if the old voters have replaced such a server, and so its history.</summary>
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>
+        from alone in facts.Log.Side.Of(LogEventKind.ElectedAlone).TakeLast(1)
+        let rival = FindOldLeader(facts, alone)
+        where rival is not null
+        let won = rival.GetValueOrDefault()
+        let name = facts.NameOf(alone.Author)
+        select new DataWarning(won.At, $"Data may be lost: {facts.NameOf(won.Author)} came back with its old data, and "
+            + $"was elected at {facts.TimeOf(won.At)}. It can lack what {name} has taken as the only voter since "
+            + $"{facts.TimeOf(alone.At)}, and {name} may no longer replicate. Copy the data folder of {name}, and "
+            + "compare the keys with a stale read there.");
+
+    /// <summary>Returns whether such an election has made a change of the voters void.</summary>
+    public static bool IsOverruled(LogFacts facts, LogEvent change) =>
+        facts.Log.Side.Of(LogEventKind.ElectedAlone).LastOf(alone => alone.At <= change.At) is { } last
+        && last.Author == change.Author && FindOldLeader(facts, last)?.At > change.At;
+
     /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
     public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>
         from line in facts.Log.Side.Of(LogEventKind.PeersRecovered).TakeLast(1)
         where FindLasting(facts).All(alone => alone.Author != line.Author)
         select $"{facts.NameOf(line.Author)} took the peers of Raft from peers.json at {facts.TimeOf(line.At)}. Such a "
             + "recovery loses writes that only the servers outside that file had. With their old data, those can "
-            + "elect a second leader.";
+            + "elect another leader, which lacks the writes since the recovery.";
+
+    // The only voter has given nobody a vote, so the winner has counted those of an older configuration.
+    private static LogEvent? FindOldLeader(LogFacts facts, LogEvent alone)
+    {
+        var isRecovery = facts.Log.Side.Of(LogEventKind.PeersRecovered).Any(found => found.Author == alone.Author);
+        var shared = facts.Log.VoteChanges.FirstOf(found =>
+            found.Kind == LogEventKind.VoterAdded && found.Author == alone.Author && found.At > alone.At)?.At;
+        return !isRecovery ? null : facts.Log.Elections.FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired
+            && found.Author != alone.Author && found.At > alone.At && !(shared < found.At)
+            && facts.Next(found.Author, LogEventKind.Started, alone.At) is { Number: not 0 });
+    }
 
     private static bool IsSplit(List<LikelyCause> causes, int server) =>
         causes.Exists(cause => cause.Kind == FaultKind.SplitBrain && cause.Members.Contains(server));

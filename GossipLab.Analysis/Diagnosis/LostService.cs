@@ -250,6 +250,9 @@ internal static class LostService
                 + $"writes need a majority of the servers. {cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
                 + $"meanwhile: writes need a majority of the servers. {cause.Advice}",
+            { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
+                when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From) => "Start the server "
+                + $"again, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null } when hasServer => "Let the server continue, or "
                 + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
@@ -301,7 +304,7 @@ internal static class LostService
     private static bool WasElectedWithout(LogFacts facts, List<LikelyCause> ends) =>
         RaftServers.HaveMajority(facts, ends.SelectMany(end => end.Members))
         && facts.Log.Elections.LastOrNull() is { IsElection: true } election
-        && election.At > ends.SelectMany(end => end.Outages).Max(outage => (TimeSpan?)outage.From) + MaxElection;
+        && election.At - ends.SelectMany(end => end.Outages).Max(one => (TimeSpan?)one.From) > StoppedProcesses.Ending;
 
     private static bool WasVoterRemoved(LogFacts facts, int server) => facts.OutagesOf(server)
         .Select(outage => Removals.FindForced(facts, outage)).OfType<LogEvent>()

@@ -14,7 +14,7 @@ internal static class RaftServers
     public static IEnumerable<string> DescribeNonVoters(LogFacts facts, EndState state) =>
         from last in facts.Log.VoteChanges.LatestFirst().DistinctBy(found => found.Subject)
         where last.Kind != LogEventKind.VoterAdded && last.Subject < facts.MemberCount
-            && state.Absent.All(one => one.Member != last.Subject)
+            && state.Absent.All(one => one.Member != last.Subject) && !LoneLeaders.IsOverruled(facts, last)
             && !facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeadershipAcquired
                 && found.Author == last.Subject && found.At > last.At)
         let change = last.Kind == LogEventKind.PeerRemoved
@@ -119,7 +119,7 @@ internal static class RaftServers
 
         // The others have elected a leader without them, as after a recovery with peers.json.
         var lost = state.Absent.Where(one => silent.Contains(one.Member)).Max(one => (TimeSpan?)one.Since.At);
-        isLed |= facts.Log.Elections.LastOrNull() is { IsElection: true } election && election.At > lost + MaxElection;
+        isLed |= facts.Log.Elections.LastOrNull() is { IsElection: true } election && election.At > lost + MaxLease;
         return HaveMajority(facts, silent) && !isLed && !facts.Log.IsFiltered ? silent : [];
     }
 

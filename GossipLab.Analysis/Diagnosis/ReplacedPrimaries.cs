@@ -84,7 +84,8 @@ internal static class ReplacedPrimaries
         var until = facts.By(loss.Author, loss.At, facts.End).FirstOf(found => OwnLines.IsStartOrStop(found)
             || found.Kind is LogEventKind.Available or LogEventKind.Following)?.At ?? facts.End;
         near.AddRange(facts.Within(loss.At, until).Where(found => found.Kind == LogEventKind.Promoted
-            && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment / 10) == loss.Author));
+            && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment / 10) == loss.Author
+            && !(facts.Next(found.Author, LogEventKind.PrimaryRefused, loss.At)?.At < found.At)));
         return near.Exists(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
             && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author
                 && !IsOfOtherShard(found));

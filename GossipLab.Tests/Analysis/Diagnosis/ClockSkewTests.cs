@@ -57,6 +57,7 @@ public sealed class ClockSkewTests
     [InlineData("redis-tails-of-rolling-restart", 1000)]
     [InlineData("redis-wrong-password-beside-a-kill", 10_000)]
     [InlineData("redis-replication-is-denied", 20)]
+    [InlineData("consul-wiped-servers-with-new-logs", 1000)]
     [InlineData("consul-tails-with-a-refusing-server", 1000)]
     [InlineData("consul-woken-member-revives-one-without-a-log", 20)]
     [InlineData("consul-server-stays-down-and-is-reaped", 40)]

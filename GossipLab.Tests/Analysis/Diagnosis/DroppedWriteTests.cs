@@ -55,6 +55,38 @@ public sealed class DroppedWriteTests
         Diagnose(Read("journals/redis-replica-with-a-damaged-file")).Causes,
         one => one.Advice.StartsWith("The start after it has failed"));
 
+    [Fact]
+    public void A_former_primary_that_needs_a_copy_may_have_lost_writes_to_a_successor_without_a_log() =>
+        Assert.Contains(Of("valkey-successor-without-a-log").Notes, note => note.StartsWith("n1 was replaced as"));
+
+    [Fact]
+    public void A_crash_behind_a_cut_does_not_begin_a_rolling_restart() =>
+        Assert.Equal(3, Of("redis-three-crashes-after-a-cut").Causes.Count(one => one.Title.Contains("a crash or")));
+
+    [Theory]
+    [InlineData("consul-wiped-servers-with-new-logs", "Data is lost if n1, n2 and n3 are all")]
+    [InlineData("consul-wiped-servers-without-one-log", "Data is lost unless it is still on n3")]
+    [InlineData("consul-old-voters-outvote-a-recovery", "Data may be lost: n2 came back with its old data")]
+    public void Servers_that_begin_another_history_get_a_warning(string recording, string start) =>
+        Assert.StartsWith(start, Assert.Single(Of(recording).DataWarnings));
+
+    [Fact]
+    public void A_change_of_the_voters_is_void_once_the_old_ones_have_elected_a_leader() =>
+        Assert.DoesNotContain("without a vote", Of("consul-old-voters-outvote-a-recovery").State?.Text);
+
+    [Fact]
+    public void An_election_seconds_after_the_loss_of_most_servers_shows_a_recovery()
+    {
+        var diagnosis = Of("consul-quick-recovery-without-its-log");
+
+        Assert.DoesNotContain("writes fail", diagnosis.State?.Text);
+        Assert.Contains("do not start them with their old data", diagnosis.Causes[0].Advice);
+    }
+
+    [Fact]
+    public void A_frozen_server_that_has_ended_cannot_be_continued() => Assert.Contains(
+        Of("consul-frozen-then-killed").Causes, one => one.Advice.StartsWith("Start the server again"));
+
     [Theory]
     [InlineData(FaultKind.Shutdown)]
     [InlineData(FaultKind.StoppedProcess)]

@@ -68,9 +68,11 @@ public sealed class FaultBehindCutTests
     public void A_witness_whose_log_ends_behind_a_cut_does_not_tell_the_state(string recording, string name) =>
         Assert.Contains($"do not tell the state of {name}", Of(recording).State?.Headline);
 
-    [Fact]
-    public void The_headline_says_that_a_lone_accuser_may_be_cut_off() => Assert.Contains(
-        "Only n1 misses n3: it may itself be cut off.", Of("consul-rotated-during-a-partition").State?.Headline);
+    [Theory]
+    [InlineData("consul-rotated-during-a-partition", "Only n1 misses n3: it may itself be cut off.")]
+    [InlineData("consul-rotated-with-verdicts-of-one-side", "Only n3 and n6 miss n1, n2 and n5: they may")]
+    public void The_headline_says_that_a_few_accusers_may_be_cut_off(string recording, string sentence) =>
+        Assert.Contains(sentence, Of(recording).State?.Headline);
 
     [Fact]
     public void An_accuser_is_not_alone_if_others_try_to_reconnect() =>
