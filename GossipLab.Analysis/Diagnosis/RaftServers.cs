@@ -6,7 +6,6 @@ internal static class RaftServers
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 
-    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
