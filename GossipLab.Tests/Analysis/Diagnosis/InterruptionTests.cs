@@ -12,7 +12,8 @@ public sealed class InterruptionTests
     public void Each_outage_between_restarts_is_reported_with_its_times() => Assert.Equal(
         [
             "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 could not serve commands for 0.7 s, "
-                + "from 06:59:42 to 06:59:43; requests to the failed primary may have failed before that.",
+                + "from 06:59:42 to 06:59:43; 7411 seems to have ended 4.1 s earlier, so requests to it may have "
+                + "failed before that.",
             "The cluster was unavailable, if these are the logs of all nodes: 7411, 7414, 7415 and "
                 + "7416 could not serve commands for some or all of the 9.5 s from 06:59:55 to 07:00:05; a primary "
                 + "had refused connections before, so requests to it may have failed earlier.",
