@@ -24,6 +24,10 @@ internal static class LoneAccusers
            select Describe(facts, own.Key, ended, joins),
     ];
 
+    /// <summary>Returns whether an incident without a cause is that of such a member.</summary>
+    public static bool IsOfOne(LikelyCause incident) => incident is { Members: [var member], Outages: [_, ..] }
+        && incident.Outages.All(outage => outage.Member != member && outage.Listers.SetEquals([member]));
+
     // The lines with which others take back a verdict that the logs lack.
     private static List<LogEvent> FindFirstJoins(LogFacts facts, int member) =>
     [

@@ -66,6 +66,7 @@ internal static class LoneLeaders
             : null;
 
     /// <summary>Warns if the old voters have replaced such a server, and so its history.</summary>
+    /// <remarks>They did in 3 of 4 runs in which they had held an election of their own before they ended.</remarks>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>
         from alone in facts.Log.Side.Of(LogEventKind.ElectedAlone).TakeLast(1)
         let rival = FindOldLeader(facts, alone)

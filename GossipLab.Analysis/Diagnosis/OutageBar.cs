@@ -47,7 +47,9 @@ public sealed record OutageBar(
             return [];
         }
 
-        var causes = diagnosis.Causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
+        var ofAccusers = diagnosis.Others.Where(LoneAccusers.IsOfOne).ToList();
+        var causes = diagnosis.Causes.Concat(ofAccusers)
+            .SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
             .ToLookup(one => one.outage, one => one.cause);
         var absences = state.Absent.ToLookup(one => one.Member);
         var outages = diagnosis.Outages.ToLookup(outage => outage.Member);
@@ -68,6 +70,8 @@ public sealed record OutageBar(
             }
         }
 
+        bars.AddRange(ofAccusers.Select(one =>
+            new OutageBar(one.Members[0], OutageBarKind.CutOff, one.From, one.Period.Until ?? one.To, [])));
         bars.AddRange(FindShutdowns(diagnosis));
         bars.AddRange(FindRejections(diagnosis));
         var known = bars.ToLookup(bar => bar.Member);

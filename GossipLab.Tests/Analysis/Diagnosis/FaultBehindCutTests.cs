@@ -96,6 +96,15 @@ public sealed class FaultBehindCutTests
     }
 
     [Fact]
+    public void The_timeline_blames_such_an_accuser_and_none_of_its_accused()
+    {
+        var bars = OutageBar.Of(Of("consul-rotated-while-one-is-cut-off"));
+
+        var blame = Assert.Single(bars, bar => bar.Kind is OutageBarKind.Failed or OutageBarKind.CutOff);
+        Assert.Equal(0, blame.Member);
+    }
+
+    [Fact]
     public void The_restart_of_another_member_does_not_lengthen_a_short_cut() => Assert.DoesNotContain(
         Of("consul-pair-with-a-restart-before-a-short-cut").Incidents, one => one.Title.StartsWith("Probes between"));
 
