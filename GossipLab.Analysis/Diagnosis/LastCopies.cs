@@ -49,14 +49,14 @@ internal static class LastCopies
         }
 
         var away = StaleReplicas.DescribeAway(facts, causes, state).ToList();
-        foreach (var warning in away.Count > 0 ? away : StaleReplicas.DescribeHanging(facts, causes, state))
+        foreach (var warning in away.Count > 0 ? away : StaleReplicas.DescribeLastCopies(facts, causes, state))
         {
             yield return warning;
         }
 
         int[] empty = [.. NewIdentities.FindUnreplaced(facts).Except(gone)];
         int[] down = [.. gone.Where(member => !ReplicaCauses.IsPrimary(facts, member))];
-        if (empty.Length > 0 && down.Length > 0 && state.MayLackMembers)
+        if (empty.Length > 0 && down.Length > 0)
         {
             yield return $"If {facts.NamesOf(down)} was a replica of {facts.NamesOf(empty)}, its files may be the only "
                 + "copy of the shard. Copy them, and stop the node with the new id before you start the replica: it "

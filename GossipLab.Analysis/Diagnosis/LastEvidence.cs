@@ -411,14 +411,23 @@ internal static class LastEvidence
         var owner = FindOwner(facts, refusal.Address);
         var mayBeBack = owner is { } member
             ? facts.Log.Members[member].Last > refusal.Last
-            : facts.Within(refusal.Last - Moment / 2, facts.End).Any(found => found.Kind == LogEventKind.Started);
+            : facts.Within(refusal.Last - Moment / 2, facts.End)
+                .Any(found => found.Kind == LogEventKind.Started && !RanDuring(facts, found.Author, refusal));
         return mayBeBack ? null : refusal with { Owner = owner };
     }
+
+    // Its next line is of a process that was started before.
+    private static bool RanDuring(LogFacts facts, int member, Refusal refusal) =>
+        facts.Log.Members[member].First <= refusal.Last + Moment
+        && facts.By(member, refusal.Last, facts.End).FirstOrNull()?.Kind
+            is LogEventKind.Available or LogEventKind.Stopped
+        && !facts.By(member, refusal.First.At, refusal.Last).Any(OwnLines.IsStartOrStop);
 
     // A takeover ends the attempts. If the logs have neither the verdict nor a return, only these tell of the primary.
     private static bool LacksVerdict(LogFacts facts, Refusal refusal, LogEvent takeover) =>
         takeover.At - refusal.Last <= Moment && !HasFirstRefusal(facts, refusal)
-        && !facts.AllOutages.Any(outage => outage.From <= takeover.At + UsualDetection)
+        && !facts.AllOutages.Any(outage => outage.From <= takeover.At + UsualDetection
+            && !RanDuring(facts, outage.Member, refusal))
         && facts.Next(takeover.Author, LogEventKind.Joined, takeover.At) is null;
 
     private static int? FindOwner(LogFacts facts, string address)

@@ -59,7 +59,10 @@ internal static class LastingFailures
             return null;
         }
 
-        var last = facts.By(outage.Member, outage.From, facts.End).LastOf(OwnLines.IsStartOrStop);
+        // After a quick restart, it is the new process that is missed.
+        var own = facts.By(outage.Member, outage.From - Ending, facts.End);
+        var isAlone = facts.Log.Program.ReportsProbes && !own.Any(FailedJoins.IsCompany);
+        var last = own.LastOf(found => OwnLines.IsStartOrStop(found) && (isAlone || found.At >= outage.From));
         if (last is not { Kind: LogEventKind.Started } start || facts.End - start.At <= Ending)
         {
             return null;

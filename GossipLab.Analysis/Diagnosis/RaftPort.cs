@@ -266,7 +266,7 @@ internal static class RaftPort
             .ToHashSet();
         var open = facts.Log.RaftTimeouts.Where(found => !concerned.Contains(found.Author)
             && !concerned.Contains(found.Subject)).ToList();
-        if (open.Count >= MinTimeouts)
+        if (open.Count >= MinTimeouts && FindRepair(facts, open) is null)
         {
             yield return $"No known cause accounts for {LogFacts.Count(open.Count, "connection")} to the port of Raft "
                 + $"that timed out, the last from {facts.NameOf(open[^1].Author)} to {facts.AddressOf(open[^1])} at "

@@ -53,6 +53,7 @@ internal static class ReplacedPrimaries
     /// <summary>Returns a further sentence on a forced failover if no node has copied its winner; or empty.</summary>
     public static string DescribeKept(LogFacts facts, LogEvent request) =>
         facts.Next(request.Author, LogEventKind.ReplicaConnected, request.At) is null
+            && !DataLosses.Find(facts).Any(load => load.Author == request.Author && load.At < request.At)
             ? " Until it rejoins, an old primary may still have them." : "";
 
     // This also shows the writes that a frozen primary acknowledges when it wakes up.

@@ -206,6 +206,14 @@ internal static class SilentMembers
             return false;
         }
 
+        // So may one that it has seen leave, unless a machine of the others answers it.
+        var hasLeft = facts.By(member).LastOf(found => found.Subject == first.Author)?.Kind == LogEventKind.Left;
+        if (restarted.Count == 1 && hasLeft && !facts.By(first.Author, first.At, facts.End)
+            .Any(found => found.Kind is LogEventKind.ConnectionRefused or LogEventKind.ConnectionSilent))
+        {
+            return false;
+        }
+
         return facts.Authors.All(other => restarted.Contains(other) || !(facts.Log.Members[other].Last > first.At));
     }
 

@@ -48,14 +48,15 @@ internal static class StaleReplicas
         .Select(shard => $"{facts.NameOf(shard.Replica)} was a replica of {facts.NameOf(shard.Primary)}, so the two "
             + "have the same shard.");
 
-    /// <summary>Returns a warning for each such replica that may still have its keys in memory.</summary>
-    public static IEnumerable<string> DescribeHanging(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    /// <summary>Returns a warning for each such replica: it may still have its keys, in memory or in files.</summary>
+    public static IEnumerable<string> DescribeLastCopies(LogFacts facts, List<LikelyCause> causes, EndState state) =>
         from shard in FindLostShards(facts, state)
-        where causes.Exists(cause => cause.Kind == FaultKind.StoppedOrHung && cause.Affected.Contains(shard.Replica))
+        let name = facts.NameOf(shard.Replica)
+        let mayHang = causes.Exists(one => one.Kind == FaultKind.StoppedOrHung && one.Affected.Contains(shard.Replica))
             || state.Absent.Any(one => one.Member == shard.Replica && one.Kind == Absence.ListedAsFailed)
-        select $"If {facts.NameOf(shard.Replica)} only hangs, its memory may have the only copy of the shard. It drops "
-            + $"that if {facts.NameOf(shard.Primary)} is started without its keys: copy and check the data files "
-            + "before you restart either.";
+        let place = mayHang ? $"If {name} only hangs, its memory" : $"The files of {name}"
+        select $"{place} may have the only copy of the shard. It drops that if {facts.NameOf(shard.Primary)} is "
+            + "started without its keys: copy and check the data files before you restart either.";
 
     /// <summary>Says which of two missing primaries of one shard has the later writes.</summary>
     /// <remarks>With Redis 8.8.0 and Valkey 9.1.0, the old primary alone did not end the outage.</remarks>

@@ -137,11 +137,12 @@ internal static class UnreachedVoters
         var result = attempts[^1].Kind == LogEventKind.RaftRefused ? "was refused" : "timed out";
         var ownSide = authors is [var only] && attempts[^1].Kind != LogEventKind.RaftRefused
             ? $" If others reach it, look at the network of {facts.NameOf(only)}." : "";
+        var repair = RaftPort.FindRepair(facts, attempts) is { } at && at > attempts[^1].At ? at : (TimeSpan?)null;
+        var sign = repair is null ? RaftServers.DescribeSignOfRepair(facts, attempts[^1].At) : "";
         return new LikelyCause(FaultKind.Unknown, [voter])
         {
             Title = $"{facts.NamesOf(authors)} could not reach the Raft peer {NameOf(facts, voter, attempts[0])}: "
-                + $"the last connection {result}. No cause was found."
-                + RaftServers.DescribeSignOfRepair(facts, attempts[^1].At),
+                + $"the last connection {result}. No cause was found.{sign}",
             Advice = "Look whether that server runs, and whether its port in the quoted lines is open for TCP."
                 + ownSide,
 
@@ -149,7 +150,7 @@ internal static class UnreachedVoters
             IsStated = attempts[^1].Kind == LogEventKind.RaftRefused && facts.MembersAtHostOf(attempts[^1]).Count() < 2,
             From = attempts[0].At,
             To = attempts[^1].At,
-            Period = new IncidentPeriod(attempts[0].At, Until: null) { LastSeen = attempts[^1].At },
+            Period = new IncidentPeriod(attempts[0].At, repair) { LastSeen = attempts[^1].At },
             For = [new($"At least {count} failed.", facts.LinesOf(attempts))],
         };
     }

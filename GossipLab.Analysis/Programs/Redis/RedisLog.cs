@@ -92,7 +92,8 @@ internal static class RedisLog
                     + "here. CLUSTER NODES shows whether it is listed.",
                 UnflaggedOldId = "If it was a member before, the others can keep its old id as \"noaddr\" without ever "
                     + "flagging it. Then no replica takes over, and the slots of a primary stay down while "
-                    + "cluster_state is ok. Check with gossiplab watch or CLUSTER NODES. If the old id has slots, run "
+                    + "cluster_state is ok. Check with gossiplab watch or CLUSTER NODES. If the old id has slots, "
+                    + "stop the new node, so that nothing copies it, and run "
                     + "CLUSTER FAILOVER FORCE on its replica. Then run CLUSTER FORGET with the old id on every node, "
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) is { } role ? role == 'S' : null,

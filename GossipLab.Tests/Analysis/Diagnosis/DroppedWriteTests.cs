@@ -59,6 +59,16 @@ public sealed class DroppedWriteTests
     public void A_former_primary_that_needs_a_copy_may_have_lost_writes_to_a_successor_without_a_log() =>
         Assert.Contains(Of("valkey-successor-without-a-log").Notes, note => note.StartsWith("n1 was replaced as"));
 
+    [Theory]
+    [InlineData("redis-replica-is-shut-down-before-a-kill", "The files of n4 may have the only copy")]
+    [InlineData("redis-wiped-primary-of-an-ended-replica", "stop the node with the new id before you start")]
+    public void A_replica_that_is_down_can_have_the_last_copy(string recording, string caution) =>
+        Assert.Contains(Of(recording).Cautions, text => text.Contains(caution));
+
+    [Fact]
+    public void The_restart_of_another_node_does_not_hide_a_primary_that_refused_until_a_takeover() =>
+        Assert.Contains("10.44.0.2:6379 may be down", Of("redis-takeover-before-a-failed-start").State?.Headline);
+
     [Fact]
     public void A_crash_behind_a_cut_does_not_begin_a_rolling_restart() =>
         Assert.Equal(3, Of("redis-three-crashes-after-a-cut").Causes.Count(one => one.Title.Contains("a crash or")));

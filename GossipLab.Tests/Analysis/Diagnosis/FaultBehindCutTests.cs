@@ -105,6 +105,18 @@ public sealed class FaultBehindCutTests
     }
 
     [Fact]
+    public void A_member_that_has_left_and_reaches_nobody_casts_no_doubt_on_all_others() =>
+        Assert.DoesNotContain("may be down", Of("consul-client-leaves-and-starts-without-a-link").State?.Text);
+
+    [Fact]
+    public void A_quick_restart_behind_a_firewall_is_not_all_over() => Assert.Contains(
+        Of("consul-client-restarts-behind-a-firewall").Incidents, one => one.Period.Status != IncidentStatus.Over);
+
+    [Fact]
+    public void A_voter_that_the_leader_reaches_again_leaves_the_headline() =>
+        Assert.DoesNotContain("n1", Of("consul-rotated-before-a-port-is-opened").State?.Headline);
+
+    [Fact]
     public void The_restart_of_another_member_does_not_lengthen_a_short_cut() => Assert.DoesNotContain(
         Of("consul-pair-with-a-restart-before-a-short-cut").Incidents, one => one.Title.StartsWith("Probes between"));
 
