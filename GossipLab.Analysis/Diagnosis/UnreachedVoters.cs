@@ -137,7 +137,10 @@ internal static class UnreachedVoters
         var result = attempts[^1].Kind == LogEventKind.RaftRefused ? "was refused" : "timed out";
         var ownSide = authors is [var only] && attempts[^1].Kind != LogEventKind.RaftRefused
             ? $" If others reach it, look at the network of {facts.NameOf(only)}." : "";
-        var repair = RaftPort.FindRepair(facts, attempts) is { } at && at > attempts[^1].At ? at : (TimeSpan?)null;
+
+        // A leader shows only its own way to the voter.
+        var contact = RaftPort.FindRepair(facts, attempts);
+        var repair = authors.Length == 1 && contact > attempts[^1].At ? contact : null;
         var sign = repair is null ? RaftServers.DescribeSignOfRepair(facts, attempts[^1].At) : "";
         return new LikelyCause(FaultKind.Unknown, [voter])
         {
