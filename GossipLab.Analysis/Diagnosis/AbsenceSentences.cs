@@ -33,6 +33,7 @@ internal static class AbsenceSentences
     /// <summary>Returns whether a log can be that of a node that has only an id, which this log never names.</summary>
     public static bool CanBeSame(LogFacts facts, AbsentMember log, int id) => !facts.Log.Program.ReportsProbes
         && (facts.Log.Members[log.Member].IsAnonymous || log.Kind == Absence.NotRejoined)
+        && !facts.Log.Members[log.Member].IsRenamed
         && !facts.Log.Members[id].HasFile && facts.By(log.Member).All(found => found.Subject != id)
         && !HasOtherAddress(facts, log, id);
 

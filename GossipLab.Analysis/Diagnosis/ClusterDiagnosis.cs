@@ -234,7 +234,7 @@ public sealed record ClusterDiagnosis
         dated = NewIdentities.WithSuccessors(facts, Removals.EndWithForget(facts, dated, state), state);
         dated = UnprovedEnds.Amend(facts, PartitionSides.WithoutUnplaced(dated), state);
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
-        dated = RaftServers.WithLostVote(facts, dated, state);
+        dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }

@@ -23,8 +23,8 @@ internal static class DividedViews
             || !facts.Authors.Except(listers).Except([first.Member]).Any();
         var isOfOneSide = outages.Any(outage => RanOn(facts, outage) || AccusedMeanwhile(facts, outage).Any()
             || outage.Listers.All(lister => WasMissed(facts, lister, outage))
-            || facts.AllOutages.Any(other => outage.IsOpen && RanOn(facts, other)
-                && other.Listers.IsSupersetOf(outage.Listers)));
+            || (outage.IsOpen
+                && facts.AllOutages.Any(other => RanOn(facts, other) && other.Listers.IsSupersetOf(outage.Listers))));
         return !isShared && isOfOneSide && listers.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(listers)}" : "";
     }
 
@@ -38,7 +38,7 @@ internal static class DividedViews
         return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
     }
 
-    /// <summary>Says that one member alone misses several; otherwise null.</summary>
+    /// <summary>Says that only one or a few members miss several others; otherwise null.</summary>
     public static string? DescribeSoleAccuser(LogFacts facts, EndState state)
     {
         if (DescribeFewAccusers(facts, state) is { } few)

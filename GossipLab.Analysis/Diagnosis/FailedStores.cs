@@ -43,8 +43,9 @@ internal static class FailedStores
     {
         var member = errors[0].Author;
         var last = errors[^1].At;
-        var repair = FindRepair(facts, member, last);
-        var isLasting = repair is null && facts.End - last <= MaxPause
+        var accepted = FindRepair(facts, member, last);
+        var repair = IsOfLastElection(facts, accepted) ? null : accepted;
+        var isLasting = accepted is null && facts.End - last <= MaxPause
             && !facts.By(member, last, facts.End).Any(OwnLines.IsStartOrStop)
             && !facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From >= last);
         var isFull = errors.Exists(found => found.Line >= 0 && NoSpace.IsIn(facts.Log.Texts[found.Line]));
@@ -73,6 +74,11 @@ internal static class FailedStores
             For = [new("It says so itself.", facts.LinesOf(errors))],
         };
     }
+
+    // The empty entry of a new term fits on a full disk too. Only a calm time after it shows that others do.
+    private static bool IsOfLastElection(LogFacts facts, TimeSpan? accepted) =>
+        facts.End - accepted <= MaxPause && facts.Log.Elections.Any(found =>
+            found.Kind == LogEventKind.LeadershipAcquired && (found.At - accepted)?.Duration() <= SteppingDown);
 
     // A leader resumes its pipeline after an entry was accepted. One that cannot write itself has sent none.
     private static TimeSpan? FindRepair(LogFacts facts, int member, TimeSpan last) => facts.Log.RaftConnections

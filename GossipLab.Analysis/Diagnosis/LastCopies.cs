@@ -55,7 +55,13 @@ internal static class LastCopies
         }
 
         int[] empty = [.. NewIdentities.FindUnreplaced(facts).Except(gone)];
-        int[] down = [.. gone.Where(member => !ReplicaCauses.IsPrimary(facts, member))];
+        int[] down =
+        [
+            .. from member in gone
+               let followed = StaleReplicas.FindPrimary(facts, member, facts.End)
+               where !ReplicaCauses.IsPrimary(facts, member) && (followed is not { } known || empty.Contains(known))
+               select member,
+        ];
         if (empty.Length > 0 && down.Length > 0)
         {
             yield return $"If {facts.NamesOf(down)} was a replica of {facts.NamesOf(empty)}, its files may be the only "

@@ -41,6 +41,29 @@ internal static class Reservations
         };
     }
 
+    /// <summary>Returns a conflict of node ids as "last seen" if only the failure of a member has ended it.</summary>
+    public static LikelyCause WithKeptId(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.Rejected, Members: [var member], Period.Until: { } until })
+        {
+            return cause;
+        }
+
+        var conflict = cause.Problems.LastOf(found => found.Kind == LogEventKind.SameId && found.Author != member
+            && facts.OutagesOf(found.Author).Any(outage => outage.IsOpen && outage.From <= until));
+        if (conflict is not { } last || facts.Next(member, LogEventKind.Started, last.At + Moment) is not null)
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"{cause.Title} It joined only after {facts.NameOf(last.Author)} had failed, and no known line "
+                + "shows a new id.",
+            Period = cause.Period with { Until = null, LastSeen = last.At },
+        };
+    }
+
     /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>
     public static LikelyCause WithConditionalAdvice(LikelyCause incident)
     {

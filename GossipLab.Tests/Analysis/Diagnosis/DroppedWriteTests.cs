@@ -69,6 +69,21 @@ public sealed class DroppedWriteTests
     public void The_restart_of_another_node_does_not_hide_a_primary_that_refused_until_a_takeover() =>
         Assert.Contains("10.44.0.2:6379 may be down", Of("redis-takeover-before-a-failed-start").State?.Headline);
 
+    [Theory]
+    [InlineData("consul-election-on-full-disks", FaultKind.DiskWriteFailed)]
+    [InlineData("consul-owner-of-a-copied-id-is-killed", FaultKind.Rejected)]
+    public void A_fault_that_stops_writes_is_not_over_without_a_sign_of_its_repair(string recording, FaultKind kind) =>
+        Assert.Equal(IncidentStatus.Unknown, Of(recording).Causes.Single(one => one.Kind == kind).Period.Status);
+
+    [Fact]
+    public void A_wiped_node_gets_neither_a_third_id_nor_the_replica_of_another_shard()
+    {
+        var diagnosis = Of("valkey-wiped-node-beside-two-missing-logs");
+
+        Assert.DoesNotContain("the same as n1", diagnosis.State?.Text);
+        Assert.DoesNotContain(diagnosis.Cautions, text => text.Contains("If n6 was a replica of n1"));
+    }
+
     [Fact]
     public void A_crash_behind_a_cut_does_not_begin_a_rolling_restart() =>
         Assert.Equal(3, Of("redis-three-crashes-after-a-cut").Causes.Count(one => one.Title.Contains("a crash or")));
