@@ -71,6 +71,9 @@ public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since)
     /// <summary>Its own last line, if it wrote that after the last line against it; otherwise null.</summary>
     public TimeSpan? RanUntil { get; internal init; }
 
+    /// <summary>Whether it rests only on a few witnesses, which may be cut off themselves.</summary>
+    internal bool IsOneSided { get; init; }
+
     /// <summary>Returns whether it was retired, or has been away for so long that this is likely.</summary>
     internal bool IsOld(TimeSpan end) => Kind == Absence.Retired || end - Since.At > TimeSpan.FromDays(1);
 }

@@ -101,6 +101,9 @@ public sealed record ClusterDiagnosis
     /// <summary>The simulation of the first cause and its rivals; null if there was none.</summary>
     public ReplayCheck? Check { get; init; }
 
+    /// <summary>Those of the outages whose witnesses may be the ones that are cut off.</summary>
+    internal HashSet<LogOutage> OneSided { get; init; } = [];
+
     /// <summary>Explains what a log reports, without a simulation.</summary>
     /// <param name="log">The log.</param>
     public static ClusterDiagnosis Of(ClusterLog log)
@@ -174,7 +177,8 @@ public sealed record ClusterDiagnosis
             Interruptions = interruptions,
             TimesWithoutLeader = [.. LeaderVacancy.FindProved(facts, state)],
             Outages = facts.AllOutages,
-            Restarts = facts.Restarts,
+            OneSided = MinorityVerdicts.Find(facts, causes),
+            Restarts = [.. facts.Restarts.Where(start => !ReservedNames.IsOfNamesake(facts, start))],
             Activities = MemberActivity.Of(log),
         };
     }

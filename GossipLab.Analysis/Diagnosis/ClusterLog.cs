@@ -273,8 +273,8 @@ public sealed record LogMember(string Name)
     /// <summary>The names or ids under which its log shows a start.</summary>
     internal IReadOnlyList<string> OwnNames { get; init; } = [];
 
-    /// <summary>The path of a log that begins while an older one with its name goes on; null if none does.</summary>
-    internal string? NamesakePath { get; init; }
+    /// <summary>The later of two logs that both start under its name; null without such.</summary>
+    internal SecondLog? SecondLog { get; init; }
 
     /// <summary>The ends of its processes that systemd reports, in the order of time.</summary>
     internal IReadOnlyList<ServiceExit> Exits { get; init; } = [];

@@ -209,6 +209,7 @@ internal sealed class ClusterLogBuilder
         {
             IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(texts[found.Line]) == true,
             Labels = _labels,
+            FormerNames = _formerNames,
         };
         return links.Build() with { Program = program, Texts = texts };
     }

@@ -243,10 +243,11 @@ public sealed class ClusterLogReader
             return;
         }
 
-        // A further line of the same second that is about something else tells nothing new.
+        // A further line of the same second that is about something else tells only that no filter has dropped it.
         var isOfCluster = IsOfCluster(line);
         if (!isOfCluster && _secondLength > 0 && line.StartsWith(_second.AsSpan(0, _secondLength)))
         {
+            _filter.Add(line);
             return;
         }
 

@@ -49,8 +49,8 @@ internal static class CommonLosses
             Title = $"{facts.NamesOf(members)} ran, and all began to refuse commands without a new verdict. A cut that "
                 + "leaves no side a majority of the primaries does that, and so do slots without an owner, or failed "
                 + "primaries whose logs are missing.",
-            Advice = "Check the network between the primaries, also for the port of the cluster bus, and whether "
-                + "CLUSTER INFO has all slots assigned.",
+            Advice = "Look whether all primaries run. Then check the network between them, also for the port of the "
+                + "cluster bus, and whether CLUSTER INFO has all slots assigned.",
             From = losses[0].At,
             To = losses[^1].At,
             Period = new IncidentPeriod(losses[0].At, regained) { LastSeen = losses[^1].At },

@@ -44,6 +44,7 @@ internal static class DataLosses
         warnings.AddRange(ReplacedPrimaries.Describe(facts));
         warnings.AddRange(EmptyServers.DescribeLoss(facts));
         warnings.AddRange(LoneLeaders.DescribeLoss(facts));
+        warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
         return warnings;
     }
 
@@ -77,14 +78,21 @@ internal static class DataLosses
         }
     }
 
+    /// <summary>Tells of the last snapshot that the servers were asked to restore.</summary>
+    public static IEnumerable<string> DescribeRollback(LogFacts facts) =>
+        from restore in facts.Log.Side.Of(LogEventKind.SnapshotRestored).TakeLast(1)
+        select $"{facts.NameOf(restore.Author)} restored a snapshot on request at {facts.TimeOf(restore.At)}. What was "
+            + "written between that snapshot and then is gone.";
+
     /// <summary>Returns the first words of a warning about starts or copies without keys.</summary>
     public static string Claim(LogFacts facts, List<LogEvent> lines) =>
         IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
 
-    /// <summary>Returns whether no replica seems to have kept what some starts or copies lack.</summary>
-    public static bool IsFinal(LogFacts facts, List<LogEvent> lines) => !facts.Survivors.Exists(shard =>
-        lines.Contains(shard.Start) || lines.SelectMany(line => FindSources(facts, line))
-            .Any(served => served.Author == shard.Start.Author && served.At >= shard.Start.At));
+    /// <summary>Returns whether no replica or file seems to have kept what some starts or copies lack.</summary>
+    public static bool IsFinal(LogFacts facts, List<LogEvent> lines) => !facts.Survivors.Select(shard => shard.Start)
+        .Concat(IgnoredFiles.FindStarts(facts))
+        .Any(start => lines.Contains(start) || lines.SelectMany(line => FindSources(facts, line))
+            .Any(served => served.Author == start.Author && served.At >= start.At));
 
     /// <summary>Returns the authors of some lines with their times, as a list in a sentence.</summary>
     public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>
@@ -117,7 +125,7 @@ internal static class DataLosses
     private static IEnumerable<LogEvent> FindCopiesOfUnseen(LogFacts facts, int member) =>
         from turn in facts.By(member)
         where turn.Kind == LogEventKind.Mentioned && StaleReplicas.IsOfPrimary(facts, turn)
-        where facts.Next(member, LogEventKind.ReplicationResumed, turn.At)?.At <= turn.At + Moment
+        where facts.Next(member, LogEventKind.ReplicationResumed, turn.At)?.At <= turn.At + StoppedProcesses.Ending
         from load in facts.By(member, turn.At, turn.At + MaxReconnect).Where(IsChangeOfData).Take(1)
         where load.Kind == LogEventKind.LoadedKeys && !FindSources(facts, load).Any()
         select load;

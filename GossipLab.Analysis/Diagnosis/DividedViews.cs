@@ -38,28 +38,6 @@ internal static class DividedViews
         return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
     }
 
-    /// <summary>Says that only one or a few members miss several others; otherwise null.</summary>
-    public static string? DescribeSoleAccuser(LogFacts facts, EndState state)
-    {
-        if (DescribeFewAccusers(facts, state) is { } few)
-        {
-            return few;
-        }
-
-        if (!state.Absent.Any(one => one.Kind == Absence.FailedEarlier)
-            || state.Absent.Any(one => one.Kind is not (Absence.FailedEarlier or Absence.Left)))
-        {
-            return null;
-        }
-
-        var attempts = facts.Within(facts.End - ProblemPeriod.Pause, facts.End).Where(found => found.IsReconnect)
-            .Concat(facts.Log.RaftTimeouts.Where(found => facts.End - found.At <= ProblemPeriod.Pause)).ToList();
-        var isAboutSeveral = attempts.GroupBy(found => found.Kind)
-            .Any(same => same.DistinctBy(found => found.Subject).Skip(1).Any());
-        return isAboutSeveral && attempts.DistinctBy(found => found.Author).ToList() is [var only]
-            ? $"Only {facts.NameOf(only.Author)} reports that, and it misses several: it may itself be cut off." : null;
-    }
-
     /// <summary>Returns whether those that list a member as failed miss more members than they are.</summary>
     public static bool HasOutnumberedListers(LogFacts facts, AbsentMember absent)
     {
@@ -112,30 +90,6 @@ internal static class DividedViews
             yield return "Members that ran have missed each other, which points to the network (such as a partition) "
                 + "or to overload.";
         }
-    }
-
-    // Those who miss a running member, and more members than they are, can be the smaller side of a cut.
-    private static string? DescribeFewAccusers(LogFacts facts, EndState state)
-    {
-        var listed = state.Absent.Where(one => one is { Kind: Absence.ListedAsFailed, AsOf: null })
-            .Select(one => one.Member).Order().ToList();
-        if (!facts.Log.Program.ReportsProbes || listed.Count > MaxNamed
-            || !listed.SelectMany(member => LastingOf(facts, member)).Any(outage => RanOn(facts, outage)))
-        {
-            return null;
-        }
-
-        int[] accusers = [.. listed.SelectMany(member => Witnesses.Of(facts, member)).Distinct().Order()];
-        var names = facts.NamesOf(listed);
-        return accusers switch
-        {
-            _ when accusers.Intersect(listed).Any() => null,
-            [var only] when listed.Exists(member => LoneVerdicts.FindLoneAccuser(facts, member) == only) =>
-                $"Only {facts.NameOf(only)} misses {names}: it may itself be cut off.",
-            [_, _, ..] when accusers.Length < listed.Count =>
-                $"Only {facts.NamesOf(accusers)} miss {names}: they may themselves be cut off.",
-            _ => null,
-        };
     }
 
     private static bool RanOn(LogFacts facts, LogOutage outage) =>

@@ -3,6 +3,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds servers that restart without their state of Raft. They are back in the gossip at once.</summary>
 internal static class EmptyServers
 {
+    private const int MaxStarts = 200;
+    private const string Rescue =
+        "Bring back the servers that still have their data. If they are no majority, recover with peers.json.";
+
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     // A leader replaces the old ID when the server joins, and lets the new one vote 10 to 20 s later.
@@ -35,19 +39,36 @@ internal static class EmptyServers
         return cause with
         {
             Title = $"{title} Only a leader with a majority can replace the old ID, and these logs end without one.",
-            Advice = "Bring back the servers that still have their data. If they are no majority, recover with "
-                + $"peers.json. {cause.Advice}",
+            Advice = $"{Rescue} {cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = starts[^1].At },
         };
     }
 
+    /// <summary>Returns a sentence for a headline that names nobody, if no leader follows such a restart.</summary>
+    public static string? DescribeLasting(List<LikelyCause> causes, EndState state) =>
+        state.Absent.Count == 0 && causes.Exists(cause => cause.Advice.Contains(Rescue, StringComparison.Ordinal))
+            ? "But no election follows a restart without the state of Raft, so writes may fail." : null;
+
+    /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>
+    public static IEnumerable<string> DescribeBootstrapMode(LogFacts facts) =>
+        from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
+        where start.Number == 1 && facts.Servers.Count >= RaftServers.UsualMinimum
+        where !facts.Log.Side.Of(LogEventKind.ElectedAlone).Any(found => found.At > start.At)
+        select $"{facts.NameOf(start.Author)} started as the only voter at {facts.TimeOf(start.At)}, as in bootstrap "
+            + "mode without its data. Turn that mode off before its next start: it can become a second leader.";
+
     /// <summary>Warns if all servers came back without their state, and none ran on to hand it to another.</summary>
-    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts)
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => facts.Restarts.TakeLast(MaxStarts)
+        .Where(start => HasLostState(facts, start))
+        .GroupBy(start => facts.Log.Elections
+            .FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired && found.At > start.At)?.At)
+        .SelectMany(same => DescribeLoss(facts, [.. same.Reverse().DistinctBy(start => start.Author)])).TakeLast(1);
+
+    // The starts are those before one election, the latest first.
+    private static IEnumerable<DataWarning> DescribeLoss(LogFacts facts, List<LogEvent> starts)
     {
-        var starts = facts.Restarts.Where(start => HasLostState(facts, start)).LatestFirst()
-            .DistinctBy(start => start.Author).ToList();
         int[] rest = [.. facts.Servers.Except(starts.Select(start => start.Author))];
-        if (starts.Count <= rest.Length || rest.Any(server => facts.Log.Members[server].HasFile)
+        if (starts.Count <= rest.Length || rest.Any(server => HasRunSince(facts, server, starts[^1].At))
             || starts.Exists(start => MayHaveRunAt(facts, start, starts[^1].At)))
         {
             yield break;
@@ -56,7 +77,7 @@ internal static class EmptyServers
         if (rest.Length > 0)
         {
             yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}: the other "
-                + "servers came back without the state of Raft. Add the missing logs, and check the keys.");
+                + "servers came back without the state of Raft. Keep that data folder, and check the keys.");
             yield break;
         }
 
@@ -65,6 +86,9 @@ internal static class EmptyServers
             + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
     }
 
+    private static bool HasRunSince(LogFacts facts, int server, TimeSpan at) => facts.Log.Members[server].HasFile
+        && (facts.Log.Members[server].Last > at || !facts.OutagesOf(server).Any(outage => outage.IsOpen));
+
     // Without the lines of the old process, only the others show that it was away.
     private static bool MayHaveRunAt(LogFacts facts, LogEvent start, TimeSpan at) => facts.Starts.BeginsLog(start)
         ? start.At - at > StartDuration && !facts.OutagesOf(start.Author).Any(outage => outage.Contains(at))
@@ -72,6 +96,12 @@ internal static class EmptyServers
 
     // A server that has never known a leader has nothing to lose. The log of a new container cannot tell that.
     private static bool HasLostState(LogFacts facts, LogEvent start) => start.Number == 0
-        && facts.Log.Elections.Any(found => found.IsElection && found.At < start.At
-            && (found.Author == start.Author || facts.Starts.BeginsLog(start)));
+        && (IsOlderThanLogs(facts, start) || facts.Log.Elections.Any(found => found.IsElection && found.At < start.At
+            && (found.Author == start.Author || facts.Starts.BeginsLog(start))));
+
+    // The election of a cluster that has run for long is in no log any more.
+    private static bool IsOlderThanLogs(LogFacts facts, LogEvent start) => facts
+        .Within(TimeSpan.MinValue, start.At - StartDuration)
+        .All(found => found is not { Kind: LogEventKind.Started, IsLateStart: false, Number: 0 }
+            || facts.Restarts.Contains(found));
 }

@@ -73,7 +73,7 @@ internal static class EndGroups
         var distance = (one.From - other.From).Duration();
         if (!facts.Log.Program.ReportsProbes)
         {
-            return distance <= Moment;
+            return distance <= Moment && !HasFlagged(facts, one, other) && !HasFlagged(facts, other, one);
         }
 
         // With probes, it is chance when a member is first missed, and whether it is missed before its restart.
@@ -86,6 +86,10 @@ internal static class EndGroups
     // It ended during another incident, so its restart tells nothing about the time that it was away.
     private static bool WasMissedBefore(LogFacts facts, ProcessEnd end) => end is { Outage: null, Shutdown: null }
         && facts.OutagesOf(end.Member).Any(outage => outage.IsFailed && outage.Contains(end.From));
+
+    // A verdict takes a timeout, so its author has outlived the other one by that much.
+    private static bool HasFlagged(LogFacts facts, ProcessEnd one, ProcessEnd other) => one.Restart is { } start
+        && facts.By(one.Member, other.From, start.At).Any(found => found.IsFailure && found.Subject == other.Member);
 
     // It wrote well after the other one was missed.
     private static bool RanOn(LogFacts facts, ProcessEnd one, ProcessEnd other) =>

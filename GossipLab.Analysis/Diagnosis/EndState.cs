@@ -23,6 +23,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Whether the text says that too few servers run to elect a leader.</summary>
     public bool HasLostQuorum { get; private init; }
 
+    /// <summary>The members behind a cut whose logs all end early, so that nothing shows their state.</summary>
+    internal IReadOnlyList<int> Unseen { get; init; } = [];
+
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
         var explained = causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
@@ -68,6 +71,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent = [.. absent.ExceptBy(listed.Select(one => one.Member), one => one.Member), .. listed];
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
         absent.AddRange(Removals.FindReaped(facts, absent));
+        absent = absent.ConvertAll(one => MinorityVerdicts.Mark(facts, one));
         return Describe(facts, causes, ReplacedServers.Mark(facts, Witnesses.Date(facts, absent)), listed);
     }
 

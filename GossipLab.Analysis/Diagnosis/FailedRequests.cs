@@ -38,8 +38,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     public static List<FailedRequests> Find(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
         var blocks = causes.Where(cause => cause.Kind == FaultKind.BlockedRaft).ToList();
-        var attempts = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled)
-            .TakeLast(MaxAttempts).Where(found => !IsExplained(facts, found));
+        var attempts = FindUnexplained(facts);
 
         // Without its later attempts, a time would seem to end while it lasts.
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
@@ -141,6 +140,29 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 + $"{facts.Between(From, last)}.{others} {end}{writes}{DescribeFirstTarget(facts)}",
         };
     }
+
+    private static List<LogEvent> FindUnexplained(LogFacts facts)
+    {
+        var attempts = new List<LogEvent>();
+        var all = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled);
+        foreach (var attempt in all.TakeLast(MaxAttempts))
+        {
+            if (!IsExplained(facts, attempt) || Continues(facts, attempts, attempt))
+            {
+                attempts.Add(attempt);
+            }
+        }
+
+        return attempts;
+    }
+
+    // That third members miss one of its two ends does not explain the next of several failures.
+    private static bool Continues(LogFacts facts, List<LogEvent> earlier, LogEvent attempt) =>
+        earlier.FindAll(one => one.Author == attempt.Author && one.Kind == attempt.Kind) is [var first, .., var last]
+        && last.At - first.At >= MinSpan && attempt.At - last.At <= MaxPause && attempt.Subject < facts.MemberCount
+        && !GossipTrouble.IsBetween(facts, attempt, Margin) && !StartsOrEnds(facts, attempt.Subject, attempt.At)
+        && facts.Log.Members[attempt.Subject].Last > attempt.At
+        && !facts.OutagesOf(attempt.Subject).Any(one => Covers(one, attempt.At) && one.From <= attempt.At);
 
     // A server also asks itself over the network, for its health.
     private string NameTargets(LogFacts facts) =>

@@ -60,7 +60,7 @@ internal static class FarSides
 
         var doubt = $"Nothing shows the state of {facts.NamesOf(unnamed)}: no log of that side goes beyond "
             + $"{facts.TimeOf(at)}.";
-        return state.WithHeadline(doubt) with { MayLackMembers = true };
+        return state.WithHeadline(doubt) with { MayLackMembers = true, Unseen = unnamed };
     }
 
     private static bool IsLasting(LogFacts facts, LikelyCause cause) =>

@@ -62,7 +62,8 @@ internal static class FrozenProcesses
         var freezes = all
             .Where(outage => left.Contains(outage.Member))
             .Where(outage => outage.Accusers.Count >= minAccusers || (outage.IsWithinSide && IsStated(facts, outage)))
-            .GroupBy(outage => outage.Member).Where(outages => IsRare([.. outages]))
+            .GroupBy(outage => outage.Member)
+            .Where(outages => IsRare([.. outages]) || facts.OutagesOf(outages.Key).All(one => IsProved(facts, one)))
             .Select(outages => (Count: outages.Count(), Frozen: outages.Where(one => IsFrozen(facts, one)).ToList()))
             .Where(one => 2 * one.Frozen.Count > one.Count).Select(one => one.Frozen)
             .Where(frozen => frozen.Count == 1 || facts.Log.Members[frozen[0].Member].HasLog)
@@ -86,6 +87,9 @@ internal static class FrozenProcesses
     // A member that fails again and again within minutes is slow, and silent by chance.
     private static bool IsRare(LogOutage[] outages) => outages.Length <= 2
         || (outages[^1].From - outages[0].From) / (outages.Length - 1) > MinDistance;
+
+    private static bool IsProved(LogFacts facts, LogOutage outage) =>
+        outage.IsFailed && IsStated(facts, outage) && IsFrozen(facts, outage);
 
     // What it reports before, or about a member that others suspect too, belongs to other incidents.
     private static bool IsOf(LogFacts facts, LogEvent found, LogOutage outage) => found.Kind != LogEventKind.Started

@@ -119,7 +119,9 @@ internal static class HeldFlags
             // The majority can be back without this member.
             if (outages[^1] is { First.Kind: LogEventKind.Unheard } unheard && !ShowsReturn(facts, unheard, state))
             {
-                return amended with { Period = cause.Period with { Until = null, LastSeen = until } };
+                var served = facts.Next(unheard.Member, LogEventKind.Available, until)?.At;
+                var bounded = cause.Period with { Until = served, LastSeen = until, MayEndEarlier = true };
+                return amended with { Period = bounded };
             }
 
             // Without a known fault, the incident is the flag itself.

@@ -148,10 +148,12 @@ internal static class InterruptionSearch
         && facts.Log.Members[miss.Author].Silences.Any(silence =>
             silence.From <= outage.From && (miss.At - silence.To).Duration() <= Moment));
 
-    // A server that leaves is no longer told of the leader. That does not explain a miss well before.
+    // A server that leaves is no longer told of the leader. That does not explain a miss well before,
+    // nor one of its next process.
     private static bool IsOfLeave(LogFacts facts, InterruptionReport gap) => facts
         .About(gap.First.Author, gap.Last - MaxElection, gap.First.At + FirstElection)
-        .Any(found => found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped);
+        .Where(found => found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped)
+        .Any(leave => !(facts.Next(leave.Author, LogEventKind.Started, leave.At)?.At <= gap.First.At));
 
     // A process that has just started has yet to learn of the leader. Its log may begin right after the start.
     private static bool IsOfStart(LogFacts facts, InterruptionReport gap)

@@ -240,10 +240,16 @@ internal static class LastEvidence
 
     // A process that ends closes all its connections at once.
     private static bool HadEndedBefore(LogFacts facts, AbsentMember one, Refusal refusal) =>
-        one is { Kind: Absence.Down, Since.Basis: TimeBasis.Latest } && refusal.First.At - one.Since.At > 2 * MaxPause
+        (one is { Kind: Absence.Down, Since.Basis: TimeBasis.Latest } && refusal.First.At - one.Since.At > 2 * MaxPause
+            || WasFlaggedBefore(facts, one, refusal))
         && !facts.OutagesOf(refusal.First.Author).Any(outage => outage.IsOpen || outage.End > one.Since.At)
         && facts.By(refusal.First.Author, refusal.First.At - Moment, refusal.First.At)
             .Any(found => found.Kind == LogEventKind.PrimaryLost);
+
+    // A replica refuses commands at once if the flagged node is its primary.
+    private static bool WasFlaggedBefore(LogFacts facts, AbsentMember one, Refusal refusal) =>
+        one.Kind == Absence.ListedAsFailed && one.Since.At < refusal.First.At + Moment
+        && !MajorityLosses.WasUnavailable(facts.By(refusal.First.Author), refusal.First.At + 2 * Moment);
 
     private static string DescribeAddresses(LogFacts facts, List<Refusal> same)
     {
@@ -269,7 +275,9 @@ internal static class LastEvidence
             (false, 1) => $"may be down: it refused connections {DescribeLastAttempt(facts, same)}",
             _ => $"may be down: each refused connections {DescribeLastAttempt(facts, same)}",
         };
-        return $"{LogFacts.List(names)} {what} ({SinceOf(facts, same)})";
+        var ids = AbsenceSentences.DescribeSame(facts, absent.Where(one => one.Kind == Absence.ListedAsFailed
+            && same.Exists(refusal => CanHave(facts, one, refusal, absent))));
+        return $"{LogFacts.List(names)}{ids} {what} ({SinceOf(facts, same)})";
     }
 
     // The process at that address wrote on after the first refusal, and nobody has missed it since.

@@ -221,6 +221,9 @@ internal enum PartitionSide
 
     /// <summary>Each side has a majority of the primaries that it knows.</summary>
     Both,
+
+    /// <summary>The members without a known side or a log can give either one the majority.</summary>
+    Unknown,
 }
 
 /// <summary>What the logs tell about an incident at their end.</summary>

@@ -478,4 +478,10 @@ public enum LogEventKind
 
     /// <summary>The author starts with a new, empty append-only file. It then does not load its snapshot.</summary>
     AppendFileCreated,
+
+    /// <summary>The author has rewritten its append-only file, or has flushed it for a shutdown.</summary>
+    AppendFileWritten,
+
+    /// <summary>The author, a leader, has replaced the state of all servers with a snapshot, on request.</summary>
+    SnapshotRestored,
 }

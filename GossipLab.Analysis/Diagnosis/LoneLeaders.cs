@@ -59,6 +59,7 @@ internal static class LoneLeaders
 
     /// <summary>Returns how to bring back some servers if one leads without them as the only voter; or null.</summary>
     public static string? AdviseOnReturn(LogFacts facts, IReadOnlyList<int> servers) => FindLasting(facts)
+        .Concat(FindRecoveries(facts).Where(alone => servers.All(server => IsAwaySince(facts, server, alone.At))))
         .FirstOf(alone => !servers.Contains(alone.Author) && FindOthers(facts, alone).Intersect(servers).Any())
         is { } lone
             ? $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. To keep "
@@ -90,6 +91,15 @@ internal static class LoneLeaders
         select $"{facts.NameOf(line.Author)} took the peers of Raft from peers.json at {facts.TimeOf(line.At)}. Such a "
             + "recovery loses writes that only the servers outside that file had. With their old data, those can "
             + "elect another leader, which lacks the writes since the recovery.";
+
+    private static IEnumerable<LogEvent> FindRecoveries(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
+        .TakeLast(1).Where(alone => IsRecovery(facts, alone) && FindEnd(facts, alone) is null);
+
+    private static bool IsRecovery(LogFacts facts, LogEvent alone) => facts.Log.Side.Of(LogEventKind.PeersRecovered)
+        .Any(found => found.Author == alone.Author && (alone.At - found.At).Duration() <= Starting);
+
+    private static bool IsAwaySince(LogFacts facts, int server, TimeSpan at) =>
+        !facts.About(server, at, facts.End).Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Started);
 
     // The only voter has given nobody a vote, so the winner has counted those of an older configuration.
     private static LogEvent? FindOldLeader(LogFacts facts, LogEvent alone)
@@ -148,9 +158,7 @@ internal static class LoneLeaders
 
     private static string DescribeElection(LogFacts facts, LogEvent alone)
     {
-        var isRecovery = facts.Log.Side.Of(LogEventKind.PeersRecovered)
-            .Any(found => found.Author == alone.Author && (alone.At - found.At).Duration() <= Starting);
-        var reason = isRecovery ? ", after a recovery from peers.json" : "";
+        var reason = IsRecovery(facts, alone) ? ", after a recovery from peers.json" : "";
         return $"{facts.NameOf(alone.Author)} elected itself as the only voter at {facts.TimeOf(alone.At)}{reason}.";
     }
 

@@ -202,8 +202,14 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             : $" Connections to {facts.NamesOf(unreached)} time out at the port of Raft: repair that first.{origin}";
     }
 
-    private static string ConditionOf(LogFacts facts) =>
-        facts.AreAllServersKnown ? "" : $", if there are only these {facts.Servers.Count}";
+    // A peer that is known only by its address is not among the servers that are counted.
+    private static string ConditionOf(LogFacts facts) => facts switch
+    {
+        { AreAllServersKnown: true } => "",
+        _ when facts.Log.RaftRefusals.Any(found => found.Subject >= facts.MemberCount
+            && !facts.MembersAtHostOf(found).Any()) => ", unless further ones run",
+        _ => $", if there are only these {facts.Servers.Count}",
+    };
 
     private static LostQuorum? FindByMissingServers(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {

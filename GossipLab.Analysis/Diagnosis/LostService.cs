@@ -165,8 +165,9 @@ internal static class LostService
             return causes; // What only single nodes have lost does not come back with those that are down.
         }
 
-        var blocking = unheard ?? ends.FindLast(cause => cause.Members.Any(IsEndedPrimary)) ?? ends[^1];
-        var repair = unheard is null || HasTakenOverMajority(facts, unheard) ? Restart : Repair;
+        var withoutMajority = unheard is null || HasTakenOverMajority(facts, unheard) ? null : unheard;
+        var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary)) ?? ends[^1];
+        var repair = withoutMajority is null ? Restart : Repair;
         if (facts.Survivors.Count > 0)
         {
             repair = $"First save the keys of a replica that is away, as the note says. {repair}";
@@ -177,8 +178,9 @@ internal static class LostService
         var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
 
-        bool IsEndedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
-            && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down);
+        bool IsUnreplacedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
+            && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down
+                && !StaleReplicas.HasSuccessor(facts, one));
     }
 
     // The cluster has served with these members flagged, so their start does not end another outage.

@@ -40,6 +40,9 @@ internal sealed partial class MemberLinks(
     /// <summary>For a node id, the address or name that the lines give with it.</summary>
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
+    /// <summary>By host, the name under which a member that starts remembers it.</summary>
+    public required IReadOnlyDictionary<string, string> FormerNames { get; init; }
+
     /// <summary>Returns the members, and the events with their indexes in the order of time.</summary>
     public ClusterLog Build()
     {
@@ -341,7 +344,13 @@ internal sealed partial class MemberLinks(
                 return byHost[host].First();
             }
 
-            return byHost[host].Any() || isLocal ? address : host;
+            if (byHost[host].Any() || isLocal)
+            {
+                return address;
+            }
+
+            var isKnown = FormerNames.TryGetValue(host, out var former) && _known.Contains(former);
+            return isKnown && announced.TrueForAll(one => one.Member != former) ? MemberOf(former!) : host;
         }
     }
 
@@ -350,7 +359,7 @@ internal sealed partial class MemberLinks(
         HasFile = true,
         Sources = [.. logs.Select(log => log.Index)],
         Paths = [.. logs.Select(log => log.Path)],
-        NamesakePath = FindNamesake(logs)?.Path,
+        SecondLog = FindSecondLog(logs),
         OwnNames = [.. logs.SelectMany(log => log.OwnNames)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
@@ -374,12 +383,13 @@ internal sealed partial class MemberLinks(
     };
 
     // Both have a start of their own. The margin allows for clocks that differ.
-    private static LogSource? FindNamesake(LogSource[] logs)
+    private static SecondLog? FindSecondLog(LogSource[] logs)
     {
         var margin = TimeSpan.FromSeconds(8);
         var started = logs.Where(log => log is { HasTimes: true, OwnNames: [_, ..] }).OrderBy(log => log.First);
         return started.ToList() is [var older, var newer] && older.Path != newer.Path
-            && newer.First - older.First > margin && older.Last - newer.First > margin ? newer : null;
+            && newer.First - older.First > margin
+            ? new SecondLog(newer.Path, newer.First, Overlaps: older.Last - newer.First > margin) : null;
     }
 
     // So that n10 follows n9.

@@ -65,6 +65,13 @@ internal static class NewAddresses
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> told) => facts.UnconfirmedAddresses
         .Where(change => !told.Exists(one => one.Period.Until is null && one.Members.Contains(change.Subject)))
         .Take(MaxTold)
-        .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
-            + "no known line shows that it is reached there. Check that the other nodes can connect to it.");
+        .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}"
+            + (IsCleared(facts, change) ? ". The others reach its cluster bus; no known line shows whether clients "
+                + "can connect." : ", and no known line shows that it is reached there. Check that the other nodes can "
+                + "connect to it."));
+
+    // A flag is cleared only after an answer from the announced address.
+    private static bool IsCleared(LogFacts facts, LogEvent change) => facts.About(change.Subject, change.At, facts.End)
+        .LastOf(found => found.IsFailure || found.Kind == LogEventKind.Joined)
+        is { Kind: LogEventKind.Joined, IsInferred: false };
 }

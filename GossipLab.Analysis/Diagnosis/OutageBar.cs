@@ -20,6 +20,12 @@ public enum OutageBarKind
 
     /// <summary>It was down, had left, or had not joined since its start. Nobody need have missed it.</summary>
     Away,
+
+    /// <summary>Only a few listed it as failed, and the logs do not tell whether it or they were cut off.</summary>
+    OneSided,
+
+    /// <summary>The logs that could tell its state have ended, or are filtered.</summary>
+    Unknown,
 }
 
 /// <summary>A time in which a member was missed or away, as a timeline shows it.</summary>
@@ -59,10 +65,15 @@ public sealed record OutageBar(
             var cause = causes[outage].FirstOrDefault();
             var absent = absences[outage.Member].FirstOrDefault();
             var kind = KindOf(outage, cause, outages);
+            if (kind == OutageBarKind.Failed && diagnosis.OneSided.Contains(outage))
+            {
+                kind = OutageBarKind.OneSided;
+            }
+
             var to = EndOf(outage, cause, absent, state);
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
-            bars.Add(bar);
+            bars.AddRange(diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : [bar]);
             if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {
                 int[] own = [.. witnesses.Except(cause.Members)];
@@ -77,12 +88,27 @@ public sealed record OutageBar(
         var known = bars.ToLookup(bar => bar.Member);
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
+        bars.AddRange(FindUnknown(diagnosis.Log, state));
         return [.. bars.OrderBy(bar => bar.From)];
     }
 
     // A member that is removed behind a cut has not failed for that.
     private bool Tells(OutageBar lasting) => From <= lasting.From && To >= lasting.To
-        && (Kind == OutageBarKind.Failed || (Kind == OutageBarKind.CutOff && lasting.Kind == OutageBarKind.Failed));
+        && (Kind == OutageBarKind.Failed || (Kind == OutageBarKind.CutOff && lasting.Kind != OutageBarKind.Away));
+
+    // A filter drops the returns, also those between two lines of what seems to be one outage.
+    private static OutageBar[] AsFiltered(OutageBar bar, LogOutage outage)
+    {
+        var verdict = outage.FirstFailure?.At ?? outage.To;
+        return [bar with { To = verdict }, bar with { Kind = OutageBarKind.Unknown, From = verdict }];
+    }
+
+    // A bar that just ends would read as a return.
+    private static IEnumerable<OutageBar> FindUnknown(ClusterLog log, EndState state) =>
+        from one in state.Absent.Select(absent => (absent.Member, Since: absent.AsOf))
+            .Concat(state.Unseen.Select(member => (Member: member, Since: log.Members[member].Last)))
+        where one.Since is not null
+        select new OutageBar(one.Member, OutageBarKind.Unknown, one.Since.GetValueOrDefault(), state.At, []);
 
     // From a shutdown to the next start.
     private static IEnumerable<OutageBar> FindShutdowns(ClusterDiagnosis diagnosis)
@@ -121,6 +147,7 @@ public sealed record OutageBar(
         {
             Absence.Down or Absence.Left or Absence.LeftOrRemoved or Absence.NotRejoined or Absence.Retired =>
                 OutageBarKind.Away,
+            Absence.FailedEarlier or Absence.Removed when absent.IsOneSided => OutageBarKind.OneSided,
             Absence.FailedEarlier or Absence.Removed => OutageBarKind.Failed,
             _ => null,
         };
@@ -137,6 +164,7 @@ public sealed record OutageBar(
             _ when outage.First.IsSecondPool => OutageBarKind.SecondPool,
             { Kind: FaultKind.Partition } when OwnSideFailures.HangsOnSmallerSide(outage, cause) =>
                 OutageBarKind.Failed,
+            { Kind: FaultKind.Partition, Majority: PartitionSide.Unknown } => OutageBarKind.OneSided,
             { Kind: FaultKind.Partition } when cause.Majority != side => OutageBarKind.CutOff,
             { Kind: FaultKind.Partition } => OutageBarKind.MissedByImpaired,
             _ when isOfOthers => OutageBarKind.MissedByImpaired,

@@ -168,8 +168,20 @@ internal static class PartitionSides
         .Select(outage => outage.Member);
 
     /// <summary>Returns the side that can go on: that with most servers, or else that with more members.</summary>
-    public static PartitionSide FindMajority(LogFacts facts, int[] smaller, int[] larger)
+    public static PartitionSide FindMajority(LogFacts facts, int[] smaller, int[] larger, int[] unplaced)
     {
+        int[] placed = [.. larger.Except(unplaced)];
+        var lead = placed.Length - smaller.Union(unplaced).Count();
+
+        // A member without a log that one side misses can also have ended.
+        var isClose = (unplaced.Length > 0 && lead < 0)
+            || (lead <= 1 && placed.Except(facts.Authors).Any() && facts.Log.Program.ReportsProbes);
+        if (isClose && !RaftServers.HaveMajority(facts, placed)
+            && !RaftServers.HaveMajority(facts, smaller.Except(unplaced)))
+        {
+            return PartitionSide.Unknown;
+        }
+
         if (RaftServers.HaveMajority(facts, smaller))
         {
             return PartitionSide.Named;

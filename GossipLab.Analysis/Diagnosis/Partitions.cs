@@ -456,7 +456,7 @@ internal static class Partitions
             Title = PartitionSides.Describe(facts, smaller, larger, companions, unknown),
             Unplaced = unknown,
             Advice = Advice,
-            Majority = PartitionSides.FindMajority(facts, smaller, larger),
+            Majority = PartitionSides.FindMajority(facts, smaller, larger, unknown),
 
             // TCP connections show whether a machine can be reached. Without them, only the figures can.
             Rivals = facts.Log.Program.Options.UseStreamPing || facts.Log.Program.SendsOverTcp

@@ -40,7 +40,7 @@ internal sealed class ProcessStarts
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
                     || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found)
-                    || FollowsSnapshot(found);
+                    || FollowsSnapshot(found) || IsMissedAt(found);
                 if (isKnown && IsOfNewProcess(found, started[found.Author]) && !IsUnderNewName(found))
                 {
                     Add(found, stops[found.Author]);
@@ -170,6 +170,13 @@ internal sealed class ProcessStarts
     private bool FollowsRoutine(LogEvent start) => start.At - _facts.Log.Members[start.Author].First > MaxSkew
         && (IsResumed(start) || _facts.Log.Rejoins
             .Any(found => found.Author == start.Author && (found.At - start.At).Duration() <= StartDuration));
+
+    // A server without its state remembers nobody, but the others go on to miss its earlier process.
+    private bool IsMissedAt(LogEvent start) => start.Number == 0
+        && _facts.About(start.Author, start.At - StartDuration, start.At + ShutdownDuration)
+            .FirstOf(found => found.Author != start.Author && !found.IsConnectionError)
+            is { Kind: LogEventKind.Suspicion or LogEventKind.DeclaredFailed or LogEventKind.Failed } miss
+        && !_facts.By(miss.Author, TimeSpan.MinValue, miss.At).Any(found => found.Kind == LogEventKind.Started);
 
     private bool IsResumed(LogEvent start) =>
         _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);

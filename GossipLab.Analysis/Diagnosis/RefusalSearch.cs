@@ -139,10 +139,26 @@ internal static class RefusalSearch
     private static bool IsWide(LogFacts facts, List<InterruptionReport> same)
     {
         var members = same.Select(report => report.First.Author).ToHashSet();
-        return same.Exists(one => IsForAll(one) && !(one.IsOngoing && MajorityLosses.OthersServeOn(facts, one.First)))
+        return same.Exists(one => IsForAll(one) && !HaveOthersIgnored(facts, one.First)
+                && !(one.IsOngoing && MajorityLosses.OthersServeOn(facts, one.First)))
             || (members.Count >= MinWitnesses && 2 * members.Count >= facts.Authors.Count
             && !facts.Within(same[0].First.At - SameStart, same[0].First.At + SameStart).Any(found =>
                 found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed && members.Contains(found.Subject)));
+    }
+
+    // Nodes can differ in cluster-require-full-coverage, as after a restart that has undone a CONFIG SET.
+    private static bool HaveOthersIgnored(LogFacts facts, LogEvent refusal)
+    {
+        if (facts.By(refusal.Author, refusal.At - Moment, refusal.At).LastOf(one => one.IsFailure) is not { } verdict
+            || facts.OutagesOf(verdict.Subject).LastOrDefault(one => one.Contains(verdict.At)) is not { } outage)
+        {
+            return false;
+        }
+
+        var serving = outage.Listers.Count(lister => facts.By(lister, TimeSpan.MinValue, outage.To + SameEnd)
+            .LastOf(one => one.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(one))
+            is { Kind: LogEventKind.Available } state && state.At < outage.From);
+        return 2 * serving > facts.Authors.Count;
     }
 
     private static string DescribeRefusal(LogFacts facts, List<InterruptionReport> same, List<AbsentMember> silent)

@@ -8,6 +8,7 @@ internal static class ReservedNames
 {
     private const int MaxAgents = 8;
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Detection = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Applying = TimeSpan.FromSeconds(5);
 
@@ -15,7 +16,7 @@ internal static class ReservedNames
     public static IEnumerable<LikelyCause> Find(LogFacts facts) => FindRefusals(facts)
         .GroupBy(found => found.Subject).Take(MaxAgents).Select(same => Describe(facts, same.Key, [.. same]));
 
-    /// <summary>Returns a conflict of names without its doubt, if the logs of both members overlap in time.</summary>
+    /// <summary>Returns a conflict of names without its doubt, if both agents have run at the same time.</summary>
     public static LikelyCause WithNamesake(LogFacts facts, LikelyCause cause) =>
         cause is { Kind: FaultKind.NameConflict, Members: [var member] } && FindNamesake(facts, member) is { } log
             ? cause with
@@ -26,9 +27,26 @@ internal static class ReservedNames
             }
             : cause;
 
-    private static string? FindNamesake(LogFacts facts, int member) =>
-        facts.About(member).Any(found => found.Kind == LogEventKind.AddressConflict)
-            ? facts.Log.Members[member].NamesakePath : null;
+    /// <summary>Returns whether a start under the name of a member is that of a second agent.</summary>
+    public static bool IsOfNamesake(LogFacts facts, LogEvent start) =>
+        (start.At - facts.Log.Members[start.Author].SecondLog?.First)?.Duration() <= Applying
+        && FindNamesake(facts, start.Author) is not null;
+
+    private static string? FindNamesake(LogFacts facts, int member)
+    {
+        if (facts.Log.Members[member].SecondLog is not { } second
+            || !facts.About(member).Any(found => found.Kind == LogEventKind.AddressConflict))
+        {
+            return null;
+        }
+
+        // The first agent can be quiet. Had it ended, the others would miss its address.
+        var until = second.First + Detection;
+        var isReached = facts.Authors.Any(other => other != member && facts.Log.Members[other].Last > until)
+            && !facts.OutagesOf(member).Any(one => one.From <= until && (one.IsOpen || one.End >= second.First))
+            && !facts.About(member, second.First - Starting, until).Any(found => found.Kind == LogEventKind.Left);
+        return second.Overlaps || isReached ? second.Path : null;
+    }
 
     private static string AdviseNamesake(string log) =>
         $"Give the agent of the log {log} a name of its own, and start it again.";
@@ -77,6 +95,13 @@ internal static class ReservedNames
         var condition = facts.About(agent).Any(found => found.Kind == LogEventKind.AddressConflict)
             || facts.Restarts.All(start => start.Author != agent)
             ? "If two agents run under this name, rename the newer one. Otherwise: " : "";
+        var hasEnded = facts.Next(agent, LogEventKind.Started, last + Applying) is not null
+            || facts.OutagesOf(agent).Any(outage => outage.IsOpen && outage.From > last);
+        if (hasEnded && (accepted ?? left) is null)
+        {
+            condition = $"Only if that recurs while {name} runs: {condition}";
+        }
+
         var cause = new LikelyCause(FaultKind.Rejected, [agent])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "

@@ -60,12 +60,15 @@ internal static class Resets
         select new AbsentMember(cause.Members[0], Absence.Reset, cause.Period.Start);
 
     /// <summary>Returns the last reset of a node; null if its log shows none.</summary>
+    public static LogEvent? FindLast(LogFacts facts, int member) =>
+        facts.By(member).LastOf(found => IsReset(facts, found));
+
+    /// <summary>Returns whether a line shows a reset of its author.</summary>
     /// <remarks>After a soft reset, a replica of Redis only drops its primary without another or an election.</remarks>
-    public static LogEvent? FindLast(LogFacts facts, int member) => facts.By(member).LastOf(found =>
-        found.Kind == LogEventKind.Reset
+    public static bool IsReset(LogFacts facts, LogEvent found) => found.Kind == LogEventKind.Reset
         || (found.Kind == LogEventKind.PrimaryLost && StaleReplicas.IsOfPrimary(facts, found)
-            && !facts.By(member, found.At - 2 * Moment, found.At + 2 * Moment)
-                .Any(other => other.Kind is LogEventKind.Promoted or LogEventKind.Following)));
+            && !facts.By(found.Author, found.At - 2 * Moment, found.At + 2 * Moment)
+                .Any(other => other.Kind is LogEventKind.Promoted or LogEventKind.Following));
 
     /// <summary>Returns the reset that the author of a line reports at that moment; null if there is none.</summary>
     public static LogEvent? FindAt(LogFacts facts, LogEvent line) => facts

@@ -27,8 +27,19 @@ internal static class RestartedPrimaries
         var starts = FindStarts(facts).ToList();
         var runs = starts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
         var untold = runs.Where(run => !told.Exists(line => IsCopiedAt(run, line.At)) && !MayHaveSavedAll(facts, run))
-            .ToLookup(run => LoadOf(facts, run) is LogEventKind.LoadedKeys or LogEventKind.SnapshotLoaded);
-        if (LastOfEach(untold[false]) is [_, ..] empty)
+            .ToLookup(run => LoadOf(facts, run) switch
+            {
+                null => LogEventKind.LoadedNothing,
+                LogEventKind.LoadedKeys => LogEventKind.SnapshotLoaded,
+                { } other => other,
+            });
+        if (LastOfEach(untold[LogEventKind.AppendFileLoaded]) is [_, ..] stale)
+        {
+            yield return new DataWarning(stale, $"Data may be lost: {DataLosses.ListWithTimes(facts, stale)} restarted "
+                + "from an append-only file that was no longer written before the shutdown, and went on as primary.");
+        }
+
+        if (LastOfEach(untold[LogEventKind.LoadedNothing]) is [_, ..] empty)
         {
             yield return new DataWarning(empty,
                 $"{DataLosses.Claim(facts, empty)}: {DataLosses.ListWithTimes(facts, empty)} "
@@ -36,7 +47,7 @@ internal static class RestartedPrimaries
                 + "when it connects. Check DBSIZE, and keep backups from being overwritten.");
         }
 
-        if (LastOfEach(untold[true]) is [_, ..] outdated)
+        if (LastOfEach(untold[LogEventKind.SnapshotLoaded]) is [_, ..] outdated)
         {
             var writes = DataLosses.IsFinal(facts, outdated)
                 ? "The writes since that snapshot are gone, also on replicas that have connected."
@@ -91,20 +102,6 @@ internal static class RestartedPrimaries
         where facts.Log.Program.HasCluster && IsWithoutCluster(facts, start)
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
-
-    /// <summary>Says whose snapshot can still have the keys, because their last start has passed it over.</summary>
-    public static IEnumerable<string> DescribeIgnoredSnapshots(LogFacts facts)
-    {
-        var members = FindLatest(facts).Where(start => facts.Log.Side.Of(LogEventKind.AppendFileCreated)
-                .Any(one => one.Author == start.Author && one.At >= start.At && one.At - start.At <= Settling))
-            .Select(start => start.Author).Order().ToList();
-        if (members.Count > 0)
-        {
-            yield return $"Copy dump.rdb of {facts.NamesOf(members)} now: it may still have the keys, until the next "
-                + "save or shutdown. A node that starts with appendonly, but without an append-only file, ignores "
-                + "its snapshot.";
-        }
-    }
 
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
         facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts)
@@ -172,7 +169,8 @@ internal static class RestartedPrimaries
         && !facts.DataWarnings.Exists(warning => warning.At >= run[0].At && warning.At - run[0].At <= MaxCopy);
 
     private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
-        run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && (found.At - at).Duration() <= MaxCopy);
+        run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && found.At <= at + Settling
+            && at - found.At <= MaxCopy);
 
     // An append-only file begins with a snapshot. Not every log has the line with the number of keys.
     private static LogEventKind? LoadOf(LogFacts facts, List<LogEvent> run)
@@ -189,7 +187,7 @@ internal static class RestartedPrimaries
     private static bool MayHaveSavedAll(LogFacts facts, List<LogEvent> run) => LoadOf(facts, run) switch
     {
         null => false,
-        LogEventKind.AppendFileLoaded => true,
+        LogEventKind.AppendFileLoaded => !IgnoredFiles.HasNewerSnapshot(facts, run[0]),
         _ => !facts.Starts.IsAfterCrash(run[0]) || BeginsLog(facts, run[0]),
     };
 

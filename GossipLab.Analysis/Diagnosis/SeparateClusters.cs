@@ -102,7 +102,8 @@ internal static class SeparateClusters
     private static string? DescribeNamesakes(ClusterLog log)
     {
         var doubled = log.Members
-            .Where((member, index) => member.NamesakePath is not null || StartsAtTwoAddresses(log, index)).ToList();
+            .Where((member, index) => member.SecondLog is { Overlaps: true } || StartsAtTwoAddresses(log, index))
+            .ToList();
         if (doubled.Count < MinNamesakes || 2 * doubled.Count <= log.Members.Count(member => member.HasLog))
         {
             return null;

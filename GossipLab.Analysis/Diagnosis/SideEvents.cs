@@ -21,7 +21,8 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.StoreFailed, LogEventKind.TlsFailed, LogEventKind.Updated, LogEventKind.VoterAdded,
         LogEventKind.VoterRemoved, LogEventKind.VotesAwaited, LogEventKind.NameRefused, LogEventKind.CopyNeeded,
         LogEventKind.ReachedItself, LogEventKind.PrimaryBusy, LogEventKind.AppendFileCreated,
-        LogEventKind.LeaveTimedOut, LogEventKind.ReplicaAhead,
+        LogEventKind.LeaveTimedOut, LogEventKind.ReplicaAhead, LogEventKind.AppendFileWritten,
+        LogEventKind.SnapshotRestored,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -98,7 +98,7 @@ internal static class StaleReplicas
     public static int? FindPrimary(LogFacts facts, int replica, TimeSpan at) => facts
         .By(replica, TimeSpan.MinValue, at)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted or LogEventKind.Identified
-            or LogEventKind.Reset)
+            || Resets.IsReset(facts, found))
         is { Kind: LogEventKind.Following, Address: >= 0 } request ? ReplicationPeers.FindAsked(facts, request) : null;
 
     // A replica is missed only a timeout after it got its last write. One that has seen the end of its primary has all.
@@ -107,7 +107,8 @@ internal static class StaleReplicas
         && facts.By(replica.Member).LastOf(found => found.Kind is LogEventKind.PrimaryRefused
             or LogEventKind.Synchronized)?.Kind != LogEventKind.PrimaryRefused;
 
-    private static bool HasSuccessor(LogFacts facts, AbsentMember primary) => facts
+    /// <summary>Returns whether a replica has taken over since a primary is missing.</summary>
+    public static bool HasSuccessor(LogFacts facts, AbsentMember primary) => facts
         .Within(primary.Since.At, facts.End).Any(won => won.Kind == LogEventKind.Promoted
             && facts.By(won.Author, TimeSpan.MinValue, won.At).LastOf(found => found.Kind == LogEventKind.Following)
                 is { } request && ReplicationPeers.Names(facts, request, primary.Member));
@@ -138,7 +139,10 @@ internal static class StaleReplicas
 
         if (FindOwnAbsence(facts, won) is { } away)
         {
-            return Warn(facts, won, $"had itself been missed from {facts.TimeOf(away.From)} until its primary failed");
+            var missed = facts.TimeOf(away.From);
+            return Warn(facts, won, WasCutOffWithPrimary(facts, away)
+                ? $"was cut off by {missed}, as was its primary, and no line tells whether the two reached each other"
+                : $"had itself been missed from {missed} until its primary failed");
         }
 
         if (apart.LastOf(found => found.Kind == LogEventKind.PrimaryLost) is not { } loss)
@@ -165,6 +169,14 @@ internal static class StaleReplicas
 
         var when = isDropped ? $"long before its timeout at {facts.TimeOf(loss.At)}" : facts.TimeOf(loss.At);
         return Warn(facts, won, $"had got nothing from its primary since {when}");
+    }
+
+    private static bool WasCutOffWithPrimary(LogFacts facts, LogOutage away)
+    {
+        var authors = facts.Within(away.From - MaxSpread, away.From + MaxSpread)
+            .Where(found => found.Kind == LogEventKind.LostMajority).Select(found => found.Author).ToList();
+        return FindPrimary(facts, away.Member, away.From) is { } primary
+            && authors.Contains(primary) && authors.Contains(away.Member);
     }
 
     // The replica was away before its primary, and got no chance to catch up.

@@ -76,12 +76,14 @@ internal static class StateRemarks
     /// <summary>Returns what the obvious repair would miss or destroy.</summary>
     public static List<string> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
     [
-        .. RestartedPrimaries.DescribeIgnoredSnapshots(facts),
+        .. IgnoredFiles.Describe(facts),
+        .. EmptyServers.DescribeBootstrapMode(facts),
         .. LastCopies.Describe(facts, causes, state),
         .. StaleReplicas.DescribeSuccessions(facts, state),
         .. LoneLeaders.FindCautions(facts, causes),
         .. FailedHandovers.DescribeTimeouts(facts),
         .. DuplicateIds.Describe(facts),
+        .. DataLosses.DescribeRollback(facts),
         .. RestartedPrimaries.DescribeStandalone(facts),
 
         // Without another fault, the summary quotes them.
@@ -176,11 +178,12 @@ internal static class StateRemarks
         [
             LoneLeaders.DescribeLasting(facts, causes, state), DemotedServers.DescribeLasting(facts, causes),
             FailedStores.DescribeLasting(facts, causes), TlsFailures.DescribeLasting(facts, causes),
-            DividedViews.DescribeSoleAccuser(facts, state), LeaderVacancy.DescribeStepDown(facts),
-            TakeoverSplits.DescribeLasting(causes), UnfinishedLeaves.DescribeLasting(facts),
+            LeaderVacancy.DescribeStepDown(facts), TakeoverSplits.DescribeLasting(facts, causes),
+            UnfinishedLeaves.DescribeLasting(facts), EmptyServers.DescribeLasting(causes, state),
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))
+            .Append(MinorityVerdicts.Describe(facts, causes, state))
             .Append(SlowScripts.DescribeLasting(facts, causes))
             .Append(StalledFollowers.Describe(facts, state))
             .Append(RaftServers.DescribeOutsiders(facts, state)).OfType<string>()
@@ -280,10 +283,11 @@ internal static class StateRemarks
 
         bool HasName(int member) => member != facts.OnlyAuthor || !facts.Log.Members[member].IsAnonymous;
 
-        bool IsRecent(LikelyCause one) => facts.End - one.Period.LastSeen <= (IsOfRequests(one) ? MaxRetry : Recent);
+        bool IsRecent(LikelyCause one) => facts.End - one.Period.LastSeen <= (IsSeldomSeen(one) ? MaxRetry : Recent);
 
-        static bool IsOfRequests(LikelyCause one) => one
-            is { Kind: FaultKind.Unknown or FaultKind.Rejected, Problems: [] } or { Kind: FaultKind.PartialPartition };
+        static bool IsSeldomSeen(LikelyCause one) => one
+            is { Kind: FaultKind.Unknown or FaultKind.Rejected, Problems: [] }
+            or { Kind: FaultKind.PartialPartition or FaultKind.ReplicaBufferFull };
     }
 
     // Logs without their start can lack the flag that has led to the election.

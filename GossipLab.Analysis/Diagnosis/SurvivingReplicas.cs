@@ -8,6 +8,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Known">Those replicas by index; empty if a node is away whose primary is unknown.</param>
 internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
 {
+    private static readonly TimeSpan Shortly = TimeSpan.FromMinutes(1);
+
     /// <summary>Returns them for each primary that may have some.</summary>
     public static List<SurvivingReplicas> Find(LogFacts facts) =>
         [.. RestartedPrimaries.FindLatest(facts).Select(start => Find(facts, start)).OfType<SurvivingReplicas>()];
@@ -40,9 +42,15 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         bool? Follows(int member) => IsReplicaOf(facts, member, start);
     }
 
+    // In a crash loop, a replica has already copied the empty primary after the start before.
+    private static bool WasJustEmptied(LogFacts facts, int member, LogEvent start) => facts.Restarts
+        .Where(one => one.Author == start.Author && one.At < start.At && start.At - one.At <= Shortly)
+        .Any(one => facts.Next(member, LogEventKind.LoadedNothing, one.At) is not null);
+
     // A replica that has restarted has only what was on its disk.
     private static bool HasKeptData(LogFacts facts, int member, LogEvent start) =>
-        !LastCopies.HasStartedEmpty(facts, member) && !facts.By(member, start.At, facts.End)
+        !LastCopies.HasStartedEmpty(facts, member) && !WasJustEmptied(facts, member, start)
+        && !facts.By(member, start.At, facts.End)
             .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.LoadedNothing);
 
     // Returns null if the lines do not tell.

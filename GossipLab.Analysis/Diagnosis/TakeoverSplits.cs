@@ -18,9 +18,27 @@ internal static class TakeoverSplits
         .Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
 
     /// <summary>Returns a sentence for the headline if such a partition has no known end; otherwise null.</summary>
-    public static string? DescribeLasting(List<LikelyCause> causes) =>
+    public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
         causes.Exists(cause => cause is { Kind: FaultKind.Partition, Majority: PartitionSide.Both, Period.Until: null })
-            ? "Two sides flag each other after a takeover, so both may take writes (split brain)." : null;
+            ? "Two sides flag each other after a takeover, so both may take writes (split brain)."
+            : DescribeOneSide(facts);
+
+    // The logs of one side do not tell whether the other has ended.
+    private static string? DescribeOneSide(LogFacts facts)
+    {
+        if (facts.Log.Program.ReportsProbes
+            || facts.Events.LastOf(found => found is { Kind: LogEventKind.Promoted, IsForced: true }) is not { } won)
+        {
+            return null;
+        }
+
+        var unseen = facts.AllOutages.Count(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile
+            && outage.From >= won.At - Moment && outage.From <= won.At + MaxDetection);
+        var wasRefused = facts.By(won.Author, won.At - MaxDetection, won.At)
+            .Any(found => found.Kind == LogEventKind.PrimaryRefused);
+        return unseen < 2 || wasRefused ? null : $"{facts.NameOf(won.Author)} took over without votes: if the flagged "
+            + "nodes run behind a cut, both sides may take writes.";
+    }
 
     private static Explanation? FindAround(LogFacts facts, LogEvent won)
     {

@@ -42,6 +42,20 @@ internal static class TlsFailures
     private static IEnumerable<List<LogEvent>> FindPeriods(LogFacts facts) =>
         LogFacts.Split(facts.Log.TlsErrors, MaxPause).Where(errors => errors.Count >= MinErrors);
 
+    // During a rollout, the members that are locked out change.
+    private static string DescribeLatest(LogFacts facts, List<LogEvent> errors, int[] members)
+    {
+        var since = errors[^1].At - MaxPause / 3;
+        var latest = errors.FindAll(found => found.At >= since);
+        int[] others = [.. members.Except(facts.Servers).Where(one => latest.Exists(found => found.Concerns(one)))];
+        return others.Length > 0 && errors.Exists(IsOfServers) && !latest.Exists(IsOfServers)
+            ? $" From {facts.TimeOf(since)} on, none between servers failed, only those of {facts.NamesOf(others)}."
+            : "";
+
+        bool IsOfServers(LogEvent found) =>
+            facts.Servers.Contains(found.Author) && facts.Servers.Contains(found.Subject);
+    }
+
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
         var members = IsOfReplicas(facts)
@@ -57,7 +71,7 @@ internal static class TlsFailures
                 ? $"The replication of {facts.NamesOf(members)} failed because of TLS. The cluster bus can fail for "
                     + "the same reason, without a line."
                 : $"Connections between {between} failed because of TLS. Requests and Raft need them, but the gossip "
-                    + "does not.",
+                    + $"does not.{DescribeLatest(facts, errors, members)}",
             Advice = "The quoted lines have the reason. Compare the settings for TLS at both ends, and check the "
                 + $"authority, names and dates of their certificates.{scanner}",
             IsStated = true,

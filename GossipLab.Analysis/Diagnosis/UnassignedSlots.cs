@@ -91,6 +91,35 @@ internal static class UnassignedSlots
             or LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
             or LogEventKind.Stopped or LogEventKind.Reset);
 
+    /// <summary>Warns of failed primaries without which the others serve again, although nobody took over.</summary>
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => (
+        from outage in facts.Log.Program.ReportsProbes || facts.Log.IsFiltered ? [] : facts.AllOutages
+        where outage.IsOpen
+        from served in facts.About(outage.Member, outage.From, outage.To)
+            .Select(verdict => FindServiceWithout(facts, verdict)).OfType<LogEvent>().Take(1)
+        let name = facts.NameOf(outage.Member)
+        select new DataWarning(served.At, $"Data may be lost: the cluster served again at {facts.TimeOf(served.At)} "
+            + $"without {name}, and these logs have no failover. If its slots were given to another node (CLUSTER "
+            + $"ADDSLOTS, --cluster fix), their keys are only in the files of {name} and of its replicas: keep those."))
+        .Take(MaxIncidents);
+
+    // A primary writes its vote for a successor, also if the log of that one is missing.
+    private static LogEvent? FindServiceWithout(LogFacts facts, LogEvent verdict)
+    {
+        if (verdict.Kind is not (LogEventKind.Failed or LogEventKind.DeclaredFailed)
+            || !StaleReplicas.IsOfPrimary(facts, verdict)
+            || !(facts.Next(verdict.Author, LogEventKind.Unavailable, verdict.At)?.At <= verdict.At + SameStep)
+            || facts.Next(verdict.Author, LogEventKind.Available, verdict.At + SameStep) is not { } served)
+        {
+            return null;
+        }
+
+        var hasOtherReason = served.At - verdict.At <= Moment || facts.Within(verdict.At - Moment, served.At + Moment)
+            .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned or LogEventKind.Resumed
+                || found is { Kind: LogEventKind.Joined, IsInferred: false });
+        return hasOtherReason ? null : served;
+    }
+
     // A replica that is removed loses its primary too, but is not refused by it.
     private static bool FollowsEndAtOnce(LogFacts facts, TimeSpan from) => facts
         .Within(from - MajorityLosses.Together, from).FirstOf(found => found.Kind == LogEventKind.PrimaryLost)

@@ -63,13 +63,13 @@ internal sealed class SequenceJudge
         wrong.AddRange(new SentenceJudge(Diagnosis, _faults, _notice).FindWrong());
         wrong.AddRange(new InferenceJudge(Diagnosis, _faults, MemberOf).FindWrong());
         wrong.AddRange(new ServiceJudge(_sequence, _excerpt, Diagnosis).FindWrong());
+        wrong.AddRange(new TimelineJudge(Diagnosis, _faults, MemberOf, _notice).FindWrong(_excerpt.IsComplete));
         if (!_excerpt.IsComplete)
         {
             return wrong;
         }
 
         wrong.AddRange(new LastingCutJudge(Diagnosis, _faults, MemberOf).FindWrong(_end - _notice));
-        wrong.AddRange(new TimelineJudge(Diagnosis, _faults, MemberOf, _notice).FindWrong());
         var lasting = Noticeable.Where(fault => fault is { Until: null, Step.IsCut: false }).ToList();
         if (Diagnosis.State?.MayLackMembers != true)
         {

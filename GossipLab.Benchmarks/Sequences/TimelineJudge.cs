@@ -2,7 +2,7 @@ using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Benchmarks.Sequences;
 
-/// <summary>Judges what the bars of the timeline say without the text of the answer, for complete logs.</summary>
+/// <summary>Judges what the bars of the timeline say without the text of the answer.</summary>
 /// <param name="diagnosis">The diagnosis.</param>
 /// <param name="faults">The faults.</param>
 /// <param name="memberOf">Returns the recorded member for an index of the diagnosis.</param>
@@ -11,19 +11,21 @@ internal sealed class TimelineJudge(
     ClusterDiagnosis diagnosis, List<PlayedFault> faults, Func<int, int> memberOf, TimeSpan notice)
 {
     /// <summary>Returns the long bars that blame a healthy member, or that excuse one that does not run.</summary>
-    public IEnumerable<string> FindWrong()
+    /// <param name="isComplete">Whether the logs are complete. An excerpt need not show that a member stops.</param>
+    public IEnumerable<string> FindWrong(bool isComplete)
     {
         var bars = OutageBar.Of(diagnosis);
         foreach (var bar in bars.Where(one => one.To - one.From > notice))
         {
             var name = diagnosis.Log.Members[bar.Member].Name;
             var period = $"{diagnosis.Log.Times.Write(bar.From)} to {diagnosis.Log.Times.Write(bar.To)}";
-            if (IsBlame(bar) && !HasFault(bar))
+            if (IsBlame(bar) && (isComplete || memberOf(bar.Member) >= 0) && !HasFault(bar))
             {
                 yield return $"healthy, but drawn as {bar.Kind}: {name}, {period}";
             }
 
-            if (bar.Kind == OutageBarKind.MissedByImpaired && faults.Exists(fault => IsHidden(fault, bar, bars)))
+            if (isComplete && bar.Kind is OutageBarKind.MissedByImpaired or OutageBarKind.OneSided
+                && faults.Exists(fault => IsHidden(fault, bar, bars)))
             {
                 yield return $"stopped, but drawn as {bar.Kind}: {name}, {period}";
             }

@@ -50,6 +50,7 @@ public sealed partial class MemberTimeline
     {
         MemberMarkKind.Suspected => (8, 12),
         MemberMarkKind.CutOff or MemberMarkKind.LeaderMissed => (1, 18),
+        MemberMarkKind.OneSided or MemberMarkKind.Unknown => (1, 18),
         MemberMarkKind.SecondPool => (9, 10),
         MemberMarkKind.Gap => (9, 2),
         MemberMarkKind.Refutation => (0, 8),
@@ -83,6 +84,8 @@ public enum MemberMarkKind
     NoLeader,
     LeaderMissed,
     MissedByImpaired,
+    OneSided,
+    Unknown,
     SecondPool,
     Restart,
     Refutation,

@@ -111,6 +111,7 @@ internal static class ConsulLog
             OfAuthor("election won", LogEventKind.ElectedAlone) with { Condition = HasOneVote },
             OfAuthor("failed to leave raft configuration gracefully", LogEventKind.LeaveTimedOut),
             OfAuthor("found peers.json file", LogEventKind.PeersRecovered),
+            OfAuthor("restored user snapshot", LogEventKind.SnapshotRestored),
             new("deregistering member", LogEventKind.Reaped)
             {
                 Field = "member",
@@ -212,9 +213,15 @@ internal static class ConsulLog
         return false;
     }
 
-    // Only a server without a saved state starts at 0.
+    // Only a server without a saved state starts at 0, or in bootstrap mode at 1 with itself as the only voter.
     private static LogMessage ReadIndex(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
-        after.StartsWith("index=0 ") ? message with { Number = 0 } : message;
+        after switch
+        {
+            _ when after.StartsWith("index=0 ") => message with { Number = 0 },
+            _ when after.StartsWith("index=1 ") && after.Count("Suffrage:") == 1 && after.Contains(']') =>
+                message with { Number = 1 },
+            _ => message,
+        };
 
     // "name: address"
     private static LogMessage ReadFormer(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

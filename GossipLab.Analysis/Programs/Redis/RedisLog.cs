@@ -217,6 +217,8 @@ internal static class RedisLog
             OfAuthor("DB loaded from disk", LogEventKind.SnapshotLoaded),
             OfAuthor("DB loaded from append only file", LogEventKind.AppendFileLoaded),
             OfAuthor("Creating AOF base file ", LogEventKind.AppendFileCreated),
+            OfAuthor("Calling fsync() on the AOF file", LogEventKind.AppendFileWritten),
+            OfAuthor("AOF rewrite finished successfully", LogEventKind.AppendFileWritten),
             .. SnapshotErrors.Select(text => OfAuthor(text, LogEventKind.SnapshotUnreadable)),
             .. AppendFileErrors.Select(text => OfAuthor(text, LogEventKind.AppendFileUnreadable)),
         ],

@@ -311,10 +311,18 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         var others = members.Count(member => member.Answers) - 1;
         var disputed = members.Where(member => member.Condition == MemberCondition.Disputed).ToList();
-        return disputed.Count > 1 && disputed.FindAll(member => member.Doubters > 1) is [var only]
-            && only.Doubters == others
-            ? $"Only {only.Name} is doubted by all others that answer, so it seems to be the one that is cut off."
-            : null;
+        if (disputed.Count < 2 || disputed.FindAll(member => member.Doubters > 1) is not [var only]
+            || only.Doubters != others)
+        {
+            return null;
+        }
+
+        var doubted = $"Only {only.Name} is doubted by all others that answer";
+        var zones = members.Where(member => member.Answers && member != only).Select(member => member.Zone).Distinct();
+        return zones.ToList() is [{ } zone] && only.Zone is { } own && own != zone
+            ? $"{doubted}. It announces {own} as its datacenter or zone, and they {zone}. If that is a mistake, they "
+                + "may reject it for that; otherwise it seems to be cut off."
+            : $"{doubted}, so it seems to be the one that is cut off, or that they reject: see its log.";
     }
 
     // Beside members that are missed, the outage that one of them reports would read as its own.

@@ -30,6 +30,9 @@ public sealed record MemberReading(string Name, MemberCondition Condition)
     /// <summary>Its address if its name is only an id; otherwise null.</summary>
     internal string? Address { get; init; }
 
+    /// <summary>The datacenter or zone that it announces; null if there is none.</summary>
+    public string? Zone { get; init; }
+
     /// <summary>Why its last question has failed, as a part of a sentence; null after an answer or a timeout.</summary>
     internal string? Refusal { get; init; }
 

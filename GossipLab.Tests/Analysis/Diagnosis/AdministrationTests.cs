@@ -132,6 +132,6 @@ public sealed class AdministrationTests
 
     [Fact]
     public void A_name_that_two_agents_use_is_not_repaired_by_a_leave() => Assert.StartsWith(
-        "If two agents run under this name, rename the newer one.",
+        "Give the agent of the log c3 a name of its own",
         Assert.Single(Of("consul-second-agent-of-one-name").Causes, one => one.Kind == FaultKind.Rejected).Advice);
 }

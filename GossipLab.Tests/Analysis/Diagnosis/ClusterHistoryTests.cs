@@ -129,7 +129,7 @@ public sealed class ClusterHistoryTests
 
     [Fact]
     public void The_only_member_that_misses_others_may_be_cut_off() => Assert.EndsWith(
-        "Only srv1 reports that, and it misses several: it may itself be cut off.",
+        "only srv1 misses srv3 and web-b: it may itself be cut off.",
         Of("consul-cut-off-before-a-rotation").State?.Headline);
 
     [Fact]

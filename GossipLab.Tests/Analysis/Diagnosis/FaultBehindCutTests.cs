@@ -69,14 +69,14 @@ public sealed class FaultBehindCutTests
         Assert.Contains($"do not tell the state of {name}", Of(recording).State?.Headline);
 
     [Theory]
-    [InlineData("consul-rotated-during-a-partition", "Only n1 misses n3: it may itself be cut off.")]
-    [InlineData("consul-rotated-with-verdicts-of-one-side", "Only n3 and n6 miss n1, n2 and n5: they may")]
+    [InlineData("consul-rotated-during-a-partition", "only n1 misses n3: it may itself be cut off.")]
+    [InlineData("consul-rotated-with-verdicts-of-one-side", "only n3 and n6 miss n1, n2 and n5: they may")]
     public void The_headline_says_that_a_few_accusers_may_be_cut_off(string recording, string sentence) =>
         Assert.Contains(sentence, Of(recording).State?.Headline);
 
     [Fact]
     public void An_accuser_is_not_alone_if_others_try_to_reconnect() =>
-        Assert.DoesNotContain("Only n1", Of("consul-tail-begins-with-a-waking").State?.Headline);
+        Assert.DoesNotContain("only n1", Of("consul-tail-begins-with-a-waking").State?.Headline);
 
     [Fact]
     public void A_cut_is_not_dated_by_a_member_that_may_have_ended_before_it() =>

@@ -120,7 +120,8 @@ public sealed class HiddenEffectTests
 
     [Fact]
     public void A_tail_that_looks_filtered_still_tells_that_there_was_no_leader() => Assert.Contains(
-        Of("consul-tail-of-the-last-server").Interruptions,
+        Diagnose(TextOf(LinesOf("sequences/consul-tail-of-the-last-server")
+            .Where(line => !line.Text.Contains("entering")))).Interruptions,
         one => !one.IsOngoing && one.Text.StartsWith("s2 found no leader at times between 02:57:05 and 02:57:24"));
 
     [Fact]

@@ -67,6 +67,8 @@ internal static class DiagnoseText
     public const string Away = "down, left or not rejoined";
     public const string CutOff = "cut off";
     public const string MissedByImpaired = "missed only by cut-off or faulty members";
+    public const string OneSided = "failed for a few, who may be cut off";
+    public const string StateUnknown = "state unknown";
     public const string SecondPool = "missed in the WAN pool";
     public const string Restarted = "restart";
     public const string Refuted = "refutation";

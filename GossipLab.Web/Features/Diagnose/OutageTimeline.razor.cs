@@ -16,6 +16,7 @@ public sealed partial class OutageTimeline
         (MemberMarkKind.Failed, DiagnoseText.Failed), (MemberMarkKind.CutOff, DiagnoseText.CutOff),
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
         (MemberMarkKind.Away, DiagnoseText.Away), (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
+        (MemberMarkKind.OneSided, DiagnoseText.OneSided), (MemberMarkKind.Unknown, DiagnoseText.StateUnknown),
         (MemberMarkKind.Restart, DiagnoseText.Restarted), (MemberMarkKind.Refutation, DiagnoseText.Refuted),
         (MemberMarkKind.Gap, DiagnoseText.Gap),
     ];
@@ -23,8 +24,8 @@ public sealed partial class OutageTimeline
     // A later bar covers an earlier one, so those that tell least come first.
     private static readonly OutageBarKind[] Layers =
     [
-        OutageBarKind.MissedByImpaired, OutageBarKind.CutOff, OutageBarKind.Away, OutageBarKind.SecondPool,
-        OutageBarKind.Suspected, OutageBarKind.Failed,
+        OutageBarKind.MissedByImpaired, OutageBarKind.OneSided, OutageBarKind.CutOff, OutageBarKind.Unknown,
+        OutageBarKind.Away, OutageBarKind.SecondPool, OutageBarKind.Suspected, OutageBarKind.Failed,
     ];
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
@@ -83,6 +84,8 @@ public sealed partial class OutageTimeline
         OutageBarKind.MissedByImpaired => MemberMarkKind.MissedByImpaired,
         OutageBarKind.SecondPool => MemberMarkKind.SecondPool,
         OutageBarKind.Away => MemberMarkKind.Away,
+        OutageBarKind.OneSided => MemberMarkKind.OneSided,
+        OutageBarKind.Unknown => MemberMarkKind.Unknown,
         _ => MemberMarkKind.Failed,
     };
 

@@ -43,4 +43,15 @@ public sealed class DownCountTests
         Assert.Equal("At least 1 of 4 members is down or cut off.", verdict.Headline);
         Assert.StartsWith("Only n2 is doubted by all others that answer", Assert.Single(verdict.Notes));
     }
+
+    [Fact]
+    public void Such_a_member_is_told_to_be_of_another_datacenter()
+    {
+        var member = new MemberReading("n0", MemberCondition.Disputed) { Doubters = 1, Zone = "dc1" };
+        var stranger = member with { Name = "n2", Doubters = 2, Zone = "dc2" };
+
+        var verdict = ClusterVerdict.Of([member, member with { Name = "n1" }, stranger], new ClusterFacts());
+
+        Assert.Contains("It announces dc2 as its datacenter or zone, and they dc1.", verdict.Text);
+    }
 }

@@ -1,0 +1,55 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds primaries that restart without the file that has their keys. A node loads only its append-only file or only
+/// its snapshot, and CONFIG SET appendonly lasts only until a restart. Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// </summary>
+internal static class IgnoredFiles
+{
+    /// <summary>Says which files to copy before they are overwritten.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts)
+    {
+        var starts = RestartedPrimaries.FindLatest(facts).OrderBy(start => start.Author).ToList();
+        if (starts.FindAll(start => IgnoresSnapshot(facts, start)) is [_, ..] withSnapshot)
+        {
+            yield return $"Copy dump.rdb of {NamesOf(withSnapshot)} now: it may still have the keys, until the next "
+                + "save or shutdown. A node that starts with appendonly ignores its snapshot.";
+        }
+
+        if (starts.FindAll(start => IgnoresAppendFile(facts, start)) is [_, ..] withFile)
+        {
+            yield return $"Copy appendonlydir of {NamesOf(withFile)} now: it may still have the keys. The process "
+                + "before had an append-only file, and this one has not loaded it. A start with appendonly loads it, "
+                + "but CONFIG SET appendonly yes overwrites it.";
+        }
+
+        string NamesOf(List<LogEvent> lines) => facts.NamesOf(lines.ConvertAll(start => start.Author));
+    }
+
+    /// <summary>Returns whether the shutdown before a start wrote a snapshot, but no append-only file.</summary>
+    public static bool HasNewerSnapshot(LogFacts facts, LogEvent start) =>
+        facts.Starts.ShutdownBefore(start) is { IsInferred: false } stop
+        && Has(facts, start, LogEventKind.Saved, stop.At, start.At)
+        && !Has(facts, start, LogEventKind.AppendFileWritten, stop.At, start.At);
+
+    /// <summary>Returns the restarts after which the keys can still be in an append-only file.</summary>
+    public static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
+        RestartedPrimaries.FindLatest(facts).Where(start => IgnoresAppendFile(facts, start));
+
+    private static bool IgnoresSnapshot(LogFacts facts, LogEvent start) =>
+        Has(facts, start, LogEventKind.AppendFileCreated, start.At, start.At + StoppedProcesses.Ending)
+        || (HasNewerSnapshot(facts, start) && Has(facts, start, LogEventKind.AppendFileLoaded, start.At, facts.End));
+
+    private static bool IgnoresAppendFile(LogFacts facts, LogEvent start)
+    {
+        LogEventKind[] signs =
+            [LogEventKind.AppendFileWritten, LogEventKind.AppendFileLoaded, LogEventKind.AppendFileCreated];
+        var previous = facts.By(start.Author, TimeSpan.MinValue, start.At)
+            .LastOf(found => found.Kind == LogEventKind.Started && found != start)?.At ?? TimeSpan.MinValue;
+        return signs.Any(kind => Has(facts, start, kind, previous, start.At))
+            && !signs.Any(kind => Has(facts, start, kind, start.At, facts.End));
+    }
+
+    private static bool Has(LogFacts facts, LogEvent start, LogEventKind kind, TimeSpan from, TimeSpan to) =>
+        EventIndex.Within(facts.Log.Side.Of(kind), from, to).Any(found => found.Author == start.Author);
+}

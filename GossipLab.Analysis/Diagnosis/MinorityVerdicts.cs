@@ -1,0 +1,92 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Decides whether a verdict can come from the wrong side of a cut. With probes, members that are cut off list all
+/// others as failed, and an excerpt can have only their lines. The headline and the timeline both ask here.
+/// </summary>
+internal static class MinorityVerdicts
+{
+    private const int MaxNamed = 8;
+    private static readonly TimeSpan Near = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(3);
+
+    /// <summary>Returns the failures without a cause whose witnesses may be the ones that are cut off.</summary>
+    public static HashSet<LogOutage> Find(LogFacts facts, List<LikelyCause> causes) =>
+    [
+        .. facts.AllOutages.Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
+            .Except(causes.SelectMany(cause => cause.Outages)).Where(outage => IsOneSided(facts, outage)),
+    ];
+
+    /// <summary>Returns an absence with the answer to the same question.</summary>
+    public static AbsentMember Mark(LogFacts facts, AbsentMember absent) => absent with
+    {
+        IsOneSided = absent.Kind is Absence.ListedAsFailed or Absence.FailedEarlier or Absence.Removed
+            && MayBeCutOff(facts, Witnesses.Of(facts, absent.Member), absent.Member, absent.Since.At)
+            && !RaftPort.RefusalsOf(facts, absent.Member).Any(refusal => refusal.At >= absent.Since.At)
+            && !DividedViews.LastingOf(facts, absent.Member).Exists(outage => IsOfProcess(facts, outage)),
+    };
+
+    /// <summary>Says that only a few miss the members that are listed as failed; null if that is not so.</summary>
+    public static string? Describe(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        if (causes.Exists(cause => cause is { Majority: PartitionSide.Unknown, Period.Until: null }))
+        {
+            return "The logs do not tell which side of the cut is the larger one, so members that are missed can be "
+                + "healthy.";
+        }
+
+        var listed = state.Absent
+            .Where(one => one is { Kind: Absence.ListedAsFailed or Absence.FailedEarlier, AsOf: null })
+            .ExceptBy(causes.SelectMany(cause => cause.Affected), one => one.Member).ToList();
+        if (listed.Count is 0 or > MaxNamed || !listed.TrueForAll(one => one.IsOneSided))
+        {
+            return null;
+        }
+
+        int[] members = [.. listed.Select(one => one.Member).Order()];
+        int[] accusers = [.. members.SelectMany(member => Witnesses.Of(facts, member)).Distinct().Order()];
+        var names = facts.NamesOf(members);
+        return accusers switch
+        {
+            _ when accusers.Intersect(members).Any() || accusers.Length > members.Length => null,
+
+            // One failure in a single log is the usual case.
+            [_] when facts.OnlyAuthor >= 0 && members.Length == 1 => null,
+            [var only] => $"In these logs only {facts.NameOf(only)} misses {names}: it may itself be cut off.",
+            _ => $"In these logs only {facts.NamesOf(accusers)} miss {names}: they may themselves be cut off.",
+        };
+    }
+
+    private static bool IsOneSided(LogFacts facts, LogOutage outage) =>
+        MayBeCutOff(facts, [.. outage.Listers.Union(outage.Accusers)], outage.Member, outage.From)
+        && !IsOfProcess(facts, outage);
+
+    // A connection that is refused, or accepted without an answer, has reached the machine.
+    private static bool IsOfProcess(LogFacts facts, LogOutage outage) =>
+        outage.IsListening || LoneVerdicts.IsConfirmed(facts, outage);
+
+    private static bool MayBeCutOff(LogFacts facts, int[] witnesses, int accused, TimeSpan since)
+    {
+        if (!facts.Log.Program.ReportsProbes || witnesses.Length is 0 or > MaxNamed
+            || 2 * witnesses.Length > facts.MemberCount)
+        {
+            return false;
+        }
+
+        return facts.By(accused, since + Ending, since + Near).Any(IsMiss)
+            || Array.TrueForAll(witnesses, one => MissesAnother(one) || IsMissed(one) || LacksServers(one));
+
+        bool LacksServers(int witness) => EventIndex
+            .Within(facts.Log.Side.Of(LogEventKind.ServerMissing), since - Near, since + Near)
+            .Any(found => found.Author == witness);
+
+        bool MissesAnother(int witness) => facts.By(witness, since - Near, since + Near).Where(IsMiss)
+            .Concat(EventIndex.Within(facts.Log.Side.Of(LogEventKind.RaftTimeout), since - Near, since + Near))
+            .Any(found => found.Author == witness && found.Subject != accused);
+
+        bool IsMissed(int witness) => facts.About(witness, since - Near, since + Near).Any(IsMiss);
+    }
+
+    private static bool IsMiss(LogEvent found) => found.IsFailure || found.IsReconnect
+        || found is { Kind: LogEventKind.Suspicion } or { Kind: LogEventKind.Left, IsForced: true };
+}

@@ -1,0 +1,48 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What is lost, and where it may be. Recorded with Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class RemainingCopyTests
+{
+    [Theory]
+    [InlineData("valkey-slots-of-a-lost-shard-are-reassigned", "only in the files of n2")]
+    [InlineData("valkey-restarts-undo-a-change-of-appendonly", "n2 at 06:20:49 restarted from an append-only file")]
+    [InlineData("consul-rotated-before-all-servers-are-wiped", "each came back without the state of Raft")]
+    [InlineData("consul-two-wiped-servers-and-a-killed-one", "unless it is still on n3")]
+    public void A_repair_that_loses_data_is_no_all_clear(string recording, string warning) =>
+        Assert.Contains(Of(recording).DataWarnings, text => text.Contains(warning));
+
+    [Theory]
+    [InlineData("valkey-restarts-undo-a-change-of-appendonly", "Copy appendonlydir of n1 now")]
+    [InlineData("valkey-restarts-undo-a-change-of-appendonly", "Copy dump.rdb of n2 now")]
+    [InlineData("valkey-takeover-seen-from-the-other-side", "n1 was replaced as primary, and dropped its keys")]
+    [InlineData("consul-restore-of-a-snapshot", "n3 restored a snapshot on request")]
+    [InlineData("consul-bootstrap-mode-without-an-election", "n1 started as the only voter")]
+    public void A_note_tells_what_a_command_or_a_start_does_to_the_data(string recording, string start) =>
+        Assert.Contains(Of(recording).Notes, text => text.StartsWith(start));
+
+    [Fact]
+    public void Keys_that_can_be_in_an_append_only_file_are_not_called_lost() => Assert.DoesNotContain(
+        Of("valkey-restarts-undo-a-change-of-appendonly").DataWarnings, text => text.StartsWith("Data is lost"));
+
+    [Fact]
+    public void A_replica_that_was_removed_has_no_copy() => Assert.DoesNotContain(
+        Of("redis-removed-replica-and-two-ended-primaries").Notes, text => text.Contains("files of n5"));
+
+    [Fact]
+    public void The_primary_to_start_is_the_one_that_was_not_replaced()
+    {
+        var causes = Of("redis-removed-replica-and-two-ended-primaries").Causes;
+
+        Assert.StartsWith("n2 ", Assert.Single(causes, one => one.Advice.StartsWith("Nodes refuse commands")).Title);
+    }
+
+    [Fact]
+    public void The_last_old_server_is_not_to_be_started_with_its_data_after_a_recovery() => Assert.StartsWith(
+        "Do not just start", Of("consul-recovery-with-one-server-still-away").OngoingFirst[0].Advice);
+
+    [Fact]
+    public void A_takeover_may_be_a_split_brain_if_the_logs_of_the_flagged_nodes_are_missing() =>
+        Assert.Contains("both sides may take writes", Of("valkey-takeover-seen-from-its-side").State?.Headline);
+}
