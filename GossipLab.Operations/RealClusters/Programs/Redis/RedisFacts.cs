@@ -17,6 +17,10 @@ internal readonly record struct RedisFacts(string Lines)
     public long? Keys =>
         Lines.Contains("# Keyspace", StringComparison.Ordinal) ? NumberOf(FieldOf(Find("db0"), "keys")) : null;
 
+    /// <summary>Number of those that expire, if they do so within 10 minutes on average; otherwise 0.</summary>
+    public long ShortLivedKeys =>
+        NumberOf(FieldOf(Find("db0"), "avg_ttl")) is > 0 and < 600_000 ? NumberOf(FieldOf(Find("db0"), "expires")) : 0;
+
     /// <summary>Returns a field of a value; empty if it is missing.</summary>
     public static string FieldOf(string? value, string name) => (value ?? "").Split(',')
         .Where(field => field.StartsWith($"{name}=", StringComparison.Ordinal))

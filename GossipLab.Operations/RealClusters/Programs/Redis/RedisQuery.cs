@@ -69,7 +69,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // A redirect leads to an address at which a question can be under way.
     private readonly GuardedConnections _redirectConnections = connections.CreateSeparate();
     private readonly RedisRedirects _redirects = new();
-    private readonly RedisRestarts _restarts = new();
+    private readonly RedisKeyLosses _keyLosses = new();
 
     public ProgramQuery Rules => RedisProgram.Query;
 
@@ -136,7 +136,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         }
 
         var redirect = _redirects.Check(address, answer, reply.Endpoint, target => IdentifyAsync(target, cancel));
-        return answer with { Redirect = redirect, DataLoss = _restarts.Check(answer, trend.Latest) };
+        return answer with { Redirect = redirect, DataLoss = _keyLosses.Check(answer, trend.Latest) };
     }
 
     /// <summary>Asks a port that has left another question unanswered whether it is one of these programs.</summary>

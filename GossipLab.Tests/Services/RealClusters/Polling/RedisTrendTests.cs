@@ -87,7 +87,7 @@ public sealed class RedisTrendTests
     [InlineData("", 0, false)]
     public void A_primary_that_restarts_without_its_keys_gets_a_warning(string facts, double share, bool isWarned)
     {
-        var restarts = new RedisRestarts();
+        var restarts = new RedisKeyLosses();
         var answer = new PollAnswer("n1", []) { OwnShare = 1 };
         var after = new RedisFacts($"run_id:b\n# Keyspace\n{facts}");
         restarts.Check(answer, new RedisFacts("run_id:a\n# Keyspace\ndb0:keys=307,expires=0"));
@@ -97,6 +97,41 @@ public sealed class RedisTrendTests
 
         Assert.Equal(isWarned ? true : null, warning?.Contains("n1 has restarted with 0 of 307 keys"));
     }
+
+    [Theory]
+    [InlineData("keys=1000", "", "n4 has taken over with 0 of 1,000 keys")]
+    [InlineData("keys=1500", "keys=1000", "n4 has taken over with 1,000 of 1,500 keys")]
+    [InlineData("keys=1000,expires=1000,avg_ttl=3600000", "", "n4 has taken over with 0 of 1,000 keys")]
+    [InlineData("keys=1000,expires=1000,avg_ttl=10000", "", null)]
+    [InlineData("keys=1000", "keys=950", null)]
+    public void A_replica_that_takes_over_without_many_keys_gets_a_warning(string had, string kept, string? clause)
+    {
+        var losses = new RedisKeyLosses();
+        var primary = new PollAnswer("n1", []) { OwnShare = 0.3, OwnSlots = 1 };
+        losses.Check(primary, Keyspace("a", had));
+        losses.Check(primary with { Self = "n2", OwnSlots = 2 }, Keyspace("b", "keys=9000"));
+        losses.Check(new PollAnswer("n4", []), Keyspace("d", kept));
+
+        var warning = losses.Check(primary with { Self = "n4" }, Keyspace("d", kept));
+
+        Assert.Equal(clause is null ? null : $"the primary {clause}", warning);
+    }
+
+    [Fact]
+    public void The_warning_after_a_takeover_lasts_ten_minutes_however_long_the_node_has_run()
+    {
+        var losses = new RedisKeyLosses();
+        var successor = new PollAnswer("n4", []) { OwnShare = 1 };
+        losses.Check(successor with { Self = "n1" }, Keyspace("a", "keys=1000"));
+
+        int[] uptimes = [9_000, 9_600, 9_601, 9_602];
+        var warnings = uptimes.Select(uptime => losses.Check(successor, Keyspace("d", "", uptime)));
+
+        Assert.Equal([true, true, false, false], warnings.Select(warning => warning is not null));
+    }
+
+    private static RedisFacts Keyspace(string run, string counts, int uptimeSeconds = 0) =>
+        new($"run_id:{run}\nuptime_in_seconds:{uptimeSeconds}\n# Keyspace\ndb0:{counts}");
 
     private PollAnswer Answer(int uptimeSeconds, string facts, string run = "a", string pong = "+PONG")
     {

@@ -1,0 +1,92 @@
+using System.Collections.Concurrent;
+using System.Numerics;
+using GossipLab.Operations.RealClusters.Polling;
+
+namespace GossipLab.Operations.RealClusters.Programs.Redis;
+
+/// <summary>
+/// Notices when a shard gets a new process that lacks many of its keys: a primary that restarts, or a replica that
+/// takes over. The other nodes of the shard copy it within seconds, and then no single answer shows a fault.
+/// Thread-safe if each address has one question under way.
+/// </summary>
+internal sealed class RedisKeyLosses
+{
+    private const int WarningSeconds = 600;
+
+    // Clients also delete keys between two answers.
+    private const int MinLostKeys = 100;
+    private const double MinLostShare = 0.1;
+
+    private readonly ConcurrentDictionary<string, Term> _byNode = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<BigInteger, Term> _bySlots = new();
+
+    /// <summary>Adds the next answer of a node. Returns a clause about a loss in the last minutes; or null.</summary>
+    /// <param name="answer">The answer.</param>
+    /// <param name="facts">Its replies to INFO.</param>
+    public string? Check(PollAnswer answer, RedisFacts facts)
+    {
+        if (answer.Self is not { } name || facts.Find("run_id") is not { } id || facts.Number("loading") > 0
+            || facts.Keys is not { } keys)
+        {
+            return null;
+        }
+
+        if (answer.OwnShare is not > 0)
+        {
+            _byNode.TryRemove(name, out _);
+            return null;
+        }
+
+        var uptime = facts.Number("uptime_in_seconds");
+        var before = _byNode.GetValueOrDefault(name);
+        var loss = before switch
+        {
+            null => Compare(_bySlots.GetValueOrDefault(answer.OwnSlots), keys, "taken over", uptime),
+            _ when before.RunId != id => Compare(before, keys, "restarted", noticedAt: 0),
+            _ => before.Loss,
+        };
+        if (uptime - loss?.NoticedAt > WarningSeconds)
+        {
+            loss = null;
+        }
+
+        Keep(name, new Term(id, answer.OwnSlots, keys - facts.ShortLivedKeys, loss));
+        return loss is null ? null : $"the primary {name} has {loss.Change} with {loss.Kept:N0} of {loss.Had:N0} keys";
+    }
+
+    private static KeyLoss? Compare(Term? before, long kept, string change, long noticedAt)
+    {
+        if (before is null)
+        {
+            return null;
+        }
+
+        var had = Math.Max(before.LastingKeys, before.Loss?.Had ?? 0);
+        var lost = had - kept;
+        var isLoss = lost > kept || (lost >= MinLostKeys && lost > MinLostShare * had);
+        return isLoss ? new KeyLoss(change, had, kept, noticedAt) : null;
+    }
+
+    private void Keep(string name, Term term)
+    {
+        if (_byNode.Count + _bySlots.Count >= 4 * PolledCluster.MaxMembers)
+        {
+            _byNode.Clear(); // Nodes come and go.
+            _bySlots.Clear();
+        }
+
+        if (_byNode.TryGetValue(name, out var before) && before.Slots != term.Slots)
+        {
+            _bySlots.TryRemove(before.Slots, out _);
+        }
+
+        _byNode[name] = term;
+        _bySlots[term.Slots] = term;
+    }
+
+    // The latest answer of a process as a primary.
+    private sealed record Term(string RunId, BigInteger Slots, long LastingKeys, KeyLoss? Loss);
+
+    // The time is the uptime of the process, in seconds.
+    private sealed record KeyLoss(string Change, long Had, long Kept, long NoticedAt);
+}
