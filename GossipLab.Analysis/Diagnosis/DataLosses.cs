@@ -42,6 +42,7 @@ internal static class DataLosses
 
         warnings.AddRange(StaleReplicas.Describe(facts));
         warnings.AddRange(ReplacedPrimaries.Describe(facts));
+        warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
         warnings.AddRange(EmptyServers.DescribeLoss(facts));
         warnings.AddRange(LoneLeaders.DescribeLoss(facts));
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));

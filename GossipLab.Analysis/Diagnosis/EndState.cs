@@ -8,7 +8,6 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 {
     private const int MaxRemarks = 3;
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan MaxJoin = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
 
     /// <summary>Whether the text says that further members may be down, which no line can show.</summary>
@@ -41,14 +40,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                         Absence: AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted)))
                     .Where(one => one.Absence is not null)
                     .OrderBy(one => !Onsets.HasCredibleWitness(facts, one.Outage)).Select(one => one.Absence)
-                    .Append(FindLeave(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
-                .OfType<AbsentMember>().Select(one => LastLines.Check(facts, WithPlannedRestart(facts, one))),
+                    .Append(Leaves.Find(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
+                .OfType<AbsentMember>().Select(one => LastLines.Check(facts, Leaves.WithPlannedRestart(facts, one))),
         ];
 
-        // A contact that refuses connections is known only from the failed attempts to reach it.
+        // The end of a contact, or of a member that was cut off, is known only from refused connections.
+        var refusing = causes.Where(cause =>
+            cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing });
+        absent.RemoveAll(one => one.Kind == Absence.Unreached && refusing.Any(end => end.Members.Contains(one.Member)));
         absent.AddRange(
-            from cause in causes
-            where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing }
+            from cause in refusing
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, Onsets.Amend(facts, cause).Period.Start));
         absent.RemoveAll(one => one.Kind == Absence.Left
@@ -251,13 +252,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
                 or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
             _ when outage is { First.IsSecondPool: true, IsListed: false }
-                && FindLeave(facts, outage.Member) is not null => null,
+                && Leaves.Find(facts, outage.Member) is not null => null,
             _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
             _ when isUnanswered => SilentMembers.MayBeSuspected(facts, outage) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
                 Absence.ListedAsFailed,
             { Kind: FaultKind.Partition } when doubted.Contains(outage)
-                || (!member.HasFile && FindLeave(facts, outage.Member)?.Kind is Absence.Left or Absence.LeftOrRemoved)
+                || (!member.HasFile && Leaves.Find(facts, outage.Member)?.Kind is Absence.Left or Absence.LeftOrRemoved)
                 => Absence.ListedAsFailed,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } =>
                 Removals.HasLeftItself(facts, outage.Member, facts.End) ? null : Absence.Unreached,
@@ -326,8 +327,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
     // The logs with the verdict have ended, and another has newer word of the member.
     private static bool HasLeftLater(LogFacts facts, LogOutage outage) => Removals.FindForced(facts, outage) is null
-        && FindLeave(facts, outage.Member) is { Kind: Absence.Left or Absence.LeftOrRemoved } leave
-        && outage.Listers.All(lister => facts.Log.Members[lister].Last < leave.Since.At - MaxJoin);
+        && Leaves.Find(facts, outage.Member) is { Kind: Absence.Left or Absence.LeftOrRemoved } leave
+        && outage.Listers.All(lister => facts.Log.Members[lister].Last < leave.Since.At - Leaves.MaxJoin);
 
     private static bool IsOnlyInferred(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.From, outage.To).All(one => !one.IsFailure || one.Kind == LogEventKind.Unheard);
@@ -375,79 +376,6 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             var names = facts.NamesOf([.. same]);
             yield return $"{names} wrote nothing after {facts.TimeOf(last)}, and may have ended since.";
         }
-    }
-
-    // A side that is cut off can go on to remove those that it misses.
-    private static AbsentMember? FindLeave(LogFacts facts, IReadOnlyList<LikelyCause> causes, int member)
-    {
-        var leave = FindLeave(facts, member);
-        var isOfCutOffSide = leave?.Kind == Absence.Removed
-            && DividedViews.LastingOf(facts, member) is [_, ..] verdicts
-            && verdicts.TrueForAll(outage => StaleVerdicts.IsOfCutOffSide(facts, causes, outage));
-        return isOfCutOffSide ? null : leave;
-    }
-
-    private static AbsentMember? FindLeave(LogFacts facts, int member)
-    {
-        var leaves = !facts.HasLeft(member) ? [] : facts.About(member).LatestFirst()
-            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined) || found.IsSecondPool)
-            .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
-        leaves.RemoveAll(leave => leave.IsSecondPool && facts.About(member, leave.At, facts.End)
-            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: true } && found.Author != member));
-        var kind = leaves.FindAll(found => !found.IsSecondPool) switch
-        {
-            [] => Absence.GoneFromSecondPool,
-            var own when Removals.AreForced(facts, own) => Absence.Removed,
-            var own when Removals.MayBeForced(facts, own) => Absence.LeftOrRemoved,
-            _ => Absence.Left,
-        };
-        if (leaves is [.., var first])
-        {
-            // A member can outlive its removal, and be shut down later.
-            var ownLine = kind == Absence.Left && first.IsForced ? leaves.LastOf(one => one.Author == member) : null;
-            return new AbsentMember(member, kind, Onsets.OfShutdown(facts, ownLine ?? first));
-        }
-
-        // Others can list it as alive again while it shuts down.
-        return OwnLines.FindFinalShutdown(facts, member) is { } stop
-            ? new AbsentMember(member, Absence.Left, Onsets.OfShutdown(facts, stop)) : FindNotRejoined(facts, member);
-    }
-
-    // A single member can miss a leave, take it for a failure, and report the removal only after the next start.
-    private static AbsentMember WithPlannedRestart(LogFacts facts, AbsentMember absent)
-    {
-        var hasLeft = absent.Kind == Absence.Removed
-            && facts.Restarts.LastOf(one => one.Author == absent.Member) is { } start
-            && facts.Starts.ShutdownBefore(start) is { } stop
-            && DividedViews.LastingOf(facts, absent.Member).Exists(one => StoppedProcesses.SawLeave(facts, one, stop));
-        return hasLeft ? FindNotRejoined(facts, absent.Member) ?? absent : absent;
-    }
-
-    // Nobody misses a member that has left, or tries to reach it.
-    private static AbsentMember? FindNotRejoined(LogFacts facts, int member)
-    {
-        if (!facts.HasLeft(member) || !facts.About(member).Any(found => found.Kind == LogEventKind.Left))
-        {
-            return null;
-        }
-
-        // A filter can drop the line of a start, and keep the one in which the new process lists itself.
-        var start = facts.Restarts.LastOf(one => one.Author == member) ?? facts.About(member).LatestFirst()
-            .TakeWhile(found => found.Kind != LogEventKind.Left)
-            .FirstOf(found => found.Kind == LogEventKind.Joined && found.Author == member);
-        if (start is not { At: var at })
-        {
-            return null;
-        }
-
-        var from = at - MaxJoin / 2;
-        var hasCompany = facts.By(member, from, facts.End).Concat(facts.About(member, from, facts.End))
-            .Where(found => found.At >= at || !found.IsFailure)
-            .Any(found => found.Kind != LogEventKind.Left && FailedJoins.IsCompany(found));
-
-        // Members that have left together can find only each other.
-        var isApart = 2 * OwnSideReturns.FindUnconvinced(facts, member, at).Length >= facts.Sizes.At(at);
-        return hasCompany && !isApart ? null : new AbsentMember(member, Absence.NotRejoined, new(at, TimeBasis.Exact));
     }
 
     // The larger side reaches no verdict on a member that it has never met, or has yet to probe.

@@ -7,6 +7,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class FailedHandovers
 {
     private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // An election ends after two timeouts, by default 30 s.
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(35);
@@ -19,6 +20,14 @@ internal static class FailedHandovers
         select $"The requested failover to {facts.NameOf(timeout.Author)} timed out at {facts.TimeOf(timeout.At)}, "
             + "so it is still a replica, and may lack writes. If its primary runs, do not stop that before INFO "
             + "replication shows the same offset at both.").Take(MaxTold);
+
+    /// <summary>Returns whether a node has given up on a failover only while it cleared the flags of a cut.</summary>
+    /// <remarks>When a cut ends, a replaced primary follows its successor before it finds that one reachable.</remarks>
+    public static bool IsOfDemotion(LogFacts facts, LogEvent reason) => reason.Kind == LogEventKind.TooOldToTakeOver
+        && facts.By(reason.Author, reason.At, reason.At + Moment).Any(found => found.Kind == LogEventKind.Joined)
+        && !facts.By(reason.Author, reason.At - MaxElection, reason.At - Moment)
+            .Any(found => facts.IsOfReplica(found) == true)
+        && !(facts.Next(reason.Author, LogEventKind.Promoted, reason.At)?.At <= reason.At + MaxElection);
 
     /// <summary>Returns the last such timeout, or null. A primary that stood still reports it later.</summary>
     public static LogEvent? FindLastTimeout(LogFacts facts)

@@ -21,13 +21,21 @@ internal static class FarSides
                 .Where(same => !told.Contains(same.Key) && RaftPort.StillRefuses(facts, same.Key))
                 .Where(same => OwnLines.FindFinalShutdown(facts, same.Key) is null)
                 .Select(same => RaftPort.DescribeEnd(facts, same.Key, [.. same])),
+            .. causes.SelectMany(cut => FindRefusalsOfOwnSide(facts, cut))
+                .GroupBy(found => found.Subject).OrderBy(same => same.Key)
+                .Where(same => !causes.Exists(cause => IsLastingEnd(cause) && cause.Members.Contains(same.Key)))
+                .Where(same => OwnLines.FindFinalShutdown(facts, same.Key) is null)
+                .Select(same => RaftPort.DescribeEnd(facts, same.Key, [.. same])),
         ];
+
+        static bool IsLastingEnd(LikelyCause cause) => cause.Period.Until is null && Consistency.IsEnd(cause);
     }
 
     /// <summary>Returns a partition as "last seen" if the machines of its other side answer again.</summary>
     public static LikelyCause WithRepair(LogFacts facts, LikelyCause cut)
     {
-        var refusals = FindRefusals(facts, cut);
+        List<LogEvent> refusals =
+            [.. FindRefusals(facts, cut).Concat(FindRefusalsOfOwnSide(facts, cut)).OrderBy(found => found.At)];
         if (refusals is not [var first, ..])
         {
             return cut;
@@ -65,6 +73,16 @@ internal static class FarSides
 
     private static bool IsLasting(LogFacts facts, LikelyCause cause) =>
         cause is { Kind: FaultKind.Partition, Period.Until: null } && facts.Log.Program.ReportsProbes;
+
+    // A server that runs behind a cut writes every few seconds. One that is started again would do so too.
+    private static IEnumerable<LogEvent> FindRefusalsOfOwnSide(LogFacts facts, LikelyCause cut) =>
+        from member in IsLasting(facts, cut) && !facts.Log.IsFiltered ? cut.Affected : []
+        let last = facts.Log.Members[member].Last
+        let refusals = facts.Log.RaftRefusals
+            .Where(found => found.Subject == member && found.At >= cut.From && !cut.Members.Contains(found.Author))
+        where last > cut.From && facts.End - last > DialTimeout && refusals.All(found => found.At > last)
+        from refusal in refusals
+        select refusal;
 
     // A firewall that rejects connections does so from the start of the cut.
     private static List<LogEvent> FindRefusals(LogFacts facts, LikelyCause cut)

@@ -12,8 +12,8 @@ internal static class IgnoredFiles
         var starts = RestartedPrimaries.FindLatest(facts).OrderBy(start => start.Author).ToList();
         if (starts.FindAll(start => IgnoresSnapshot(facts, start)) is [_, ..] withSnapshot)
         {
-            yield return $"Copy dump.rdb of {NamesOf(withSnapshot)} now: it may still have the keys, until the next "
-                + "save or shutdown. A node that starts with appendonly ignores its snapshot.";
+            yield return $"Copy dump.rdb of {NamesOf(withSnapshot)} now, if there is one: it may still have the keys, "
+                + "until the next save or shutdown. A node that starts with appendonly ignores its snapshot.";
         }
 
         if (starts.FindAll(start => IgnoresAppendFile(facts, start)) is [_, ..] withFile)

@@ -37,6 +37,9 @@ internal sealed class LateElections
     private EventIndex Reports => field ??= new(_log with { Events = _log.Elections }, found => found.Author,
         found => found.Kind == LogEventKind.LeaderElected);
 
+    private EventIndex Misses => field ??= new(_log with { Events = _log.Elections }, found => found.Author,
+        found => found.Kind == LogEventKind.LeaderMissing);
+
     private EventIndex Listings => field ??= new(_log, found => found.Subject,
         found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined));
 
@@ -67,8 +70,15 @@ internal sealed class LateElections
         }
 
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
-            || StaysFailedForAuthor(winner, report);
+            || StaysFailedForAuthor(winner, report) || (term is null && ComesWithReturn(winner, report));
     }
+
+    // Without the winner's lines, a report is old if it comes as the author finds the winner, and the misses go on.
+    private bool ComesWithReturn(int winner, LogEvent report) => Listings.Of(winner, report.At - Ending, report.At)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Author == report.Author)
+        && !StartsAndStops.Of(report.Author, report.At - MaxQuiet, report.At + MaxQuiet).Any()
+        && Misses.Of(report.Author, report.At - MaxQuiet, report.At).Any()
+        && Misses.Of(report.Author, report.At + Ending, report.At + MaxQuiet).Any();
 
     // A member reports each election once. So of two reports, only the second is about one that follows the first.
     private bool IsRepeated(int winner, LogEvent report) => Reports.Of(report.Author, report.At, report.At + Ending)

@@ -119,7 +119,17 @@ internal static class RaftServers
         // The others have elected a leader without them, as after a recovery with peers.json.
         var lost = state.Absent.Where(one => silent.Contains(one.Member)).Max(one => (TimeSpan?)one.Since.At);
         isLed |= facts.Log.Elections.LastOrNull() is { IsElection: true } election && election.At > lost + MaxLease;
+        isLed |= WereRemovedInTurn(facts, silent);
         return HaveMajority(facts, silent) && !isLed && !facts.Log.IsFiltered ? silent : [];
+    }
+
+    // A leader removes each failed server from the voters, so most can fail in turn without a loss of the quorum.
+    private static bool WereRemovedInTurn(LogFacts facts, int[] servers)
+    {
+        var removals = Array.ConvertAll(servers, server => facts.OutagesOf(server)
+            .Select(outage => Removals.FindForced(facts, outage)).Max(removal => removal?.At));
+        return removals.Length > 0 && Array.TrueForAll(removals, at => at is not null) && !facts.Log.Elections
+            .Any(found => found.Kind == LogEventKind.LeaderMissing && found.At > removals.Max() - MaxRetry);
     }
 
     /// <summary>Says that a server which others miss still leads; null if none does.</summary>

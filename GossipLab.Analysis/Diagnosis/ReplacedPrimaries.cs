@@ -95,8 +95,9 @@ internal static class ReplacedPrimaries
             StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) is { } primary && primary != loss.Author;
     }
 
-    // Its successor accepts a partial resynchronization only if it has every write of the old primary.
-    private static ReplacedPrimary? FindWrites(LogFacts facts, int primary, LogEvent sign)
+    /// <summary>Returns a replaced primary with the fate of its writes; null if its successor has them all.</summary>
+    /// <remarks>A successor accepts a partial resynchronization only if it has every write of the old one.</remarks>
+    public static ReplacedPrimary? FindWrites(LogFacts facts, int primary, LogEvent sign)
     {
         var next = facts.By(primary, sign.At, facts.End)
             .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
@@ -130,11 +131,30 @@ internal static class ReplacedPrimaries
     private static string DescribeCutOff(LogFacts facts, ReplacedPrimary[] same)
     {
         var names = facts.NamesOf([.. same.Select(one => one.Node)]);
+        if (same is [var again] && FindServiceAfterRestart(facts, again.Sign) is { } served)
+        {
+            return $"{names} restarted behind the cut, and served as a primary "
+                + $"{facts.Between(served.At, again.Sign.At)}, although a replica had replaced it. If it took writes "
+                + $"in that time, {DescribeWrites(facts, again)}";
+        }
+
         return same is [var only]
             ? $"{names}, a primary, was cut off before it began to refuse commands {When(facts, same)}, and a replica "
                 + $"took over. If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
             : $"the primaries {names} were cut off before they began to refuse commands {When(facts, same)}, and a "
                 + $"failover followed. If they took writes that did not reach their replicas, {Rescue}";
+    }
+
+    // A primary that starts takes all nodes for reachable until its first timeout.
+    private static LogEvent? FindServiceAfterRestart(LogFacts facts, LogEvent loss)
+    {
+        var start = facts.By(loss.Author, loss.At - MaxDetection, loss.At)
+            .LastOf(found => found.Kind == LogEventKind.Started);
+        var wasReplaced = facts.OutagesOf(loss.Author).Any(outage => outage.From < start?.At && outage.Contains(loss.At)
+            && facts.Within(outage.From, start.Value.At).Any(found => found.Kind == LogEventKind.Promoted));
+        return wasReplaced
+            ? facts.By(loss.Author, loss.At - MaxDetection, loss.At).LastOf(one => one.Kind == LogEventKind.Available)
+            : null;
     }
 
     private static string When(LogFacts facts, ReplacedPrimary[] same) =>

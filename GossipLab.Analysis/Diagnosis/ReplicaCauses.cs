@@ -101,7 +101,8 @@ internal static class ReplicaCauses
     public static Explanation? FailoverBlocked(LogFacts facts)
     {
         var lines = facts.Problems
-            .Where(found => found.Kind is LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost).ToList();
+            .Where(found => found.Kind is LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost)
+            .Where(found => !FailedHandovers.IsOfDemotion(facts, found)).ToList();
         if (lines is not [{ Author: var member }, ..])
         {
             return null;
@@ -336,7 +337,14 @@ internal static class ReplicaCauses
                 + "no known line shows that it ended. Check with CLUSTER NODES whether the others list it.";
         }
 
-        if (FindWithoutReplica(facts) is [_, ..] primaries)
+        var lost = FindWithoutReplica(facts);
+        if (lost.FindAll(member => AwaitsCopy(facts, member)) is [_, ..] demoted)
+        {
+            return $"No known line shows that {facts.NamesOf(demoted)} got a copy after turning from a primary into a "
+                + "replica. Check master_link_status there.";
+        }
+
+        if (lost.FindAll(member => IsPrimary(facts, member)) is [_, ..] primaries)
         {
             return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no known line shows that it "
                 + "returned. Look whether that replica runs, and add its log if it is missing.";
@@ -344,6 +352,10 @@ internal static class ReplicaCauses
 
         return NewAddresses.Describe(facts, told: []).FirstOrDefault();
     }
+
+    private static bool AwaitsCopy(LogFacts facts, int member) => facts.By(member)
+        .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Synchronized or LogEventKind.Promoted)
+        is { Kind: LogEventKind.Following };
 
     private static bool MayRunOutside(LogFacts facts, LogEvent request) =>
         facts.Log.Members[request.Subject] is { HasFile: true, IsRenamed: false }

@@ -142,7 +142,7 @@ internal static class StaleReplicas
             var missed = facts.TimeOf(away.From);
             return Warn(facts, won, WasCutOffWithPrimary(facts, away)
                 ? $"was cut off by {missed}, as was its primary, and no line tells whether the two reached each other"
-                : $"had itself been missed from {missed} until its primary failed");
+                : $"had itself been missed from {missed}, and no known line shows that it met its primary again");
         }
 
         if (apart.LastOf(found => found.Kind == LogEventKind.PrimaryLost) is not { } loss)
@@ -184,11 +184,21 @@ internal static class StaleReplicas
     {
         var primary = facts.AllOutages.LastOrDefault(one => one.Member != won.Author && one.From <= won.At
             && one.Contains(won.At) && one.First.Kind != LogEventKind.Unheard);
+        if (primary is null || ReplacedPrimaries.FindWrites(facts, primary.Member, won) is null)
+        {
+            return null;
+        }
+
         return facts.OutagesOf(won.Author).LastOrDefault(own => own.First.Kind != LogEventKind.Unheard
-            && own.From < primary?.From - MinLead && own.End >= primary?.From && own.End <= won.At
+            && own.From < primary.From - MinLead && own.End <= won.At && !HasMetAgain(facts, primary, own)
             && !facts.By(won.Author, own.From, won.At).Any(found => found.Kind
                 is LogEventKind.Synchronized or LogEventKind.Started));
     }
+
+    // A primary is flagged only a timeout after its end. One that still runs reports the return of its replica.
+    private static bool HasMetAgain(LogFacts facts, LogOutage primary, LogOutage replica) =>
+        primary.From - replica.End > MaxDetection || facts.By(primary.Member, replica.From, primary.From)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Subject == replica.Member);
 
     // Valkey reports the suspicion of a single node. All nodes miss one that has failed at about the same time.
     private static DataWarning? DescribeEarlyMiss(LogFacts facts, LogEvent won, List<LogEvent> latestFirst)

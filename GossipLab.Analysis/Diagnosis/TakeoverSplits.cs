@@ -7,15 +7,15 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class TakeoverSplits
 {
     private const int MaxTakeovers = 20;
+    private const int MinOtherSide = 2; // A single primary has no majority, and refuses writes.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // With the default timeout, a new majority flags those that it misses within this time.
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns the first such partition.</summary>
-    public static Explanation? Find(LogFacts facts) => facts.Log.Program.ReportsProbes ? null : facts.Events
-        .Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).TakeLast(MaxTakeovers)
-        .Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
+    public static Explanation? Find(LogFacts facts) =>
+        FindTakeovers(facts).Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
 
     /// <summary>Returns a sentence for the headline if such a partition has no known end; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
@@ -23,22 +23,40 @@ internal static class TakeoverSplits
             ? "Two sides flag each other after a takeover, so both may take writes (split brain)."
             : DescribeOneSide(facts);
 
-    // The logs of one side do not tell whether the other has ended.
-    private static string? DescribeOneSide(LogFacts facts)
+    /// <summary>Warns of the writes behind a lasting cut, if no line ties the takeovers to their primaries.</summary>
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts)
     {
-        if (facts.Log.Program.ReportsProbes
-            || facts.Events.LastOf(found => found is { Kind: LogEventKind.Promoted, IsForced: true }) is not { } won)
+        var takeovers = FindAcrossCut(facts).FindAll(won => ReplacedPrimaries.FindRival(facts, won) is null);
+        if (takeovers.Count > 0)
         {
-            return null;
+            yield return new DataWarning(takeovers, $"Data may be lost: {DataLosses.ListWithTimes(facts, takeovers)} "
+                + "took over without votes. Former primaries that run behind a cut can still take writes, and drop "
+                + "them when they rejoin. Before you repair the network, run SAVE on every primary of both sides, "
+                + "and copy its files.");
         }
-
-        var unseen = facts.AllOutages.Count(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile
-            && outage.From >= won.At - Moment && outage.From <= won.At + MaxDetection);
-        var wasRefused = facts.By(won.Author, won.At - MaxDetection, won.At)
-            .Any(found => found.Kind == LogEventKind.PrimaryRefused);
-        return unseen < 2 || wasRefused ? null : $"{facts.NameOf(won.Author)} took over without votes: if the flagged "
-            + "nodes run behind a cut, both sides may take writes.";
     }
+
+    private static string? DescribeOneSide(LogFacts facts) => FindAcrossCut(facts) is [.., var won]
+        ? $"{facts.NameOf(won.Author)} took over without votes: if the flagged nodes run behind a cut, both sides may "
+            + "take writes." : null;
+
+    // Nodes that run on with a majority write nothing, so neither a missing nor an empty log shows that they ended.
+    private static List<LogEvent> FindAcrossCut(LogFacts facts) =>
+    [
+        .. from won in FindTakeovers(facts)
+           where facts.AllOutages.Count(outage => outage.IsOpen && outage.Member != won.Author
+               && outage.From >= won.At - Moment && outage.From <= won.At + MaxDetection
+               && MayServe(facts, outage.Member)) >= MinOtherSide
+           where !facts.By(won.Author, won.At - MaxDetection, won.At)
+               .Any(found => found.Kind == LogEventKind.PrimaryRefused)
+           select won,
+    ];
+
+    private static bool MayServe(LogFacts facts, int member) => OwnLines.FindFinalShutdown(facts, member) is null
+        && !MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue);
+
+    private static IEnumerable<LogEvent> FindTakeovers(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
+        : facts.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).TakeLast(MaxTakeovers);
 
     private static Explanation? FindAround(LogFacts facts, LogEvent won)
     {

@@ -38,4 +38,25 @@ public sealed class ExtentOfOutageTests
 
         Assert.Equal(IncidentStatus.Over, incident.Period.Status);
     }
+
+    [Fact]
+    public void Servers_that_a_leader_removes_in_turn_do_not_cost_the_quorum() =>
+        Assert.DoesNotContain("quorum", Of("consul-three-of-five-servers-are-removed-in-turn").State?.Headline);
+
+    [Fact]
+    public void A_server_that_was_cut_off_is_down_once_it_is_silent_and_refuses_connections()
+    {
+        var diagnosis = Of("consul-server-is-killed-as-its-cut-ends");
+
+        Assert.Contains("s1 is down", diagnosis.State?.Headline);
+        Assert.Contains("the network may be repaired", diagnosis.Summary);
+    }
+
+    [Fact]
+    public void An_old_election_that_arrives_at_the_end_of_a_cut_is_no_new_leader() => Assert.DoesNotContain(
+        Of("consul-clients-hear-of-an-old-election").Interruptions, one => one.Text.Contains("learned of a new one"));
+
+    [Fact]
+    public void A_shutdown_is_not_dated_by_an_earlier_removal_from_the_WAN_pool() => Assert.DoesNotContain(
+        "n1 (noticed at 09:16:59)", Of("consul-shutdown-long-after-a-leave-of-the-wan-pool").State?.Headline);
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
@@ -121,8 +122,13 @@ public sealed class HiddenEffectTests
     [Fact]
     public void A_tail_that_looks_filtered_still_tells_that_there_was_no_leader() => Assert.Contains(
         Diagnose(TextOf(LinesOf("sequences/consul-tail-of-the-last-server")
-            .Where(line => !line.Text.Contains("entering")))).Interruptions,
+            .Where(line => Regex.IsMatch(line.Text, "(?i)fail|err|warn")))).Interruptions,
         one => !one.IsOngoing && one.Text.StartsWith("s2 found no leader at times between 02:57:05 and 02:57:24"));
+
+    [Fact]
+    public void The_same_tail_with_its_other_lines_tells_that_there_is_still_no_leader() => Assert.Contains(
+        Of("consul-tail-of-the-last-server").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("s2 found no leader at times between 02:57:05 and 02:57:24"));
 
     [Fact]
     public void Nodes_that_were_not_started_after_a_crash_of_all_are_named_before_anybody_misses_them()

@@ -46,4 +46,12 @@ public sealed class MistakenMemberTests
     [Fact]
     public void A_replica_that_has_just_copied_an_empty_primary_is_no_hope_for_the_data() => Assert.DoesNotContain(
         Diagnose(Read("situations/redis-8")).DataWarnings, text => text.Contains("may still be on"));
+
+    [Fact]
+    public void A_replaced_primary_is_no_replica_that_failed_to_take_over() =>
+        Assert.Empty(Of("redis-tails-after-a-split-brain").Causes);
+
+    [Fact]
+    public void A_replaced_primary_is_not_said_to_miss_a_replica() => Assert.Contains(
+        "No known line shows that n1 got a copy", Of("valkey-replaced-primary-gets-no-copy").Summary);
 }

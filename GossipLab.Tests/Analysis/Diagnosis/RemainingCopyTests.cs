@@ -45,4 +45,30 @@ public sealed class RemainingCopyTests
     [Fact]
     public void A_takeover_may_be_a_split_brain_if_the_logs_of_the_flagged_nodes_are_missing() =>
         Assert.Contains("both sides may take writes", Of("valkey-takeover-seen-from-its-side").State?.Headline);
+
+    [Fact]
+    public void Empty_logs_of_the_flagged_nodes_do_not_rule_out_a_split_brain() => Assert.Contains(
+        "both sides may take writes", Of("redis-split-brain-with-empty-logs-of-one-side").State?.Headline);
+
+    [Fact]
+    public void All_primaries_of_a_split_brain_are_to_be_saved_if_their_shards_are_unknown() => Assert.Contains(
+        Of("redis-tails-of-a-split-brain").DataWarnings, text => text.Contains("every primary of both sides"));
+
+    [Fact]
+    public void Primaries_that_refuse_commands_make_no_split_brain() =>
+        Assert.DoesNotContain("both sides", Of("redis-two-cut-off-primaries-are-taken-over").State?.Headline);
+
+    [Fact]
+    public void A_replica_that_is_back_before_its_dead_primary_is_flagged_can_lack_writes() => Assert.StartsWith(
+        "Data may be lost: n4 took over at 09:11:31, but had itself been missed",
+        Assert.Single(Of("redis-replica-returns-just-after-the-kill-of-its-primary").DataWarnings));
+
+    [Fact]
+    public void Nothing_is_lost_if_the_old_primary_needs_no_new_copy() =>
+        Assert.Empty(Of("valkey-frozen-then-killed").DataWarnings);
+
+    [Fact]
+    public void A_replaced_primary_that_restarts_behind_its_cut_takes_writes_again() => Assert.Contains(
+        Of("redis-replaced-primary-restarts-behind-a-cut").DataWarnings,
+        text => text.Contains("served as a primary between 09:11:19 and 09:11:25"));
 }
