@@ -142,7 +142,7 @@ public sealed record ClusterDiagnosis
         causes = WithAftermath(facts, causes, state);
         AddUnnamed(facts, causes, state, unexplained);
         state = StateRemarks.Add(facts, causes, unexplained, state);
-        causes = causes.ConvertAll(cause => FarSides.WithRepair(facts, Reservations.WithLikelyRepair(facts, cause)));
+        causes = causes.ConvertAll(cause => FarSides.WithRepair(facts, cause));
         var interruptions = InterruptionSearch.Find(facts, state);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);

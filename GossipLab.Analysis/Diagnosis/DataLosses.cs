@@ -53,14 +53,18 @@ internal static class DataLosses
     public static IEnumerable<string> DescribeUnsure(LogFacts facts)
     {
         var unsure = facts.Authors.Except(Find(facts).Select(load => load.Author))
-            .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyAtStart(facts, member))
+            .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyOfFormerMember(facts, member))
             .OfType<LogEvent>().ToList();
         if (unsure.Count > 0)
         {
             var names = facts.NamesOf(unsure.ConvertAll(load => load.Author));
             var when = facts.Between(unsure.Min(load => load.At), unsure.Max(load => load.At));
-            yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard. "
-                + "The logs do not tell whether this one had keys before. If it had, they are lost: check DBSIZE.";
+            var last = unsure.MaxBy(load => load.At);
+            var latest = unsure.Exists(load => last.At - load.At > MaxReconnect)
+                ? $" The last was {facts.NameOf(last.Author)}." : "";
+            yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard."
+                + $"{latest} The logs do not tell whether this one had keys before. If it had, they are lost: check "
+                + "DBSIZE.";
         }
 
         foreach (var load in facts.Authors.SelectMany(member => FindCopiesOfUnseen(facts, member)).TakeLast(MaxTold))
@@ -179,16 +183,40 @@ internal static class DataLosses
     private static bool IsChangeOfData(LogEvent found) =>
         found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized;
 
-    private static LogEvent? FindCopyAtStart(LogFacts facts, int member)
+    // Only a node that has started under a new id is known to belong to a shard that may be new.
+    private static LogEvent? FindCopyOfFormerMember(LogFacts facts, int member)
     {
-        if (facts.By(member).Take(2).ToList()
-            is not [{ Kind: LogEventKind.LoadedNothing } load, { Kind: LogEventKind.Synchronized }])
+        if (facts.By(member).LastOf(found => found.Kind == LogEventKind.LoadedNothing) is not { } load
+            || !(facts.Next(member, LogEventKind.Synchronized, load.At)?.At <= load.At + Moment))
         {
             return null;
         }
 
-        return IsOfNewCluster(facts, load) || IsFromSuccessor(facts, load) ? null : load;
+        if (IsOfNewCluster(facts, load) || IsFromSuccessor(facts, load))
+        {
+            return null;
+        }
+
+        var isNew = facts.By(member, TimeSpan.MinValue, load.At)
+            .LastOf(found => found.Kind is LogEventKind.Identified or LogEventKind.Resumed)
+            is { Kind: LogEventKind.Identified };
+        var isTold = facts.DataWarnings.Exists(warning => (warning.At - load.At).Duration() <= MaxReconnect);
+        var isPlanned = facts.Restarts.LastOf(start => start.Author == member && start.At <= load.At) is { } restart
+            && facts.Starts.ShutdownBefore(restart) is not null;
+        var isLater = !isNew && !isTold && !isPlanned && HasHistory(facts, load) && !HaveSourcesRunOn(facts, load);
+        return isLater || facts.By(member).First() == load ? load : null;
     }
+
+    // A primary that has run on has not lost its keys by a start.
+    private static bool HaveSourcesRunOn(LogFacts facts, LogEvent load) =>
+        FindSources(facts, load).ToList() is [_, ..] sources && !sources.Exists(served => facts
+            .By(served.Author, TimeSpan.MinValue, served.At)
+            .LastOf(found => found.Kind is LogEventKind.Resumed or LogEventKind.LoadedNothing
+                or LogEventKind.Synchronized) is { Kind: not LogEventKind.Synchronized });
+
+    private static bool HasHistory(LogFacts facts, LogEvent load) => facts.Within(TimeSpan.MinValue, load.At)
+        .Any(found => found.IsFailure
+            || found.Kind is LogEventKind.Resumed or LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
 
     // A former primary copies all data when it returns after a failover. That alone suggests no loss.
     private static bool HasReason(LogFacts facts, LogEvent load)
@@ -211,9 +239,7 @@ internal static class DataLosses
     private static bool IsOfNewCluster(LogFacts facts, LogEvent load)
     {
         var near = facts.Within(load.At - MaxReconnect, load.At + Moment);
-        return near.Any(found => found.Kind == LogEventKind.ReplicationBegun)
-            && !facts.Within(TimeSpan.MinValue, load.At).Any(found => found.IsFailure
-                || found.Kind is LogEventKind.Resumed or LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
+        return near.Any(found => found.Kind == LogEventKind.ReplicationBegun) && !HasHistory(facts, load);
     }
 
     // A replica that has won an election has the keys of its shard until it restarts. So the shard had none.

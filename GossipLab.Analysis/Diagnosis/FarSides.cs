@@ -34,6 +34,20 @@ internal static class FarSides
     /// <summary>Returns a partition as "last seen" if the machines of its other side answer again.</summary>
     public static LikelyCause WithRepair(LogFacts facts, LikelyCause cut)
     {
+        if (FindMeeting(facts, cut) is { } join)
+        {
+            var lastMiss = FindMisses(facts, cut).Last(miss => miss.At < join.At);
+            var name = facts.NameOf(cut.Members.Contains(join.Author) ? join.Author : join.Subject);
+            return cut with
+            {
+                Title = $"{cut.Title} At {facts.TimeOf(join.At)} {name} met another server in the WAN pool, so the "
+                    + "network seems to be repaired. It has not joined the LAN pool again.",
+                Advice = $"Tell {name} to join, or restart it. If that fails, the cut lasts. {cut.Advice}",
+                Period = cut.Period with { LastSeen = lastMiss.At },
+                For = [.. cut.For, new LogEvidence("It reaches the other side again.", facts.LinesOf([join]))],
+            };
+        }
+
         List<LogEvent> refusals =
             [.. FindRefusals(facts, cut).Concat(FindRefusalsOfOwnSide(facts, cut)).OrderBy(found => found.At)];
         if (refusals is not [var first, ..])
@@ -73,6 +87,34 @@ internal static class FarSides
 
     private static bool IsLasting(LogFacts facts, LikelyCause cause) =>
         cause is { Kind: FaultKind.Partition, Period.Until: null } && facts.Log.Program.ReportsProbes;
+
+    // Each pool tries its failed members on its own, at random. A server that starts behind a cut and is among its own
+    // contacts joins itself, and never tries the first pool again.
+    private static LogEvent? FindMeeting(LogFacts facts, LikelyCause cut)
+    {
+        if (!IsLasting(facts, cut)
+            || FindAcross(facts, cut).LastOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: true })
+                is not { } join)
+        {
+            return null;
+        }
+
+        // Attempts from before a repair still fail after it.
+        return FindMisses(facts, cut) is [var first, ..] misses && first.At < join.At - DialTimeout
+            && misses[^1].At <= join.At + DialTimeout ? join : null;
+    }
+
+    private static List<LogEvent> FindMisses(LogFacts facts, LikelyCause cut) =>
+    [
+        .. FindAcross(facts, cut).Where(found => found.Kind == LogEventKind.RaftTimeout
+            || (found.IsSecondPool && (found.Kind == LogEventKind.Suspicion || found.IsFailure))),
+    ];
+
+    private static IEnumerable<LogEvent> FindAcross(LogFacts facts, LikelyCause cut) => facts
+        .Within(cut.From, facts.End).Concat(facts.Echoes).Concat(facts.Log.RaftTimeouts)
+        .Where(found => found.At > cut.From && found.Subject < facts.MemberCount
+            && cut.Members.Contains(found.Author) != cut.Members.Contains(found.Subject))
+        .OrderBy(found => found.At);
 
     // A server that runs behind a cut writes every few seconds. One that is started again would do so too.
     private static IEnumerable<LogEvent> FindRefusalsOfOwnSide(LogFacts facts, LikelyCause cut) =>

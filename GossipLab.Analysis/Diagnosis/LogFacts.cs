@@ -324,7 +324,7 @@ internal sealed class LogFacts
             Problems = explained,
             Outages = [.. outages[true]],
         };
-        return WithPeriod(cause, explanation.Recurrence);
+        return WithPeriod(OverloadedMembers.WithoutEnd(this, cause), explanation.Recurrence);
 
         bool IsExplained(LogOutage outage) => explanation.Explains(outage.FirstFailure ?? outage.First);
     }

@@ -257,7 +257,8 @@ internal static class OpenQuestions
 
         int[] replicas =
         [
-            .. facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable)
+            .. facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable
+                    && facts.Next(found.Author, LogEventKind.Synchronized, found.At) is null)
                 .Select(found => found.Author).Distinct().Order(),
         ];
         if (replicas.Length > 0)

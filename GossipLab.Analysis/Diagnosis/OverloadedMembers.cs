@@ -46,6 +46,22 @@ internal static class OverloadedMembers
         return IsOnlyAuthorLate(facts) ? Describe(facts, [facts.OnlyAuthor]) : null;
     }
 
+    /// <summary>Returns an overload without the lasting failure that follows it, if that has another cause.</summary>
+    /// <remarks>The machine of a slow process accepts connections, and the process goes on to write.</remarks>
+    public static LikelyCause WithoutEnd(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.OverloadedMember, Members: [var member] }
+            || cause.Outages.LastOrDefault(one => one.Member == member && !one.First.IsSecondPool)
+                is not { IsOpen: true, IsListening: false } end
+            || facts.Log.Members[member].Last > end.From
+            || cause.Problems.Where(found => found.At < end.From).ToList() is not [.., var last] before)
+        {
+            return cause;
+        }
+
+        return cause with { To = last.At, Problems = before, Outages = [.. cause.Outages.Except([end])] };
+    }
+
     // Without its log, only its accusations or many returns show that a member ran between the missed probes.
     private static bool IsHeard(LogFacts facts, int member) => facts.Log.Members[member].HasLog
         || facts.About(member).Any(found => found.Kind == LogEventKind.Refutation)
@@ -131,8 +147,13 @@ internal static class OverloadedMembers
             found => FindAccusation(facts, found) is var (by, of) && members.Contains(by) && !members.Contains(of));
         var asAccused = Observe(facts, times => $"As accused: {names} {was} suspected {times}.",
             found => FindAccusation(facts, found) is var (by, of) && members.Contains(of) && by != of);
-        var (subject, s) = isOne ? ($"{names} is overloaded: it", "s") : ($"{names} are overloaded: they", "");
         int[] missing = [.. members.Where(member => !facts.Log.Members[member].HasLog)];
+
+        // Only its own log tells a process that is slow from one that stands still at times.
+        var mayFreeze = missing.Length > 0 && asAccuser is [];
+        var state = mayFreeze ? "overloaded, or frozen at times" : "overloaded";
+        var pauses = mayFreeze ? " Also look for pauses of its machine, and for swapping." : "";
+        var (subject, s) = isOne ? ($"{names} is {state}: it", "s") : ($"{names} are {state}: they", "");
         var cause = new LikelyCause(FaultKind.OverloadedMember, members)
         {
             Title = (asAccuser, asAccused) switch
@@ -142,7 +163,7 @@ internal static class OverloadedMembers
                 _ => $"{subject} answer{s} too late, and also accuse{s} other members.",
             },
             Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
-                + "virtual machine). Give it more CPU or less work; longer timeouts only hide it.",
+                + "virtual machine). Give it more CPU or less work; longer timeouts only hide it." + pauses,
             Rivals = facts.Events.Any(found => found.Kind == LogEventKind.LateWrite
                 && members.Contains(found.Author))
                 ? [FaultKind.FrozenProcess] : [FaultKind.PacketLoss, FaultKind.FrozenProcess],
@@ -157,7 +178,7 @@ internal static class OverloadedMembers
         };
         return new Explanation(cause, found => Concerns(found, members))
         {
-            Recurrence = new(Recovery.Silence, $"{names} {was} overloaded, and handled probes too late."),
+            Recurrence = new(Recovery.Silence, $"{names} {was} {state}, and handled probes too late."),
         };
     }
 

@@ -126,10 +126,22 @@ internal static class RefusalSearch
             return false;
         }
 
+        if (IsEndOf(facts, earlier, later))
+        {
+            return true;
+        }
+
         var isTogether = start - earlier[0].First.At <= SameStart && EndOf(later) <= EndOf(earlier) + 2 * SameEnd
             && earlier[0].IsOngoing == later[0].IsOngoing && !earlier.Concat(later).Any(IsForAll);
         return isTogether ? IsWide(facts, [.. earlier, .. later]) : IsWide(facts, earlier) && IsWide(facts, later);
     }
+
+    // A primary that returns restores the majority, which then flags and replaces another within a moment.
+    private static bool IsEndOf(LogFacts facts, List<InterruptionReport> earlier, List<InterruptionReport> later) =>
+        !earlier.Concat(later).Any(report => report.IsOngoing) && (EndOf(later) - EndOf(earlier)).Duration() <= SameEnd
+        && IsWide(facts, later) && earlier.TrueForAll(report => !facts
+            .About(report.First.Author, report.First.At - SameStart, report.Last)
+            .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed));
 
     // A node that has just learned of a failure refuses commands for a reason that holds for all.
     private static bool IsForAll(InterruptionReport report) =>
@@ -183,7 +195,9 @@ internal static class RefusalSearch
             && !MajorityLosses.WasUnavailable(facts.By(found.Author), TimeSpan.MaxValue));
         var isAlone = facts.OnlyAuthor >= 0 && MayBeCutOff(facts, all.From);
         var isWhole = IsWide(facts, lasting) && !isServed && !isAlone;
-        var whole = isWhole ? $"The cluster is unavailable{ConditionOf(lasting)}: " : "";
+        var condition = MayBeSmallerSide(facts, all) ? ", unless the flagged nodes serve behind a cut"
+            : ConditionOf(lasting);
+        var whole = isWhole ? $"The cluster is unavailable{condition}: " : "";
         var latest = lasting.Max(report => report.First.At);
         var have = all.Members.Count == 1 ? "has" : "have";
         var process = all.Members.Count == 1 ? "its process has" : "their processes have";
@@ -201,6 +215,11 @@ internal static class RefusalSearch
             + $"still going on{limit}.";
         return isAlone ? $"{text} {OwnView}" : text;
     }
+
+    // Nodes that are flagged can take over on their own side, and only their logs would tell.
+    private static bool MayBeSmallerSide(LogFacts facts, Interruption refusal) => facts.AllOutages
+        .Where(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasLog)
+        .DistinctBy(outage => outage.Member).Count() > Math.Max(refusal.Members.Count, 2);
 
     // A node that already refuses commands shows a cut only by missing several others.
     private static bool MayBeCutOff(LogFacts facts, TimeSpan from) => facts.Within(from, facts.End)

@@ -10,7 +10,7 @@ public sealed record RivalCheck(FaultKind Kind, bool IsMatch)
     /// <summary>The fault in words.</summary>
     public string Name => Kind switch
     {
-        FaultKind.FrozenProcess => "a frozen process",
+        FaultKind.FrozenProcess => IsMatch ? "a frozen process" : "a single freeze", // Only one is simulated.
         FaultKind.StoppedProcess => "a stopped process",
         FaultKind.OverloadedMember => "overload",
         FaultKind.Partition => "a partition",

@@ -12,35 +12,6 @@ internal static class Reservations
     public static LikelyCause Add(LogFacts facts, LikelyCause cause) => !facts.Log.Program.ReportsProbes ? cause
         : cause with { Against = [.. cause.Against, .. Of(facts, cause).Select(text => new LogEvidence(text, []))] };
 
-    /// <summary>Returns a cut as "last seen" if its member is back in only the second pool.</summary>
-    /// <remarks>A server that is among its own contacts joins itself behind a cut, and never tries again.</remarks>
-    public static LikelyCause WithLikelyRepair(LogFacts facts, LikelyCause cut)
-    {
-        if (cut is not { Kind: FaultKind.Partition, Affected: [var member] }
-            || !HasStartedAlone(facts, member, cut.From))
-        {
-            return cut;
-        }
-
-        var start = facts.By(member).Last(OwnLines.IsStartOrStop);
-        var joins = facts.By(member, start.At, facts.End)
-            .Where(found => found.Kind == LogEventKind.Joined && !cut.Members.Contains(found.Subject)).ToList();
-        if (joins is not [var first, ..] || facts.By(member, first.At, facts.End).Any(found => found.IsConnectionError))
-        {
-            return cut;
-        }
-
-        var name = facts.NameOf(member);
-        return cut with
-        {
-            Title = $"{cut.Title} At {facts.TimeOf(first.At)} it met another server in the WAN pool, so the network "
-                + "seems to be repaired. It has not joined the LAN pool again.",
-            Advice = $"Tell {name} to join, or restart it. If that fails, the cut lasts. {cut.Advice}",
-            Period = cut.Period with { LastSeen = cut.To },
-            For = [.. cut.For, new LogEvidence("It reaches the other side again.", facts.LinesOf(joins))],
-        };
-    }
-
     /// <summary>Returns a conflict of node ids as "last seen" if only the failure of a member has ended it.</summary>
     public static LikelyCause WithKeptId(LogFacts facts, LikelyCause cause)
     {

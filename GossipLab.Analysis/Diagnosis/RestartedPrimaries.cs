@@ -86,7 +86,8 @@ internal static class RestartedPrimaries
         where !facts.Log.Program.ReportsProbes && BeginsLog(facts, start)
         let run = RunOf(facts, start)
         where StaysPrimary(facts, run) && LoadOf(facts, run) is not (null or LogEventKind.AppendFileLoaded)
-        where !run.Exists(found => found.Kind == LogEventKind.ReplicaConnected) || IsCopiedWithoutWarning(facts, run)
+        where !run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && found.At - start.At <= MaxCopy)
+            || IsCopiedWithoutWarning(facts, run)
         let keys = LoadOf(facts, run) == LogEventKind.LoadedNothing ? " without keys" : ""
         select $"{facts.NameOf(start.Author)} restarted from a snapshot{keys} at {facts.TimeOf(start.At)}, and went on "
             + "as primary. If it had crashed, the writes since that snapshot are lost: check DBSIZE.").Take(MaxTold);

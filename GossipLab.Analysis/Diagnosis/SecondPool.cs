@@ -67,10 +67,13 @@ internal static class SecondPool
     /// <summary>Returns the words that limit "nobody is listed as failed" to the first pool; empty for none.</summary>
     public static string DescribeFailed(LogFacts facts)
     {
-        var failed = facts.AllOutages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: true });
+        var failed = facts.AllOutages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: true }).ToList();
         int[] members = [.. failed.Select(outage => outage.Member).Distinct().Order()];
+        var witnesses = failed.SelectMany(outage => outage.Accusers.Union(outage.Listers)).Distinct().ToList();
+        var source = witnesses is [var only] && facts.OnlyAuthor < 0
+            ? $" (only according to {facts.NameOf(only)}, which may itself be cut off)" : "";
         return members.Length == 0
-            ? "" : $" in the LAN pool, but the WAN pool has reported {facts.NamesOf(members)} as failed";
+            ? "" : $" in the LAN pool, but the WAN pool has reported {facts.NamesOf(members)} as failed{source}";
     }
 
     // A fault of the second pool can begin during one of the first. Then two servers still try each other long after.

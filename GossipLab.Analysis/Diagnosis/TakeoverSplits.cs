@@ -18,10 +18,19 @@ internal static class TakeoverSplits
         FindTakeovers(facts).Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
 
     /// <summary>Returns a sentence for the headline if such a partition has no known end; otherwise null.</summary>
-    public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes) =>
-        causes.Exists(cause => cause is { Kind: FaultKind.Partition, Majority: PartitionSide.Both, Period.Until: null })
+    public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes)
+    {
+        var cut = causes.Find(cause =>
+            cause is { Kind: FaultKind.Partition, Majority: PartitionSide.Both, Period.Until: null });
+        if (cut is null)
+        {
+            return DescribeOneSide(facts);
+        }
+
+        return cut.Outages.Select(outage => outage.Member).Except(cut.Members).Any(member => MayServe(facts, member))
             ? "Two sides flag each other after a takeover, so both may take writes (split brain)."
-            : DescribeOneSide(facts);
+            : "Two sides flag each other after a takeover, so some slots have two primaries.";
+    }
 
     /// <summary>Warns of the writes behind a lasting cut, if no line ties the takeovers to their primaries.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts)

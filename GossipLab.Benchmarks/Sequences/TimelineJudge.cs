@@ -30,10 +30,21 @@ internal sealed class TimelineJudge(
                 yield return $"stopped, but drawn as {bar.Kind}: {name}, {period}";
             }
         }
+
+        foreach (var own in bars.GroupBy(bar => bar.Member).Where(own => isComplete && IsLongStopped(own.Key)))
+        {
+            if (TimelineEndings.OfMember(diagnosis, own.Key, [.. own]) == TimelineEnding.Over)
+            {
+                yield return $"stopped, but marked as over: {diagnosis.Log.Members[own.Key].Name}";
+            }
+        }
     }
 
     private static bool IsBlame(OutageBar bar) =>
         bar.Kind is OutageBarKind.Failed or OutageBarKind.CutOff or OutageBarKind.Away;
+
+    private bool IsLongStopped(int member) => faults.Exists(fault =>
+        fault.Until is null && fault.Stops(memberOf(member)) && diagnosis.State?.At - fault.Step.At > notice);
 
     private bool HasFault(OutageBar bar) => faults.Exists(fault => fault.Overlaps(bar.From - notice, bar.To)
         && (fault.Step.Members.Contains(memberOf(bar.Member)) || CanCutOffOthers(fault.Step)));

@@ -37,12 +37,20 @@ public sealed partial class MemberTimeline
     [Parameter]
     public string? TestId { get; set; }
 
+    /// <summary>What the endings of the rows mean. Default: they are not shown.</summary>
+    [Parameter]
+    public IReadOnlyList<(TimelineEnding Ending, string Text)> Endings { get; set; } = [];
+
     // A phone has no room for three dates.
     private double[] LabelPlaces => Times.HasDate ? [0, 1] : [0, 0.5, 1];
 
     private TimeSpan Duration => TimeSpan.FromSeconds(Math.Max(1, (End - Start).TotalSeconds));
 
-    private static string ClassOf(MemberMarkKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
+    private static string ClassOf(Enum kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
+
+    // An arrow or a check mark.
+    private static string PathOf(TimelineEnding ending) =>
+        ending == TimelineEnding.Lasting ? "M1 10H17M11 4L17 10L11 16" : "M4 11L9 16L18 4";
 
     private static bool IsMoment(MemberMarkKind kind) => kind is MemberMarkKind.Restart or MemberMarkKind.Refutation;
 
@@ -96,7 +104,11 @@ public enum MemberMarkKind
 /// <param name="Name">The name of the member.</param>
 /// <param name="Text">A summary of the marks, for screen readers.</param>
 /// <param name="Marks">The periods and moments.</param>
-public sealed record MemberTimelineRow(string Name, string Text, IReadOnlyList<MemberMark> Marks);
+public sealed record MemberTimelineRow(string Name, string Text, IReadOnlyList<MemberMark> Marks)
+{
+    /// <summary>Whether its trouble lasts at the right edge. Default: that is not shown.</summary>
+    public TimelineEnding Ending { get; init; }
+}
 
 /// <summary>A period or a moment, with an optional text.</summary>
 public sealed record MemberMark(MemberMarkKind Kind, TimeSpan From, TimeSpan To, string Text = "");

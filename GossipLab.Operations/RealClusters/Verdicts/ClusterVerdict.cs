@@ -164,8 +164,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Notes =
         [
             .. Notes,
-            "A single check misses what shows only over time, such as a lag or changing leaders, and without --expect "
-                + "a member that was removed.",
+            "A single check misses what shows only over time, such as lost keys, a lag or changing leaders, and "
+                + "without --expect a member that was removed.",
         ],
     };
 

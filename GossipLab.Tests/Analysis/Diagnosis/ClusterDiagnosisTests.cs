@@ -191,7 +191,7 @@ public sealed class ClusterDiagnosisTests
 
     [Theory]
     [InlineData("deployments/serf-info-udp-unpublished", "cannot tell it from packet loss.")]
-    [InlineData("starved-member", "speak against a frozen process.")]
+    [InlineData("starved-member", "speak against a single freeze.")]
     public void Rival_causes_are_simulated(string log, string words) =>
         Assert.EndsWith(words, Diagnose(Read(log)).WithSimulation().Check?.Summary, StringComparison.Ordinal);
 

@@ -59,4 +59,39 @@ public sealed class ExtentOfOutageTests
     [Fact]
     public void A_shutdown_is_not_dated_by_an_earlier_removal_from_the_WAN_pool() => Assert.DoesNotContain(
         "n1 (noticed at 09:16:59)", Of("consul-shutdown-long-after-a-leave-of-the-wan-pool").State?.Headline);
+
+    [Fact]
+    public void A_replica_that_has_got_its_copy_is_not_sent_to_look_for_a_block() =>
+        Assert.DoesNotContain("got no connection", Of("valkey-rotated-before-a-shard-restarts-empty").Summary);
+
+    [Fact]
+    public void Two_nodes_that_flag_four_do_not_speak_for_the_cluster() => Assert.StartsWith(
+        "The cluster is unavailable, unless the flagged nodes serve behind a cut",
+        Assert.Single(Of("redis-takeover-seen-from-the-former-primaries").Interruptions).Text);
+
+    [Fact]
+    public void The_failover_that_ends_an_outage_does_not_stand_for_its_length() => Assert.Contains(
+        "25 s", Assert.Single(Of("valkey-primaries-of-an-outage-that-a-start-ends").Interruptions).Text);
+
+    [Fact]
+    public void An_overload_does_not_go_on_when_the_machine_no_longer_accepts_connections()
+    {
+        var diagnosis = Of("consul-freezes-and-a-kill-without-that-log");
+
+        var overload = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.OverloadedMember);
+        Assert.StartsWith("db1 was overloaded, or frozen at times", overload.Title);
+        Assert.Contains(diagnosis.Others, one => one.Title.StartsWith("db1") && one.Period.Until is null);
+    }
+
+    [Fact]
+    public void Freezes_keep_their_cause_when_a_lasting_fault_follows() =>
+        Assert.Contains("s1 was frozen 3 times", Of("consul-server-is-killed-as-its-cut-ends").Summary);
+
+    [Fact]
+    public void A_cut_is_not_still_going_on_once_its_sides_meet_in_the_WAN_pool()
+    {
+        var causes = Of("consul-repaired-cut-shows-only-in-the-wan-pool").Causes;
+
+        Assert.Equal(IncidentStatus.Unknown, causes.Single(one => one.Kind == FaultKind.Partition).Period.Status);
+    }
 }

@@ -54,4 +54,8 @@ public sealed class MistakenMemberTests
     [Fact]
     public void A_replaced_primary_is_not_said_to_miss_a_replica() => Assert.Contains(
         "No known line shows that n1 got a copy", Of("valkey-replaced-primary-gets-no-copy").Summary);
+
+    [Fact]
+    public void The_only_witness_of_a_failure_in_the_WAN_pool_is_named() => Assert.Contains(
+        "only according to s1", Of("consul-cut-off-server-accuses-the-leader-in-the-wan-pool").State?.Headline);
 }

@@ -71,4 +71,14 @@ public sealed class RemainingCopyTests
     public void A_replaced_primary_that_restarts_behind_its_cut_takes_writes_again() => Assert.Contains(
         Of("redis-replaced-primary-restarts-behind-a-cut").DataWarnings,
         text => text.Contains("served as a primary between 09:11:19 and 09:11:25"));
+
+    [Theory]
+    [InlineData("valkey-rotated-before-a-shard-restarts-empty", "n1 copied a primary that had no keys at 09:42:42")]
+    [InlineData("valkey-tails-after-a-shard-restarts-empty", "The last was n1.")]
+    public void An_empty_copy_in_a_cluster_that_is_not_new_gets_a_note(string recording, string part) =>
+        Assert.Contains(Of(recording).Notes, text => text.Contains(part));
+
+    [Fact]
+    public void A_side_that_refuses_commands_is_not_said_to_take_writes() => Assert.Contains(
+        "some slots have two primaries", Of("redis-takeover-beside-primaries-without-a-majority").State?.Headline);
 }

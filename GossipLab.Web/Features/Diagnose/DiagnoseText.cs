@@ -69,6 +69,8 @@ internal static class DiagnoseText
     public const string MissedByImpaired = "missed only by cut-off or faulty members";
     public const string OneSided = "failed for a few, who may be cut off";
     public const string StateUnknown = "state unknown";
+    public const string LastsAtEnd = "lasts at the end of the logs";
+    public const string OverAtEnd = "over by the end of the logs";
     public const string SecondPool = "missed in the WAN pool";
     public const string Restarted = "restart";
     public const string Refuted = "refutation";

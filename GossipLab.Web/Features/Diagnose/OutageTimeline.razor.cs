@@ -21,6 +21,9 @@ public sealed partial class OutageTimeline
         (MemberMarkKind.Gap, DiagnoseText.Gap),
     ];
 
+    private static readonly (TimelineEnding Ending, string Text)[] EndingMeanings =
+        [(TimelineEnding.Lasting, DiagnoseText.LastsAtEnd), (TimelineEnding.Over, DiagnoseText.OverAtEnd)];
+
     // A later bar covers an earlier one, so those that tell least come first.
     private static readonly OutageBarKind[] Layers =
     [
@@ -30,6 +33,7 @@ public sealed partial class OutageTimeline
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
     private IReadOnlyList<(MemberMarkKind, string)> _legend = [];
+    private IReadOnlyList<(TimelineEnding, string)> _endings = [];
     private IReadOnlyList<OutageBar> _bars = [];
     private IReadOnlyList<TimelineRange> _ranges = [];
     private TimelineRange _range;
@@ -73,6 +77,8 @@ public sealed partial class OutageTimeline
         ];
         var shown = _rows.SelectMany(row => row.Marks).Select(mark => mark.Kind).ToHashSet();
         _legend = [.. Meanings.Where(meaning => shown.Contains(meaning.Kind))];
+        var endings = range.To >= Diagnosis.State?.At ? _rows.Select(row => row.Ending) : [];
+        _endings = [.. EndingMeanings.IntersectBy(endings, meaning => meaning.Ending)];
     }
 
     private static bool IsOwn(OutageBar bar) => bar.Kind != OutageBarKind.MissedByImpaired;
@@ -116,7 +122,11 @@ public sealed partial class OutageTimeline
             where gap.LastMiss is not null
             let until = gap.IsOngoing ? end : gap.Until ?? gap.LastMiss.GetValueOrDefault()
             select new MemberMark(MemberMarkKind.LeaderMissed, gap.From, until);
-        return [RowOf(DiagnoseText.NoLeader, proved), RowOf(DiagnoseText.LeaderMissed, missed)];
+        return
+        [
+            RowOf(DiagnoseText.NoLeader, proved) with { Ending = TimelineEndings.OfVacancies(Diagnosis) },
+            RowOf(DiagnoseText.LeaderMissed, missed) with { Ending = TimelineEndings.OfMisses(Diagnosis) },
+        ];
     }
 
     private MemberTimelineRow RowOf(int member, OutageBar[] bars, TimeSpan[] restarts)
@@ -133,7 +143,10 @@ public sealed partial class OutageTimeline
         ];
         var counts = Meanings.Select(meaning => (meaning.Text, marks.Count(mark => mark.Kind == meaning.Kind)));
         MemberMark[] drawn = [.. marks.GroupBy(mark => mark.Kind).SelectMany(Sample)];
-        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), drawn);
+        return new MemberTimelineRow(Diagnosis.Log.Members[member].Name, DiagnoseText.Marks(counts), drawn)
+        {
+            Ending = TimelineEndings.OfMember(Diagnosis, member, bars),
+        };
     }
 
     private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""

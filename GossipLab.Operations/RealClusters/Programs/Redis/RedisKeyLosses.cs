@@ -19,6 +19,7 @@ internal sealed class RedisKeyLosses
 
     private readonly ConcurrentDictionary<string, Term> _byNode = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<BigInteger, Term> _bySlots = new();
+    private readonly ConcurrentDictionary<string, string> _unsynchronized = new(StringComparer.Ordinal); // Run ids.
 
     /// <summary>Adds the next answer of a node. Returns a clause about a loss in the last minutes; or null.</summary>
     /// <param name="answer">The answer.</param>
@@ -34,6 +35,7 @@ internal sealed class RedisKeyLosses
         if (answer.OwnShare is not > 0)
         {
             _byNode.TryRemove(name, out _);
+            KeepReplica(name, id, facts);
             return null;
         }
 
@@ -41,7 +43,8 @@ internal sealed class RedisKeyLosses
         var before = _byNode.GetValueOrDefault(name);
         var loss = before switch
         {
-            null => Compare(_bySlots.GetValueOrDefault(answer.OwnSlots), keys, "taken over", uptime),
+            null => Compare(_bySlots.GetValueOrDefault(answer.OwnSlots), keys, "taken over", uptime)
+                ?? FindUnsynchronized(name, id, uptime),
             _ when before.RunId != id => Compare(before, keys, "restarted", noticedAt: 0),
             _ => before.Loss,
         };
@@ -51,7 +54,7 @@ internal sealed class RedisKeyLosses
         }
 
         Keep(name, new Term(id, answer.OwnSlots, keys - facts.ShortLivedKeys, loss));
-        return loss is null ? null : $"the primary {name} has {loss.Change} with {loss.Kept:N0} of {loss.Had:N0} keys";
+        return loss is null ? null : $"the primary {name} has {loss.Clause}";
     }
 
     private static KeyLoss? Compare(Term? before, long kept, string change, long noticedAt)
@@ -64,7 +67,22 @@ internal sealed class RedisKeyLosses
         var had = Math.Max(before.LastingKeys, before.Loss?.Had ?? 0);
         var lost = had - kept;
         var isLoss = lost > kept || (lost >= MinLostKeys && lost > MinLostShare * had);
-        return isLoss ? new KeyLoss(change, had, kept, noticedAt) : null;
+        return isLoss ? new KeyLoss($"{change} with {kept:N0} of {had:N0} keys", had, noticedAt) : null;
+    }
+
+    // The last writes of a primary can come after its last answer.
+    private KeyLoss? FindUnsynchronized(string name, string id, long uptime) =>
+        _unsynchronized.TryRemove(name, out var process) && process == id
+            ? new KeyLoss("taken over after a restart, without a new copy of its predecessor", Had: 0, uptime) : null;
+
+    // The value is -1 until a process has had a link.
+    private void KeepReplica(string name, string id, RedisFacts facts)
+    {
+        _unsynchronized.TryRemove(name, out _);
+        if (facts.Number("master_link_down_since_seconds") < 0 && _unsynchronized.Count < PolledCluster.MaxMembers)
+        {
+            _unsynchronized[name] = id;
+        }
     }
 
     private void Keep(string name, Term term)
@@ -88,5 +106,5 @@ internal sealed class RedisKeyLosses
     private sealed record Term(string RunId, BigInteger Slots, long LastingKeys, KeyLoss? Loss);
 
     // The time is the uptime of the process, in seconds.
-    private sealed record KeyLoss(string Change, long Had, long Kept, long NoticedAt);
+    private sealed record KeyLoss(string Clause, long Had, long NoticedAt);
 }

@@ -194,7 +194,7 @@ internal sealed class RedisNodeList(string address)
         }
 
         var lags = new RedisFacts(Facts).Replicas.Select(one => RedisFacts.NumberOf(RedisFacts.FieldOf(one, "lag")));
-        if (lags.Any(lag => lag > RedisTrend.MaxLagSeconds))
+        if (self.IsPrimary && lags.Any(lag => lag > RedisTrend.MaxLagSeconds))
         {
             return $"A replica of {name} has confirmed nothing for more than {RedisTrend.MaxLagSeconds} s, so a "
                 + "failover can lose writes. INFO replication there names it.";

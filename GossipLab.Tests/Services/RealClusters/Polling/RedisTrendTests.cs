@@ -130,6 +130,20 @@ public sealed class RedisTrendTests
         Assert.Equal([true, true, false, false], warnings.Select(warning => warning is not null));
     }
 
+    [Theory]
+    [InlineData(-1, true)]
+    [InlineData(20, false)]
+    public void A_replica_that_takes_over_without_a_link_since_its_start_gets_a_warning(int seconds, bool isWarned)
+    {
+        var losses = new RedisKeyLosses();
+        var replica = new PollAnswer("n4", []);
+        losses.Check(replica, Keyspace("d", $"keys=1000\nmaster_link_down_since_seconds:{seconds}"));
+
+        var warning = losses.Check(replica with { OwnShare = 1 }, Keyspace("d", "keys=1000"));
+
+        Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has taken over after a restart"));
+    }
+
     private static RedisFacts Keyspace(string run, string counts, int uptimeSeconds = 0) =>
         new($"run_id:{run}\nuptime_in_seconds:{uptimeSeconds}\n# Keyspace\ndb0:{counts}");
 

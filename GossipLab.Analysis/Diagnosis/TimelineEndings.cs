@@ -1,0 +1,78 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What the logs show, at their end, of the trouble in one line of a timeline.</summary>
+public enum TimelineEnding
+{
+    /// <summary>There was none, or no line tells.</summary>
+    Unknown,
+
+    /// <summary>It lasts.</summary>
+    Lasting,
+
+    /// <summary>A line shows its end.</summary>
+    Over,
+}
+
+/// <summary>
+/// Tells a bar that lasts from one that has just ended. A cluster falls silent when it recovers, so both reach the
+/// last line of the logs.
+/// </summary>
+public static class TimelineEndings
+{
+    /// <summary>Returns the ending for a member.</summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    /// <param name="member">Index of the member.</param>
+    /// <param name="bars">Its bars.</param>
+    public static TimelineEnding OfMember(ClusterDiagnosis diagnosis, int member, IReadOnlyList<OutageBar> bars)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        ArgumentNullException.ThrowIfNull(bars);
+        if (diagnosis.State is not { } state || diagnosis.Log.IsFiltered
+            || bars.Any(bar => bar.Kind == OutageBarKind.Unknown))
+        {
+            return TimelineEnding.Unknown;
+        }
+
+        if (state.Absent.FirstOrDefault(one => one.Member == member) is { } absent)
+        {
+            var isLasting = !absent.IsOneSided && bars.Any(bar => bar.To >= state.At && IsAboutMember(bar));
+            return isLasting ? TimelineEnding.Lasting : TimelineEnding.Unknown;
+        }
+
+        var isOpen = diagnosis.Incidents.Any(one => one.Period.Until is null && one.Members.Contains(member))
+            || diagnosis.Outages.LastOrDefault(one => one.Member == member) is { IsOpen: true } or { ReturnedAt: null };
+        return !isOpen && bars.Any(IsAboutMember) ? TimelineEnding.Over : TimelineEnding.Unknown;
+    }
+
+    /// <summary>Returns the ending for the times in which the servers had no leader.</summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    public static TimelineEnding OfVacancies(ClusterDiagnosis diagnosis)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        return diagnosis.TimesWithoutLeader switch
+        {
+            [] => TimelineEnding.Unknown,
+            [.., { Until: null }] => TimelineEnding.Lasting,
+            _ => OfMisses(diagnosis) == TimelineEnding.Over ? TimelineEnding.Over : TimelineEnding.Unknown,
+        };
+    }
+
+    /// <summary>Returns the ending for the times in which members found no leader.</summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    public static TimelineEnding OfMisses(ClusterDiagnosis diagnosis)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        var gaps = diagnosis.Interruptions.Where(gap => gap.LastMiss is not null).ToList();
+        if (gaps.Exists(gap => gap.IsOngoing))
+        {
+            return TimelineEnding.Lasting;
+        }
+
+        var isOver = gaps.MaxBy(gap => gap.Until ?? gap.LastMiss) is { Until: not null }
+            && diagnosis.State is { HasLostQuorum: false } && !diagnosis.Log.IsFiltered;
+        return isOver ? TimelineEnding.Over : TimelineEnding.Unknown;
+    }
+
+    private static bool IsAboutMember(OutageBar bar) =>
+        bar.Kind is not (OutageBarKind.MissedByImpaired or OutageBarKind.OneSided);
+}
