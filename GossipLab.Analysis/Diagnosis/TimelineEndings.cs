@@ -6,7 +6,7 @@ public enum TimelineEnding
     /// <summary>There was none, or no line tells.</summary>
     Unknown,
 
-    /// <summary>It lasts.</summary>
+    /// <summary>The trouble is still going on.</summary>
     Lasting,
 
     /// <summary>A line shows its end.</summary>

@@ -144,6 +144,17 @@ public sealed class RedisNodeListTests
         Assert.Equal(isDoubtful, answer.Doubt is not null);
     }
 
+    [Fact]
+    public void A_replaced_primary_is_not_said_to_have_a_lagging_replica()
+    {
+        const string Facts = "slave0:ip=10.0.0.4,port=6379,state=online,offset=99,lag=30\r\n";
+
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = Facts }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,slave {new string('4', 40)} 0 0 1 connected");
+
+        Assert.DoesNotContain("confirmed nothing", answer.Doubt ?? "");
+    }
+
     // The fields are those of Redis 8.8.0 and Valkey 9.1.0 while they answered OOM and NOREPLICAS.
     [Theory]
     [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:noeviction", "(OOM).")]
