@@ -240,6 +240,7 @@ public sealed record ClusterDiagnosis
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
+        dated = StaleReplicas.WithRescue(facts, dated, state);
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 
@@ -356,6 +357,7 @@ public sealed record ClusterDiagnosis
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
+        .. MutualSuspicions.Describe(facts, incidents),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),

@@ -187,12 +187,7 @@ internal static class DataLosses
     private static LogEvent? FindCopyOfFormerMember(LogFacts facts, int member)
     {
         if (facts.By(member).LastOf(found => found.Kind == LogEventKind.LoadedNothing) is not { } load
-            || !(facts.Next(member, LogEventKind.Synchronized, load.At)?.At <= load.At + Moment))
-        {
-            return null;
-        }
-
-        if (IsOfNewCluster(facts, load) || IsFromSuccessor(facts, load))
+            || !IsCopy(facts, load) || IsOfNewCluster(facts, load) || IsFromSuccessor(facts, load))
         {
             return null;
         }
@@ -207,12 +202,18 @@ internal static class DataLosses
         return isLater || facts.By(member).First() == load ? load : null;
     }
 
-    // A primary that has run on has not lost its keys by a start.
+    // A process that starts writes the same line about its own files, and connects only afterward.
+    private static bool IsCopy(LogFacts facts, LogEvent load) => facts.By(load.Author, load.At, load.At + Moment)
+        .SkipWhile(found => found != load)
+        .FirstOf(found => found.Kind == LogEventKind.Following || IsChangeOfData(found))
+        is { Kind: LogEventKind.Synchronized };
+
+    // A primary that is known to have run on has not lost its keys by a start.
     private static bool HaveSourcesRunOn(LogFacts facts, LogEvent load) =>
-        FindSources(facts, load).ToList() is [_, ..] sources && !sources.Exists(served => facts
+        FindSources(facts, load).ToList() is [_, ..] sources && sources.TrueForAll(served => facts
             .By(served.Author, TimeSpan.MinValue, served.At)
-            .LastOf(found => found.Kind is LogEventKind.Resumed or LogEventKind.LoadedNothing
-                or LogEventKind.Synchronized) is { Kind: not LogEventKind.Synchronized });
+            .LastOf(found => found.Kind is LogEventKind.Resumed or LogEventKind.Identified or LogEventKind.Synchronized)
+            is { Kind: not LogEventKind.Resumed });
 
     private static bool HasHistory(LogFacts facts, LogEvent load) => facts.Within(TimeSpan.MinValue, load.At)
         .Any(found => found.IsFailure

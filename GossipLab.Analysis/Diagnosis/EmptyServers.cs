@@ -4,6 +4,9 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class EmptyServers
 {
     private const int MaxStarts = 200;
+    private const string RestartAdvice =
+        "Check that it is a voter again before you stop another server, and keep its data directory across restarts.";
+
     private const string Rescue =
         "Bring back the servers that still have their data. If they are no majority, recover with peers.json.";
 
@@ -33,7 +36,8 @@ internal static class EmptyServers
         if (!facts.Vacancies.Exists(vacancy => vacancy.Election is null
             && (vacancy.SilentSince ?? vacancy.From) <= starts[^1].At + Replacing))
         {
-            return cause with { Title = title };
+            var advice = cause.Advice is StoppedProcesses.ShutdownAdvice ? RestartAdvice : cause.Advice;
+            return cause with { Title = title, Advice = advice };
         }
 
         return cause with

@@ -88,14 +88,15 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var repair = FindRepair(facts);
         var silence = facts.End - Attempts[^1].At;
         var since = silence > MaxStall ? $" No such failure follows in the last {LogFacts.Duration(silence)}." : "";
+        var further = DescribeFirstTarget(facts).Length > 0 ? ", and of the other servers" : "";
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "
                 + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
                 + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
-            Advice = $"Look at the firewall of {facts.NamesOf(members)}: the port in the quoted lines has to be open "
-                + "for TCP at both ends. Check also that the servers run. A test write through each agent shows "
-                + "whether it works.",
+            Advice = $"Look at the firewall of {facts.NamesOf(members)}{further}: the port in the quoted lines has to "
+                + "be open for TCP at both ends. Check also that the servers run. A test write through each agent "
+                + "shows whether it works.",
             Against = FindEnd(facts) is null || repair is not null ? [] : [new(OverBySilence, [])],
             From = From,
             To = Attempts[^1].At,
@@ -134,10 +135,12 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             ? $" If so: {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
         var others = FindStalled(facts) is [_, ..] stalled
             ? $" Requests of {facts.NamesOf(stalled)} on open connections failed at that time too." : "";
+        var first = DescribeFirstTarget(facts);
+        var failure = first.Length == 0 ? $"to {NameTargets(facts)} failed {facts.Between(From, last)}"
+            : $"failed {facts.Between(From, last)}, last to {NameTargets(facts)}";
         return new Interruption(Authors, From, FindRepair(facts), isOngoing)
         {
-            Text = $"Requests of {facts.NamesOf(Authors)} to {NameTargets(facts)} failed "
-                + $"{facts.Between(From, last)}.{others} {end}{writes}{DescribeFirstTarget(facts)}",
+            Text = $"Requests of {facts.NamesOf(Authors)} {failure}.{others} {end}{writes}{first}",
         };
     }
 

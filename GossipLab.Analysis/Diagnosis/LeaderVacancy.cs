@@ -85,6 +85,11 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             }
         }
 
+        foreach (var silence in RaftServers.FindCommonSilences(facts))
+        {
+            yield return silence;
+        }
+
         if (state.HasLostQuorum)
         {
             yield return new IncidentPeriod(FindLastingStart(facts), Until: null);

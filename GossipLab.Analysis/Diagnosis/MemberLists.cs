@@ -54,6 +54,14 @@ internal static class MemberLists
             : $"The list of members lacks {facts.NamesOf(unlisted)}, which suggests a removal.";
     }
 
+    /// <summary>Returns a sentence for a headline that names nobody, if a list does; otherwise null.</summary>
+    public static string? DescribeContradiction(ClusterLog log, EndState state)
+    {
+        string[] troubled = [.. log.Listed.Where(row => row.Trouble is not null).Select(row => row.Name).Distinct()];
+        return state.Absent.Count > 0 || troubled.Length == 0 ? null
+            : $"But the given list of members, which can be later, shows trouble with {LogFacts.List(troubled)}.";
+    }
+
     /// <summary>Returns what the lists say about the members; null if there are none.</summary>
     public static string? Describe(ClusterLog log)
     {

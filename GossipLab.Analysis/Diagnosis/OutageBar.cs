@@ -26,6 +26,9 @@ public enum OutageBarKind
 
     /// <summary>The logs that could tell its state have ended, or are filtered.</summary>
     Unknown,
+
+    /// <summary>It is part of an incident in which nobody need miss it, such as a blocked port.</summary>
+    Impaired,
 }
 
 /// <summary>A time in which a member was missed or away, as a timeline shows it.</summary>
@@ -89,6 +92,7 @@ public sealed record OutageBar(
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
         bars.AddRange(FindUnknown(diagnosis.Log, state));
+        bars.AddRange(FindImpairments(diagnosis, state));
         return [.. bars.OrderBy(bar => bar.From)];
     }
 
@@ -109,6 +113,17 @@ public sealed record OutageBar(
             .Concat(state.Unseen.Select(member => (Member: member, Since: log.Members[member].Last)))
         where one.Since is not null
         select new OutageBar(one.Member, OutageBarKind.Unknown, one.Since.GetValueOrDefault(), state.At, []);
+
+    // Without them, the check marks of other members would say that all is over.
+    private static IEnumerable<OutageBar> FindImpairments(ClusterDiagnosis diagnosis, EndState state) =>
+        from incident in diagnosis.Incidents
+        where incident is { Kind: FaultKind.Unknown, Outages: [], Problems: [], Period.LastSeen: not null }
+            || incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
+                or FaultKind.LargePackets or FaultKind.FaultyLink or FaultKind.TlsMismatch
+                or FaultKind.DiskWriteFailed or FaultKind.OpenFileLimit
+        let to = incident.Period.Until ?? incident.Period.LastSeen ?? state.At
+        from member in incident.Members
+        select new OutageBar(member, OutageBarKind.Impaired, incident.Period.From, to, []);
 
     // From a shutdown to the next start.
     private static IEnumerable<OutageBar> FindShutdowns(ClusterDiagnosis diagnosis)

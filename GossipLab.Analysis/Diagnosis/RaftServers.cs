@@ -6,6 +6,7 @@ internal static class RaftServers
     /// <summary>The smallest number of servers that survives a failure.</summary>
     public const int UsualMinimum = 3;
 
+    private const int MaxFailures = 200;
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
@@ -121,6 +122,30 @@ internal static class RaftServers
         isLed |= facts.Log.Elections.LastOrNull() is { IsElection: true } election && election.At > lost + MaxLease;
         isLed |= WereRemovedInTurn(facts, silent);
         return HaveMajority(facts, silent) && !isLed && !facts.Log.IsFiltered ? silent : [];
+    }
+
+    /// <summary>Returns the times in which all servers were listed as failed, and wrote nothing.</summary>
+    /// <remarks>Servers that are only cut off from their clients report that.</remarks>
+    public static IEnumerable<IncidentPeriod> FindCommonSilences(LogFacts facts)
+    {
+        if (!facts.AreAllServersKnown || facts.Log.IsFiltered
+            || !facts.Servers.TrueForAll(server => facts.Log.Members[server].HasLog))
+        {
+            yield break;
+        }
+
+        foreach (var from in facts.Servers.SelectMany(FailuresOf).Select(one => one.From).Order().TakeLast(MaxFailures))
+        {
+            var until = facts.Servers.Min(server => facts.By(server, from, facts.End).FirstOrNull()?.At);
+            var isCommon = facts.Servers.TrueForAll(server => FailuresOf(server).Any(one => one.Contains(from)));
+            if (isCommon && (until ?? facts.End) - from > MaxLease)
+            {
+                yield return new IncidentPeriod(from, until);
+            }
+        }
+
+        IEnumerable<LogOutage> FailuresOf(int server) =>
+            facts.OutagesOf(server).Where(outage => outage is { IsFailed: true, First.IsSecondPool: false });
     }
 
     // A leader removes each failed server from the voters, so most can fail in turn without a loss of the quorum.

@@ -274,7 +274,10 @@ internal static class ReplicaCauses
                 + $"{LogFacts.Count(requests.Count, "requested failover")}.",
         };
         int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
-        var result = forced.Length == 0 ? "That is no fault."
+        var isLossy = restarts.Exists(start =>
+            facts.DataWarnings.Exists(one => one.At >= start.At && one.At <= start.At + Together));
+        var verdict = isLossy ? "Data may have been lost meanwhile: see the warning." : "That is no fault.";
+        var result = forced.Length == 0 ? verdict
             : $"The failover to {facts.NamesOf(forced)} was forced: writes that had not been replicated are lost."
                 + ReplacedPrimaries.DescribeKept(facts, requests[^1]);
         return new LikelyCause(FaultKind.PlannedFailover, members)

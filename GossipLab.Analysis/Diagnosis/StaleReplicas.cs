@@ -38,6 +38,18 @@ internal static class StaleReplicas
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
         select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member))).Take(MaxTold);
 
+    /// <summary>Adds to the advice for a replaced primary that is down what its start does to its files.</summary>
+    public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        var isReplaced = incident is { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung, Affected: [var node] }
+            && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && HasSuccessor(facts, one));
+        return !isReplaced || facts.DataWarnings.Count > 0 ? incident : incident with
+        {
+            Advice = $"{incident.Advice} If its last writes matter, copy its files before it runs again: it then "
+                + "drops those that its successor did not get.",
+        };
+    }
+
     /// <summary>Returns whether commands are refused while the primary of a replica is down and not replaced.</summary>
     public static bool HasUnreplacedPrimary(LogFacts facts, EndState state, int replica) => state.MayLackMembers
         && FindPrimary(facts, replica, facts.End) is { } primary && state.Absent.All(one => one.Member != replica)

@@ -59,6 +59,11 @@ internal static class StateRemarks
         }
 
         amended = FarSides.WithSilence(facts, causes, amended);
+        if (MemberLists.DescribeContradiction(facts.Log, state) is { } listed)
+        {
+            amended = amended.WithHeadline(listed);
+        }
+
         if (SeparateClusters.FindDoubt(facts.Log) is { } doubt)
         {
             amended = amended.WithHeadline(doubt);

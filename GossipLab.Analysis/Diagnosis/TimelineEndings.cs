@@ -40,7 +40,8 @@ public static class TimelineEndings
         }
 
         var isOpen = diagnosis.Incidents.Any(one => one.Period.Until is null && one.Members.Contains(member))
-            || diagnosis.Outages.LastOrDefault(one => one.Member == member) is { IsOpen: true } or { ReturnedAt: null };
+            || diagnosis.Outages.LastOrDefault(one => one.Member == member) is { IsOpen: true } or { ReturnedAt: null }
+            || bars.MaxBy(bar => bar.To) is { Kind: OutageBarKind.Impaired }; // No line need show such a repair.
         return !isOpen && bars.Any(IsAboutMember) ? TimelineEnding.Over : TimelineEnding.Unknown;
     }
 
@@ -52,7 +53,7 @@ public static class TimelineEndings
         return diagnosis.TimesWithoutLeader switch
         {
             [] => TimelineEnding.Unknown,
-            [.., { Until: null }] => TimelineEnding.Lasting,
+            var all when all.Any(period => period.Until is null) => TimelineEnding.Lasting,
             _ => OfMisses(diagnosis) == TimelineEnding.Over ? TimelineEnding.Over : TimelineEnding.Unknown,
         };
     }

@@ -58,7 +58,7 @@ public sealed partial class MemberTimeline
     {
         MemberMarkKind.Suspected => (8, 12),
         MemberMarkKind.CutOff or MemberMarkKind.LeaderMissed => (1, 18),
-        MemberMarkKind.OneSided or MemberMarkKind.Unknown => (1, 18),
+        MemberMarkKind.OneSided or MemberMarkKind.Unknown or MemberMarkKind.Impaired => (1, 18),
         MemberMarkKind.SecondPool => (9, 10),
         MemberMarkKind.Gap => (9, 2),
         MemberMarkKind.Refutation => (0, 8),
@@ -94,6 +94,7 @@ public enum MemberMarkKind
     MissedByImpaired,
     OneSided,
     Unknown,
+    Impaired,
     SecondPool,
     Restart,
     Refutation,

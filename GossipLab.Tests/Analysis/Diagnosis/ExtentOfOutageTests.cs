@@ -94,4 +94,18 @@ public sealed class ExtentOfOutageTests
 
         Assert.Equal(IncidentStatus.Unknown, causes.Single(one => one.Kind == FaultKind.Partition).Period.Status);
     }
+
+    [Fact]
+    public void Nodes_that_suspect_each_other_show_a_cut_that_has_led_to_no_verdict() => Assert.Contains(
+        Of("valkey-cut-without-a-verdict-beside-a-kill").Notes, text => text.StartsWith("n5 and n4 both ran"));
+
+    [Fact]
+    public void There_is_no_leader_while_all_servers_are_failed_and_silent() => Assert.Contains(
+        Of("consul-all-servers-are-killed-and-started").TimesWithoutLeader,
+        period => $"{period.From}".Contains("10:10:0") && $"{period.Until}".Contains("10:10:39"));
+
+    [Fact]
+    public void Requests_that_failed_at_several_servers_are_not_dated_for_one() => Assert.Contains(
+        Of("consul-failed-start-and-a-blocked-client").Interruptions,
+        one => one.Text.StartsWith("Requests of n4 failed between 19:37:17 and 19:37:55, last to n1."));
 }

@@ -27,6 +27,7 @@ public sealed class MemberListTests
 
         Assert.Equal(verdict, diagnosis.Verdict);
         Assert.Equal($"The list of members among the files has {note}. It does not tell its time.", diagnosis.Notes[0]);
+        Assert.Equal(status == "failed", diagnosis.State?.Headline.EndsWith("shows trouble with lime."));
     }
 
     [Theory]

@@ -75,10 +75,25 @@ public sealed class RemainingCopyTests
     [Theory]
     [InlineData("valkey-rotated-before-a-shard-restarts-empty", "n1 copied a primary that had no keys at 09:42:42")]
     [InlineData("valkey-tails-after-a-shard-restarts-empty", "The last was n1.")]
+    [InlineData("redis-tails-after-an-empty-replica-takes-over", "The last was n1.")]
     public void An_empty_copy_in_a_cluster_that_is_not_new_gets_a_note(string recording, string part) =>
         Assert.Contains(Of(recording).Notes, text => text.Contains(part));
 
     [Fact]
     public void A_side_that_refuses_commands_is_not_said_to_take_writes() => Assert.Contains(
         "some slots have two primaries", Of("redis-takeover-beside-primaries-without-a-majority").State?.Headline);
+
+    [Fact]
+    public void An_empty_file_that_a_node_loads_at_its_start_is_no_copy() =>
+        Assert.DoesNotContain(Of("redis-restart-with-an-empty-base-file").Notes, text => text.Contains("had no keys"));
+
+    [Fact]
+    public void A_planned_restart_that_empties_a_shard_is_not_called_harmless() => Assert.EndsWith(
+        "Data may have been lost meanwhile: see the warning.",
+        Assert.Single(Of("valkey-planned-restart-without-snapshots").Incidents).Title);
+
+    [Fact]
+    public void The_files_of_a_replaced_primary_are_to_be_copied_before_its_start() => Assert.Contains(
+        "copy its files before it runs again",
+        Assert.Single(Of("valkey-cut-without-a-verdict-beside-a-kill").Causes).Advice);
 }

@@ -29,6 +29,15 @@ public sealed class TimelineEndingTests
     public void A_leader_that_is_still_missed_is_marked_so() =>
         Assert.Equal(TimelineEnding.Lasting, TimelineEndings.OfMisses(Of("consul-clients-hear-of-an-old-election")));
 
+    [Fact]
+    public void A_member_whose_port_is_blocked_has_a_bar_and_no_check_mark()
+    {
+        var diagnosis = Diagnose(Read("consul-udp-blocked"));
+
+        var bar = Assert.Single(OutageBar.Of(diagnosis), one => one.Kind == OutageBarKind.Impaired);
+        Assert.NotEqual(TimelineEnding.Over, EndingOf(diagnosis, diagnosis.Log.Members[bar.Member].Name));
+    }
+
     private static TimelineEnding EndingOf(ClusterDiagnosis diagnosis, string name)
     {
         var member = diagnosis.Log.Members.Index().Single(one => one.Item.Name == name).Index;

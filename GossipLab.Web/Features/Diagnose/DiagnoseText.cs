@@ -37,7 +37,7 @@ internal static class DiagnoseText
     public const string Timeline = "Timeline";
     public const string TimelineLead =
         "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little. "
-        + "An empty place does not prove health: a blocked port, for example, has no mark.";
+        + "An empty place does not prove health: a fault need not leave a line.";
 
     public const string ShownTime = "Time shown";
     public const string WholeLogs = "Whole logs (marks have a minimum width)";
@@ -69,6 +69,7 @@ internal static class DiagnoseText
     public const string MissedByImpaired = "missed only by cut-off or faulty members";
     public const string OneSided = "failed for a few, who may be cut off";
     public const string StateUnknown = "state unknown";
+    public const string Impaired = "in another incident, such as a blocked port";
     public const string LastsAtEnd = "lasts at the end of the logs";
     public const string OverAtEnd = "over by the end of the logs";
     public const string SecondPool = "missed in the WAN pool";

@@ -17,6 +17,7 @@ public sealed partial class OutageTimeline
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
         (MemberMarkKind.Away, DiagnoseText.Away), (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
         (MemberMarkKind.OneSided, DiagnoseText.OneSided), (MemberMarkKind.Unknown, DiagnoseText.StateUnknown),
+        (MemberMarkKind.Impaired, DiagnoseText.Impaired),
         (MemberMarkKind.Restart, DiagnoseText.Restarted), (MemberMarkKind.Refutation, DiagnoseText.Refuted),
         (MemberMarkKind.Gap, DiagnoseText.Gap),
     ];
@@ -27,8 +28,9 @@ public sealed partial class OutageTimeline
     // A later bar covers an earlier one, so those that tell least come first.
     private static readonly OutageBarKind[] Layers =
     [
-        OutageBarKind.MissedByImpaired, OutageBarKind.OneSided, OutageBarKind.CutOff, OutageBarKind.Unknown,
-        OutageBarKind.Away, OutageBarKind.SecondPool, OutageBarKind.Suspected, OutageBarKind.Failed,
+        OutageBarKind.MissedByImpaired, OutageBarKind.OneSided, OutageBarKind.Impaired, OutageBarKind.CutOff,
+        OutageBarKind.Unknown, OutageBarKind.Away, OutageBarKind.SecondPool, OutageBarKind.Suspected,
+        OutageBarKind.Failed,
     ];
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
@@ -92,6 +94,7 @@ public sealed partial class OutageTimeline
         OutageBarKind.Away => MemberMarkKind.Away,
         OutageBarKind.OneSided => MemberMarkKind.OneSided,
         OutageBarKind.Unknown => MemberMarkKind.Unknown,
+        OutageBarKind.Impaired => MemberMarkKind.Impaired,
         _ => MemberMarkKind.Failed,
     };
 

@@ -73,9 +73,9 @@ internal sealed class RedisKeyLosses
     // The last writes of a primary can come after its last answer.
     private KeyLoss? FindUnsynchronized(string name, string id, long uptime) =>
         _unsynchronized.TryRemove(name, out var process) && process == id
-            ? new KeyLoss("taken over after a restart, without a new copy of its predecessor", Had: 0, uptime) : null;
+            ? new KeyLoss("taken over without having had a link to its predecessor", Had: 0, uptime) : null;
 
-    // The value is -1 until a process has had a link.
+    // The value is -1 until a node has had a link, after its start or after it has become a replica.
     private void KeepReplica(string name, string id, RedisFacts facts)
     {
         _unsynchronized.TryRemove(name, out _);

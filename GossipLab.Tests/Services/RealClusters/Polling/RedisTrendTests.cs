@@ -133,7 +133,7 @@ public sealed class RedisTrendTests
     [Theory]
     [InlineData(-1, true)]
     [InlineData(20, false)]
-    public void A_replica_that_takes_over_without_a_link_since_its_start_gets_a_warning(int seconds, bool isWarned)
+    public void A_replica_that_takes_over_without_having_had_a_link_gets_a_warning(int seconds, bool isWarned)
     {
         var losses = new RedisKeyLosses();
         var replica = new PollAnswer("n4", []);
@@ -141,7 +141,7 @@ public sealed class RedisTrendTests
 
         var warning = losses.Check(replica with { OwnShare = 1 }, Keyspace("d", "keys=1000"));
 
-        Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has taken over after a restart"));
+        Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has taken over without having had a link"));
     }
 
     private static RedisFacts Keyspace(string run, string counts, int uptimeSeconds = 0) =>

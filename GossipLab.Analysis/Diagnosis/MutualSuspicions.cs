@@ -1,0 +1,29 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds running nodes that suspect each other. A cut that leaves no side a majority leads to no verdict, so these
+/// lines can be its only sign. Seen with Valkey 9.1.0; Redis 8.8.0 logs no suspicion at its default level.
+/// </summary>
+internal static class MutualSuspicions
+{
+    private const int MaxSuspicions = 500;
+
+    // Nodes ping each other at least every half timeout, so both ends notice a cut within this time.
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(10);
+
+    /// <summary>Tells of the last such pair of which no incident tells; nothing if there is none.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> incidents) => (
+        from one in facts.Events.Where(IsSuspicion).TakeLast(MaxSuspicions)
+        from other in facts.By(one.Subject, one.At, one.At + Together)
+        where IsSuspicion(other) && other.Subject == one.Author
+        where !incidents.Exists(incident => MayExplain(incident, one))
+        select $"{facts.NameOf(one.Author)} and {facts.NameOf(other.Author)} both ran, and called each other "
+            + $"\"possibly failing\" {facts.Between(one.At, other.At)}. That points to a cut of the network or to "
+            + "overload, for which there is no incident.").TakeLast(1);
+
+    private static bool IsSuspicion(LogEvent found) => found.Kind == LogEventKind.PossiblyFailing;
+
+    private static bool MayExplain(LikelyCause incident, LogEvent suspicion) =>
+        (incident.Members.Count == 0 || incident.Members.Any(suspicion.Concerns))
+        && incident.Period.From <= suspicion.At + 3 * Together && !(incident.Period.Until < suspicion.At - Together);
+}
