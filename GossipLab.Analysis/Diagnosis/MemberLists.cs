@@ -54,11 +54,13 @@ internal static class MemberLists
             : $"The list of members lacks {facts.NamesOf(unlisted)}, which suggests a removal.";
     }
 
-    /// <summary>Returns a sentence for a headline that names nobody, if a list does; otherwise null.</summary>
+    /// <summary>Returns a sentence for a headline that names no failure, if a list does; otherwise null.</summary>
     public static string? DescribeContradiction(ClusterLog log, EndState state)
     {
         string[] troubled = [.. log.Listed.Where(row => row.Trouble is not null).Select(row => row.Name).Distinct()];
-        return state.Absent.Count > 0 || troubled.Length == 0 ? null
+        var isTold = state.Absent.Any(one => one.Kind is not (Absence.Left or Absence.Retired)
+            || troubled.Contains(log.Members[one.Member].Name));
+        return isTold || troubled.Length == 0 ? null
             : $"But the given list of members, which can be later, shows trouble with {LogFacts.List(troubled)}.";
     }
 

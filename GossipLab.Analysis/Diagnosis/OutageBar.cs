@@ -121,7 +121,8 @@ public sealed record OutageBar(
             || incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
                 or FaultKind.LargePackets or FaultKind.FaultyLink or FaultKind.TlsMismatch
                 or FaultKind.DiskWriteFailed or FaultKind.OpenFileLimit
-        let to = incident.Period.Until ?? incident.Period.LastSeen ?? state.At
+        let end = incident.Period.LastSeen ?? incident.Period.Until ?? state.At
+        let to = incident.Period.MayEndEarlier && incident.To > incident.Period.From ? incident.To : end
         from member in incident.Members
         select new OutageBar(member, OutageBarKind.Impaired, incident.Period.From, to, []);
 

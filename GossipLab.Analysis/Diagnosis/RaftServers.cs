@@ -125,7 +125,7 @@ internal static class RaftServers
     }
 
     /// <summary>Returns the times in which all servers were listed as failed, and wrote nothing.</summary>
-    /// <remarks>Servers that are only cut off from their clients report that.</remarks>
+    /// <remarks>Servers that are only cut off report that. A log that ends may only have been copied early.</remarks>
     public static IEnumerable<IncidentPeriod> FindCommonSilences(LogFacts facts)
     {
         if (!facts.AreAllServersKnown || facts.Log.IsFiltered
@@ -136,9 +136,11 @@ internal static class RaftServers
 
         foreach (var from in facts.Servers.SelectMany(FailuresOf).Select(one => one.From).Order().TakeLast(MaxFailures))
         {
-            var until = facts.Servers.Min(server => facts.By(server, from, facts.End).FirstOrNull()?.At);
-            var isCommon = facts.Servers.TrueForAll(server => FailuresOf(server).Any(one => one.Contains(from)));
-            if (isCommon && (until ?? facts.End) - from > MaxLease)
+            var returns = facts.Servers.ConvertAll(server => facts.By(server, from, facts.End).FirstOrNull()?.At);
+            var until = returns.Min();
+            var isCommon = 2 * returns.Count(at => at is not null) > returns.Count
+                && facts.Servers.TrueForAll(server => FailuresOf(server).Any(one => one.Contains(from)));
+            if (isCommon && until - from > MaxLease)
             {
                 yield return new IncidentPeriod(from, until);
             }

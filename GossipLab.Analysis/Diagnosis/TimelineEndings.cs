@@ -58,6 +58,22 @@ public static class TimelineEndings
         };
     }
 
+    /// <summary>
+    /// Returns since when it is unknown whether the servers have a leader, if members still miss one after the times
+    /// that the logs prove; otherwise null.
+    /// </summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    public static TimeSpan? FindUnprovedVacancy(ClusterDiagnosis diagnosis)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        if (diagnosis.TimesWithoutLeader.Count == 0 || OfVacancies(diagnosis) == TimelineEnding.Lasting)
+        {
+            return null;
+        }
+
+        return diagnosis.Interruptions.FirstOrDefault(gap => gap is { IsOngoing: true, LastMiss: not null })?.From;
+    }
+
     /// <summary>Returns the ending for the times in which members found no leader.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
     public static TimelineEnding OfMisses(ClusterDiagnosis diagnosis)

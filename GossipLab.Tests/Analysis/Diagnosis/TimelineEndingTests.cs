@@ -38,6 +38,19 @@ public sealed class TimelineEndingTests
         Assert.NotEqual(TimelineEnding.Over, EndingOf(diagnosis, diagnosis.Log.Members[bar.Member].Name));
     }
 
+    [Fact]
+    public void A_leader_is_unknown_while_the_logs_of_all_servers_have_ended() =>
+        Assert.NotNull(TimelineEndings.FindUnprovedVacancy(Of("consul-all-servers-killed-after-other-faults")));
+
+    [Fact]
+    public void A_block_is_drawn_only_until_its_last_sign_if_the_repair_shows_late()
+    {
+        var bars = OutageBar.Of(Of("consul-all-servers-are-killed-and-started"));
+
+        var end = bars.Where(bar => bar.Kind == OutageBarKind.Impaired).Max(bar => bar.To);
+        Assert.Contains("10:09:", $"{end}");
+    }
+
     private static TimelineEnding EndingOf(ClusterDiagnosis diagnosis, string name)
     {
         var member = diagnosis.Log.Members.Index().Single(one => one.Item.Name == name).Index;

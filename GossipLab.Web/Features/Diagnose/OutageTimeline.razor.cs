@@ -120,6 +120,11 @@ public sealed partial class OutageTimeline
         var end = Diagnosis.State?.At ?? TimeSpan.Zero;
         var proved = Diagnosis.TimesWithoutLeader
             .Select(period => new MemberMark(MemberMarkKind.NoLeader, period.From, period.Until ?? end));
+        if (TimelineEndings.FindUnprovedVacancy(Diagnosis) is { } since)
+        {
+            proved = proved.Prepend(new MemberMark(MemberMarkKind.Unknown, since, end));
+        }
+
         var missed =
             from gap in Diagnosis.Interruptions
             where gap.LastMiss is not null
