@@ -99,6 +99,12 @@ internal static class FarSides
             return null;
         }
 
+        if (FindAcross(facts, cut).Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }
+            && found.At > join.At - MaxQuiet))
+        {
+            return null;
+        }
+
         // Attempts from before a repair still fail after it.
         return FindMisses(facts, cut) is [var first, ..] misses && first.At < join.At - DialTimeout
             && misses[^1].At <= join.At + DialTimeout ? join : null;

@@ -108,4 +108,8 @@ public sealed class ExtentOfOutageTests
     public void Requests_that_failed_at_several_servers_are_not_dated_for_one() => Assert.Contains(
         Of("consul-failed-start-and-a-blocked-client").Interruptions,
         one => one.Text.StartsWith("Requests of n4 failed between 19:37:17 and 19:37:55, last to n1."));
+
+    [Fact]
+    public void A_server_that_is_back_in_both_pools_is_not_told_to_join() =>
+        Assert.DoesNotContain("has not joined the LAN pool", Of("consul-two-logs-after-a-repaired-cut").Summary);
 }

@@ -96,4 +96,9 @@ public sealed class RemainingCopyTests
     public void The_files_of_a_replaced_primary_are_to_be_copied_before_its_start() => Assert.Contains(
         "copy its files before it runs again",
         Assert.Single(Of("valkey-cut-without-a-verdict-beside-a-kill").Causes).Advice);
+
+    [Fact]
+    public void A_start_that_ends_the_refusals_of_a_replica_is_a_restart() => Assert.Contains(
+        Of("redis-logs-begin-just-before-a-primary-restarts").Notes,
+        text => text.StartsWith("n4 restarted from a snapshot at 10:36:18"));
 }
