@@ -341,13 +341,13 @@ internal static class ReplicaCauses
         }
 
         var lost = FindWithoutReplica(facts);
-        if (lost.FindAll(member => AwaitsCopy(facts, member)) is [_, ..] demoted)
+        if (lost.FindAll(member => LastTurnOf(facts, member) == LogEventKind.Following) is [_, ..] demoted)
         {
             return $"No known line shows that {facts.NamesOf(demoted)} got a copy after turning from a primary into a "
                 + "replica. Check master_link_status there.";
         }
 
-        if (lost.FindAll(member => IsPrimary(facts, member)) is [_, ..] primaries)
+        if (lost.FindAll(member => LastTurnOf(facts, member) != LogEventKind.Synchronized) is [_, ..] primaries)
         {
             return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no known line shows that it "
                 + "returned. Look whether that replica runs, and add its log if it is missing.";
@@ -356,9 +356,9 @@ internal static class ReplicaCauses
         return NewAddresses.Describe(facts, told: []).FirstOrDefault();
     }
 
-    private static bool AwaitsCopy(LogFacts facts, int member) => facts.By(member)
+    private static LogEventKind? LastTurnOf(LogFacts facts, int member) => facts.By(member)
         .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Synchronized or LogEventKind.Promoted)
-        is { Kind: LogEventKind.Following };
+        ?.Kind;
 
     private static bool MayRunOutside(LogFacts facts, LogEvent request) =>
         facts.Log.Members[request.Subject] is { HasFile: true, IsRenamed: false }

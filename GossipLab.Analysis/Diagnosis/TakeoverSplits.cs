@@ -14,8 +14,8 @@ internal static class TakeoverSplits
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns the first such partition.</summary>
-    public static Explanation? Find(LogFacts facts) =>
-        FindTakeovers(facts).Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
+    public static Explanation? Find(LogFacts facts) => FindTakeovers(facts, facts.Events)
+        .Select(won => FindAround(facts, won)).FirstOrDefault(found => found is not null);
 
     /// <summary>Returns a sentence for the headline if such a partition has no known end; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes)
@@ -52,7 +52,7 @@ internal static class TakeoverSplits
     // Nodes that run on with a majority write nothing, so neither a missing nor an empty log shows that they ended.
     private static List<LogEvent> FindAcrossCut(LogFacts facts) =>
     [
-        .. from won in FindTakeovers(facts)
+        .. from won in FindTakeovers(facts, facts.Log.Events)
            where facts.AllOutages.Count(outage => outage.IsOpen && outage.Member != won.Author
                && outage.From >= won.At - Moment && outage.From <= won.At + MaxDetection
                && MayServe(facts, outage.Member)) >= MinOtherSide
@@ -64,8 +64,9 @@ internal static class TakeoverSplits
     private static bool MayServe(LogFacts facts, int member) => OwnLines.FindFinalShutdown(facts, member) is null
         && !MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue);
 
-    private static IEnumerable<LogEvent> FindTakeovers(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
-        : facts.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).TakeLast(MaxTakeovers);
+    private static IEnumerable<LogEvent> FindTakeovers(LogFacts facts, IEnumerable<LogEvent> events) =>
+        facts.Log.Program.ReportsProbes ? []
+            : events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).TakeLast(MaxTakeovers);
 
     private static Explanation? FindAround(LogFacts facts, LogEvent won)
     {
