@@ -34,6 +34,9 @@ internal sealed class LeaderAssessor
     /// <summary>Whether servers answer, and do not all follow one leader that runs.</summary>
     public bool HasProblem => FindProblem() is not null;
 
+    /// <summary>The entries that the servers have lost lately; null if no answers show that.</summary>
+    public RaftRollback? Rollback { get; init; }
+
     private int Losses => _answering.Sum(server => server.LostLeaderships);
 
     private IReadOnlyList<string>? NonVoters =>
@@ -53,6 +56,8 @@ internal sealed class LeaderAssessor
                 $"Many servers{_place} store no new Raft entries. Writes fail if these have a vote."),
             _ when IsMajorityStalled() =>
                 new(VerdictKind.Down, $"Too few servers{_place} store new Raft entries. Writes fail."),
+            _ when Rollback is not null =>
+                new(VerdictKind.Unknown, $"The servers{_place} have a leader, but have lost data."),
             _ when _stalled.Count > 0 => new(VerdictKind.Unknown, $"Not all servers{_place} store new Raft entries."),
             _ when Losses > MaxLosses =>
                 new(VerdictKind.Unknown, $"The servers{_place} keep losing their leader. Writes may fail."),
@@ -74,6 +79,7 @@ internal sealed class LeaderAssessor
         };
         string?[] notes =
         [
+            RollbackNote(),
             .. _answering.GroupBy(server => server.Leader).Take(ClusterVerdict.MaxNames).Select(AnswerNote),
             PeersNote(), StalledNote(), VotesNote(finding), LossesNote(), UncheckedNote(),
         ];
@@ -151,6 +157,11 @@ internal sealed class LeaderAssessor
         var silence = IsSilent(leader) ? " (which does not answer)" : "";
         return $"The leader{_place} is {name}{silence} according to {NamesOf(servers)}.";
     }
+
+    private string? RollbackNote() => Rollback is not { } lost ? null
+        : $"The Raft log{_place} went back from entry {lost.Before:N0} to {lost.After:N0}, as after a start with empty "
+            + "or old data folders. Check the keys, and keep your snapshots from being overwritten. This warning ends "
+            + "by itself.";
 
     private string? PeersNote() =>
         FindNonPeers() is [_, ..] servers ? $"Not among the Raft peers: {NamesOf(servers)}." : null;

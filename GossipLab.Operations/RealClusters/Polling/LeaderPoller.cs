@@ -19,6 +19,7 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
     private const int IntervalsToConfirm = 3;
 
     private readonly Dictionary<int, Server> _servers = [];
+    private readonly Dictionary<string, RaftProgress> _progress = [];
 
     // Bounded: each server has at most one question under way.
     private readonly Channel<(Server Server, LeaderAnswer Answer)> _answers =
@@ -75,7 +76,10 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
         foreach (var group in groups)
         {
             var servers = ReadServers([.. group], members, now);
-            var assessor = new LeaderAssessor(servers, groups.Count > 1 ? PollText.Clean(group.Key) : null);
+            var assessor = new LeaderAssessor(servers, groups.Count > 1 ? PollText.Clean(group.Key) : null)
+            {
+                Rollback = ProgressOf(group.Key).Check(servers, now),
+            };
             var since = _problemsSince.GetValueOrDefault(group.Key, now);
             findings.Add(assessor.Read(isLasting: now - since >= IntervalsToConfirm * Interval));
             if (assessor.HasProblem)
@@ -108,6 +112,18 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
         }
 
         return servers;
+    }
+
+    // It outlives the servers, which can all be gone for a while.
+    private RaftProgress ProgressOf(string group)
+    {
+        if (_progress.Count >= PolledCluster.MaxMembers)
+        {
+            _progress.Clear();
+        }
+
+        _progress.TryAdd(group, new RaftProgress());
+        return _progress[group];
     }
 
     // A new member can have taken the number, and a server can have moved.

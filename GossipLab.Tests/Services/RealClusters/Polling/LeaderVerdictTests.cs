@@ -103,6 +103,36 @@ public sealed class LeaderVerdictTests
         Assert.Equal(VerdictKind.Healthy, After(1, Stored(14), Stored(14), Stored(14)).Kind);
     }
 
+    // Consul 1.7.3, after a start of all servers with empty data folders.
+    [Fact]
+    public void A_log_that_goes_back_is_a_loss_of_data_for_ten_minutes()
+    {
+        After(2, Stored(31), Stored(31), Stored(31));
+        After(5, None, None, None);
+
+        Assert.StartsWith("Unknown: The servers have a leader, but have lost data. The Raft log went back from entry "
+            + "31 to 14,", Lasting(Stored(14), Stored(14), Stored(14)));
+        Assert.Equal(VerdictKind.Unknown, After(590, Stored(40), Stored(40), Stored(40)).Kind);
+        Assert.Equal(VerdictKind.Healthy, After(10, Stored(40), Stored(40), Stored(40)).Kind);
+    }
+
+    [Fact]
+    public void Entries_that_only_an_old_leader_had_are_no_loss()
+    {
+        After(2, Stored(40), Stored(31), Stored(31));
+
+        var next = Names(1) with { LastIndex = 33 };
+        Assert.Equal(VerdictKind.Healthy, After(5, next, next, next).Kind);
+    }
+
+    [Fact]
+    public void One_server_that_returns_empty_is_no_loss()
+    {
+        After(2, Stored(31), Stored(31), Stored(31));
+
+        Assert.DoesNotContain("went back", Lasting(Stored(31), Stored(0), Stored(31)));
+    }
+
     [Fact]
     public void Stalled_servers_beyond_the_expected_number_may_have_no_vote()
     {
