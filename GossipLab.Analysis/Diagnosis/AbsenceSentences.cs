@@ -15,8 +15,7 @@ internal static class AbsenceSentences
     {
         var present = some.Where(one => one.AsOf is null)
             .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
-            .OrderBy(same => same.All(one => DividedViews.HasOutnumberedListers(facts, one)))
-            .ThenBy(same => (same.Key.Kind, same.Key.MayRun))
+            .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
             .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + IdsOf(same));
         var earlier = some.Where(one => one.AsOf is not null)
             .GroupBy(one => (SecondOf(one.AsOf), SecondOf(one.RanUntil)))
@@ -165,8 +164,7 @@ internal static class AbsenceSentences
             Absence.Suspected => ($"may still be suspected{byWhom}", $"may still be suspected{byWhom}"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
             Absence.FailedEarlier => ($"is still {word}{byWhom}", $"are still {word}{byWhom}"),
-            Absence.FailedInSecondPool =>
-                ("is listed as failed in the WAN pool", "are listed as failed in the WAN pool"),
+            Absence.FailedInSecondPool => ($"is {DescribePool(facts, same)}", $"are {DescribePool(facts, same)}"),
             Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
             Absence.LeftOrRemoved =>
                 ("has left, or has failed and was removed", "have left, or have failed and were removed"),
@@ -183,6 +181,18 @@ internal static class AbsenceSentences
 
         bool WritesOn(int member) => facts.Log.Members[member].HasLog && !EndState.HasFallenSilent(facts, member);
     }
+
+    private static string DescribePool(LogFacts facts, List<AbsentMember> same) =>
+        same.Exists(absent => MayHaveFailedInBoth(facts, absent))
+            ? "listed as failed in the WAN pool, and may be down: the logs begin too late for the LAN pool"
+            : "listed as failed in the WAN pool";
+
+    // The first pool probes five times as often, so its verdict comes up to a minute earlier.
+    private static bool MayHaveFailedInBoth(LogFacts facts, AbsentMember absent) =>
+        facts.Log.Members[absent.Member] is { HasFile: true } log && !(log.Last > absent.Since.At)
+        && facts.OutagesOf(absent.Member).Any(outage => outage is { IsOpen: true, IsListening: true })
+        && facts.Authors.Except([absent.Member]).All(author =>
+            LogCoverage.BeginsAfter(facts.Log.Members[author], absent.Since.At - 2 * MaxDetection));
 
     private static bool HasReplicated(LogFacts facts, AbsentMember absent) =>
         absent.Kind == Absence.LeftEarlier && ReplicationPeers.FindAfterLog(facts, absent.Member) is not null;

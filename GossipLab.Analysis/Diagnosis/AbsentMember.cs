@@ -74,6 +74,9 @@ public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since)
     /// <summary>Whether it rests only on a few witnesses, which may be cut off themselves.</summary>
     internal bool IsOneSided { get; init; }
 
+    /// <summary>Whether those that list it as failed miss more members than they are.</summary>
+    internal bool HasOutnumberedListers { get; init; }
+
     /// <summary>Returns whether it was retired, or has been away for so long that this is likely.</summary>
     internal bool IsOld(TimeSpan end) => Kind == Absence.Retired || end - Since.At > TimeSpan.FromDays(1);
 }

@@ -49,6 +49,7 @@ public sealed record ClusterDiagnosis
             [
                 .. incidents.OrderBy(one => one.Period.Status == IncidentStatus.Over)
                     .ThenBy(HoursSince)
+                    .ThenBy(one => State?.IsOneSided(one) == true)
                     .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
                     .ThenByDescending(one => one.Period.LastSeen)
                     .ThenBy(one => one.Period.Status == IncidentStatus.Ongoing

@@ -43,14 +43,31 @@ internal static class DataLosses
         warnings.AddRange(StaleReplicas.Describe(facts));
         warnings.AddRange(ReplacedPrimaries.Describe(facts));
         warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
-        warnings.AddRange(EmptyServers.DescribeLoss(facts));
-        warnings.AddRange(LoneLeaders.DescribeLoss(facts));
+        List<DataWarning> ofServers = [.. EmptyServers.DescribeLoss(facts), .. LoneLeaders.DescribeLoss(facts)];
+        warnings.AddRange(ofServers.Count > 0 ? ofServers : NewClusters.DescribeLoss(facts));
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
         return warnings;
     }
 
-    /// <summary>Returns notes on copies that can be harmless; empty if there are none.</summary>
-    public static IEnumerable<string> DescribeUnsure(LogFacts facts)
+    /// <summary>Returns notes on losses that the logs neither show nor rule out; empty if there are none.</summary>
+    public static List<string> DescribeUnsure(LogFacts facts)
+    {
+        List<string> notes = [.. DescribeCopies(facts)];
+        if (notes.Count + facts.DataWarnings.Count == 0 && FindUnplannedTakeover(facts) is { } won)
+        {
+            notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
+                + $"{facts.TimeOf(won.At)} are lost. The logs do not tell whether there were any.");
+        }
+
+        return notes;
+    }
+
+    // A replica that is asked to take over first waits for all writes of its primary, unless it is forced.
+    private static LogEvent? FindUnplannedTakeover(LogFacts facts) => facts.Log.Events.LastOf(won =>
+        won.Kind == LogEventKind.Promoted && !facts.By(won.Author, won.At - MaxReconnect, won.At)
+            .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false }));
+
+    private static IEnumerable<string> DescribeCopies(LogFacts facts)
     {
         var unsure = facts.Authors.Except(Find(facts).Select(load => load.Author))
             .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyOfFormerMember(facts, member))

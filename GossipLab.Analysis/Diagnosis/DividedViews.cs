@@ -38,8 +38,11 @@ internal static class DividedViews
         return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
     }
 
-    /// <summary>Returns whether those that list a member as failed miss more members than they are.</summary>
-    public static bool HasOutnumberedListers(LogFacts facts, AbsentMember absent)
+    /// <summary>Notes whether those that list a member as failed miss more members than they are.</summary>
+    public static AbsentMember Mark(LogFacts facts, AbsentMember absent) =>
+        absent with { HasOutnumberedListers = HasOutnumberedListers(facts, absent) };
+
+    private static bool HasOutnumberedListers(LogFacts facts, AbsentMember absent)
     {
         var verdicts = LastingOf(facts, absent.Member);
         if (absent is not { Kind: Absence.ListedAsFailed, AsOf: null } || ByWhom(facts, verdicts).Length == 0)

@@ -73,11 +73,16 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent.AddRange(LastEvidence.FindSuspected(facts, absent));
         absent.AddRange(Removals.FindReaped(facts, absent));
         absent = absent.ConvertAll(one => MinorityVerdicts.Mark(facts, one));
-        return Describe(facts, causes, ReplacedServers.Mark(facts, Witnesses.Date(facts, absent)), listed);
+        absent = ReplacedServers.Mark(facts, Witnesses.Date(facts, absent));
+        return Describe(facts, causes, absent.ConvertAll(one => DividedViews.Mark(facts, one)), listed);
     }
 
     /// <summary>Returns the time to which the absence of a member is dated; null if there is no such limit.</summary>
     internal TimeSpan? AsOf(int member) => Absent.FirstOrDefault(one => one.Member == member)?.AsOf;
+
+    /// <summary>Returns whether an incident has no cause, and only the word of a few that may be cut off.</summary>
+    internal bool IsOneSided(LikelyCause incident) => incident is { Kind: FaultKind.Unknown, Members: [var member] }
+        && Absent.Any(one => one.Member == member && one.HasOutnumberedListers);
 
     private static EndState Describe(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent, List<AbsentMember> listed)
@@ -165,16 +170,18 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
         var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
-        var old = absent.Except(last).Where(one => one.IsOld(facts.End)).ToList();
+
+        // If only a few accuse many, the fault is more likely with the few.
+        var minor = absent.Except(last).Where(one => one.HasOutnumberedListers || one.IsOld(facts.End)).ToList();
 
         // A silent or failed member whose address refuses connections is told with that stronger sign.
         var ended = LastEvidence.FindStillRefusing(facts, absent).ToHashSet();
         var first = absent.Except(last)
             .Where(one => one.Kind is not (Absence.Silent or Absence.ListedAsFailed) || !ended.Contains(one.Member));
-        return AbsenceSentences.Describe(facts, [.. first.Except(old)], absent, MayRunNow)
+        return AbsenceSentences.Describe(facts, [.. first.Except(minor)], absent, MayRunNow)
             .Concat(LastEvidence.DescribeUnnamed(facts, absent))
             .Concat(AbsenceSentences.Describe(facts, last, absent, _ => false))
-            .Concat(AbsenceSentences.Describe(facts, [.. first.Intersect(old)], absent, MayRunNow));
+            .Concat(AbsenceSentences.Describe(facts, [.. first.Intersect(minor)], absent, MayRunNow));
 
         bool MayRunNow(AbsentMember one) => MayRun(facts, causes, one);
     }

@@ -208,7 +208,7 @@ internal static class InterruptionSearch
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } later => $". {facts.NameOf(later.Author)} knew a new one at "
                 + $"{facts.TimeOf(later.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
-            _ => ". No known line tells when that ended.",
+            _ => ". No known line tells whether or when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)
         {
@@ -234,7 +234,7 @@ internal static class InterruptionSearch
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}. Requests that need a server fail there, such as writes and "
                 + "lookups without a cache.",
-            _ => $"{start}, so requests that need one failed there. No known line tells when that ended.",
+            _ => $"{start}, so requests that need one failed there. No known line tells whether or when that ended.",
         };
     }
 }

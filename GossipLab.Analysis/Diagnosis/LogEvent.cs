@@ -484,4 +484,10 @@ public enum LogEventKind
 
     /// <summary>The author, a leader, has replaced the state of all servers with a snapshot, on request.</summary>
     SnapshotRestored,
+
+    /// <summary>The author has found that no server has a state of Raft, and forms a new cluster.</summary>
+    Bootstrapped,
+
+    /// <summary>The author, a server without a state, gets the entries of the first leader of a cluster.</summary>
+    FirstEntries,
 }

@@ -135,9 +135,13 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     {
         var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At ?? TimeSpan.MinValue;
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member);
-        int[] running = [.. facts.Servers.Except(gone)];
         var misses = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderMissing && found.At > elected)
             .ToLookup(found => found.Author, found => found.At);
+
+        // A server that is missed, and has written nothing since, cannot lead a majority that finds no leader.
+        var silent = state.Absent.Where(one => !(facts.Log.Members[one.Member].Last > one.Since.At))
+            .Select(one => one.Member).Where(server => facts.Log.Members[server].HasFile);
+        int[] running = [.. facts.Servers.Except(gone).Except(silent)];
         if (facts.Servers.Count < RaftServers.UsualMinimum || 2 * running.Length <= facts.Servers.Count
             || !Array.TrueForAll(running, HasFailedRepeatedly))
         {

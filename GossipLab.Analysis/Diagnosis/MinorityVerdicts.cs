@@ -82,7 +82,12 @@ internal static class MinorityVerdicts
 
         bool MissesAnother(int witness) => facts.By(witness, since - Near, since + Near).Where(IsMiss)
             .Concat(EventIndex.Within(facts.Log.Side.Of(LogEventKind.RaftTimeout), since - Near, since + Near))
-            .Any(found => found.Author == witness && found.Subject != accused);
+            .Any(found => found.Author == witness && found.Subject != accused && !HasReachedMachine(found));
+
+        // A witness that reaches the machine of a frozen member does not miss it because of a cut.
+        bool HasReachedMachine(LogEvent miss) => facts.OutagesOf(miss.Subject).Any(outage => outage.Contains(miss.At)
+            && facts.About(miss.Subject, outage.From - Ending, outage.To)
+                .Any(found => found.Kind == LogEventKind.ConnectionSilent && found.Author == miss.Author));
 
         bool IsMissed(int witness) => facts.About(witness, since - Near, since + Near).Any(IsMiss);
     }

@@ -93,6 +93,7 @@ public sealed record OutageBar(
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
         bars.AddRange(FindUnknown(diagnosis.Log, state));
         bars.AddRange(FindImpairments(diagnosis, state));
+        bars.AddRange(FindGaps(diagnosis, state, bars.ToLookup(bar => bar.Member)));
         return [.. bars.OrderBy(bar => bar.From)];
     }
 
@@ -113,6 +114,41 @@ public sealed record OutageBar(
             .Concat(state.Unseen.Select(member => (Member: member, Since: log.Members[member].Last)))
         where one.Since is not null
         select new OutageBar(one.Member, OutageBarKind.Unknown, one.Since.GetValueOrDefault(), state.At, []);
+
+    // An empty stretch reads as good health. So a member that is missing at the end has a bar there, and so has one
+    // whose log begins with a restart before that.
+    private static List<OutageBar> FindGaps(ClusterDiagnosis diagnosis, EndState state, ILookup<int, OutageBar> bars)
+    {
+        var gaps = new List<OutageBar>();
+        foreach (var absent in state.Absent.Where(one => one.Kind is not (Absence.Replaced or Absence.StillFlagged)))
+        {
+            var shown = bars[absent.Member].Select(TellsUntil).Append(absent.Since.At).Max();
+            if (shown < state.At)
+            {
+                gaps.Add(new OutageBar(absent.Member, OutageBarKind.Unknown, shown, state.At, []));
+            }
+        }
+
+        var begin = diagnosis.Log.Events[0].At;
+        foreach (var start in diagnosis.Restarts.DistinctBy(start => start.Author))
+        {
+            var isFirstLine = start.At - diagnosis.Log.Members[start.Author].First <= Meeting;
+            if (isFirstLine && start.At > begin && !bars[start.Author].Any(bar => bar.From < start.At))
+            {
+                gaps.Add(new OutageBar(start.Author, OutageBarKind.Unknown, begin, start.At, []));
+            }
+        }
+
+        return gaps;
+
+        // The fault of its witnesses accounts for a verdict only while it lasts.
+        TimeSpan TellsUntil(OutageBar bar)
+        {
+            var faults = bar.Witnesses.SelectMany(witness => bars[witness]).Where(own => own.From <= bar.To);
+            var last = faults.Select(own => own.To).DefaultIfEmpty(bar.To).Max();
+            return bar.Kind == OutageBarKind.MissedByImpaired && last < bar.To ? last : bar.To;
+        }
+    }
 
     // Without them, the check marks of other members would say that all is over.
     private static IEnumerable<OutageBar> FindImpairments(ClusterDiagnosis diagnosis, EndState state) =>

@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>The restarts in a log. One without a shutdown before it follows a crash.</summary>
 internal sealed class ProcessStarts
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ShutdownDuration = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
@@ -40,7 +41,7 @@ internal sealed class ProcessStarts
             {
                 var isKnown = knownSince[found.Author] < found.At - StartDuration
                     || (found.At - lastLoss <= MaxDowntime && IsResumed(found)) || FollowsRoutine(found)
-                    || FollowsSnapshot(found) || IsMissedAt(found);
+                    || FollowsSnapshot(found) || IsMissedAt(found) || IsWelcomedBack(found);
                 if (isKnown && IsOfNewProcess(found, started[found.Author]) && !IsUnderNewName(found))
                 {
                     Add(found, stops[found.Author]);
@@ -168,8 +169,19 @@ internal sealed class ProcessStarts
 
     // After a rotation, the earlier process can have left only routine lines, such as those of snapshots.
     private bool FollowsRoutine(LogEvent start) => start.At - _facts.Log.Members[start.Author].First > MaxSkew
-        && (IsResumed(start) || _facts.Log.Rejoins
-            .Any(found => found.Author == start.Author && (found.At - start.At).Duration() <= StartDuration));
+        && (IsResumed(start) || IsRejoining(start));
+
+    // It remembers its cluster, and a member that has run since before its log lists it as alive again.
+    private bool IsWelcomedBack(LogEvent start) => IsRejoining(start)
+        && _facts.About(start.Author, start.At, start.At + StartDuration).Any(found =>
+            found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author != start.Author
+            && _facts.Log.Members[found.Author].First < start.At - Moment && !HasStarted(found.Author, found.At));
+
+    private bool IsRejoining(LogEvent start) => _facts.Log.Rejoins
+        .Any(found => found.Author == start.Author && (found.At - start.At).Duration() <= StartDuration);
+
+    private bool HasStarted(int member, TimeSpan until) => _facts.By(member, TimeSpan.MinValue, until + StartDuration)
+        .Any(found => found.Kind == LogEventKind.Started);
 
     // A server without its state remembers nobody, but the others go on to miss its earlier process.
     private bool IsMissedAt(LogEvent start) => start.Number == 0

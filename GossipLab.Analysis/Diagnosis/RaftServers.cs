@@ -78,7 +78,8 @@ internal static class RaftServers
     {
         var pooled = facts.Log.Events.Concat(facts.Log.Echoes).Where(found => found.IsSecondPool).ToList();
         var servers = pooled.Select(found => found.Subject).Distinct()
-            .Where(member => facts.About(member).Any(found => !found.IsSecondPool)).ToHashSet();
+            .Where(member => facts.Log.Members[member].HasFile || facts.About(member).Any(one => !one.IsSecondPool))
+            .ToHashSet();
         servers.UnionWith(pooled.Select(found => found.Author));
         servers.UnionWith(facts.Log.RaftRefusals.Concat(facts.Log.RaftTimeouts)
             .SelectMany(found => new[] { found.Author, found.Subject }));
@@ -186,12 +187,19 @@ internal static class RaftServers
     /// <remarks>If the leader has not changed, the member then learns of it, and writes no line about that.</remarks>
     public static bool HasRegainedContact(LogFacts facts, int member, TimeSpan miss)
     {
-        return facts.About(member, miss, facts.End).Any(IsReturn)
+        return facts.About(member, miss, facts.End).Any(found => IsReturn(found) && !LacksLeader(facts, found))
             || facts.By(member, miss, facts.End).Any(found => IsReturn(found) && Leads(facts, found.Subject));
 
         bool IsReturn(LogEvent found) => found.Kind == LogEventKind.Joined && found.Author != found.Subject
             && OwnSideReturns.IsBack(facts, found.Subject, found.At);
     }
+
+    // Meeting a member that has found no leader either gives none.
+    private static bool LacksLeader(LogFacts facts, LogEvent meeting) =>
+        facts.Log.Elections.LastOf(found => found.IsElection || found.Author == meeting.Author)
+            is { Kind: LogEventKind.LeaderMissing } miss
+        && meeting.At - miss.At <= MaxRetry && LeaderVacancy.FindKnown(facts, miss.Author, miss.At) is null
+        && !facts.Servers.Exists(server => Leads(facts, server));
 
     /// <summary>Returns an election after a failed connection that suggests a repair; null for none.</summary>
     /// <remarks>Servers can elect a leader beside a block, so the winner has to have missed several of them.</remarks>

@@ -22,7 +22,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.VoterRemoved, LogEventKind.VotesAwaited, LogEventKind.NameRefused, LogEventKind.CopyNeeded,
         LogEventKind.ReachedItself, LogEventKind.PrimaryBusy, LogEventKind.AppendFileCreated,
         LogEventKind.LeaveTimedOut, LogEventKind.ReplicaAhead, LogEventKind.AppendFileWritten,
-        LogEventKind.SnapshotRestored,
+        LogEventKind.SnapshotRestored, LogEventKind.Bootstrapped, LogEventKind.FirstEntries,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

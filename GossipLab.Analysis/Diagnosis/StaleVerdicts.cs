@@ -97,7 +97,13 @@ internal static class StaleVerdicts
         && outage.Listers.Union(outage.Accusers).All(witness => IsLost(facts, witness))
         && facts.OutagesOf(outage.Member).Where(other => other.IsOpen && other.From > outage.From)
             .SelectMany(other => other.Listers).All(lister => EndsEarly(facts, lister))
-        && LastLines.IsWatched(facts, outage.Member, outage.From);
+        && (LastLines.IsWatched(facts, outage.Member, outage.From) || HasOutlivedMinority(facts, outage));
+
+    // It writes on, and is among the half of all members that miss those who have missed it.
+    private static bool HasOutlivedMinority(LogFacts facts, LogOutage outage) => outage.Listers.All(lister =>
+        facts.Log.Members[outage.Member].Last - facts.Log.Members[lister].Last > MaxSilence
+        && DividedViews.LastingOf(facts, lister)
+            .Exists(own => own.Listers.Contains(outage.Member) && 2 * own.Listers.Count >= facts.MemberCount));
 
     private static bool IsLost(LogFacts facts, int witness) => EndsEarly(facts, witness) && (IsGone(facts, witness)
         || facts.OutagesOf(witness).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }

@@ -28,7 +28,7 @@ public static class TimelineEndings
         ArgumentNullException.ThrowIfNull(diagnosis);
         ArgumentNullException.ThrowIfNull(bars);
         if (diagnosis.State is not { } state || diagnosis.Log.IsFiltered
-            || bars.Any(bar => bar.Kind == OutageBarKind.Unknown))
+            || bars.Any(bar => bar.Kind == OutageBarKind.Unknown && bar.To >= state.At))
         {
             return TimelineEnding.Unknown;
         }

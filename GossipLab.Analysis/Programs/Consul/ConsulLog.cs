@@ -71,6 +71,7 @@ internal static class ConsulLog
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
             OfAuthor("Attempting re-join to previously known node: ", LogEventKind.Rejoining)
                 with { Read = ReadFormer },
+            OfAuthor("Re-joined to previously known node: ", LogEventKind.Rejoining) with { Read = ReadFormer },
             OfAuthor("agent: Endpoints down", LogEventKind.Exited),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAuthor("Error creating agent", LogEventKind.StartFailed),
@@ -112,6 +113,8 @@ internal static class ConsulLog
             OfAuthor("failed to leave raft configuration gracefully", LogEventKind.LeaveTimedOut),
             OfAuthor("found peers.json file", LogEventKind.PeersRecovered),
             OfAuthor("restored user snapshot", LogEventKind.SnapshotRestored),
+            OfAuthor("attempting bootstrap", LogEventKind.Bootstrapped),
+            OfAuthor("failed to get previous log", LogEventKind.FirstEntries) with { Condition = IsOfFirstTerm },
             new("deregistering member", LogEventKind.Reaped)
             {
                 Field = "member",
@@ -150,6 +153,10 @@ internal static class ConsulLog
     ];
 
     private static bool HasOneVote(ReadOnlySpan<char> text) => LogName.FindField(text, "tally") is "1";
+
+    // The first leader of a cluster has one entry before its own: the list of the servers.
+    private static bool IsOfFirstTerm(ReadOnlySpan<char> text) =>
+        LogName.FindField(text, "previous-index") is "1" && LogName.FindField(text, "last-index") is "0";
 
     private static bool NamesServer(ReadOnlySpan<char> text) => text.Contains(BeforeServer, StringComparison.Ordinal);
 

@@ -162,7 +162,7 @@ public sealed class JournalTests
         var diagnosis = Diagnose(Without(Journal(recording), "backup|cron|CRON"), output);
 
         Assert.Equal(FaultKind.StoppedProcess, Assert.Single(diagnosis.Incidents).Kind);
-        Assert.Empty(diagnosis.Notes);
+        Assert.All(diagnosis.Notes, note => Assert.StartsWith("Writes that had not reached n6", note));
     }
 
     [Fact]

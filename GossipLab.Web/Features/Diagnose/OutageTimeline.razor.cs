@@ -144,7 +144,10 @@ public sealed partial class OutageTimeline
             .. bars.OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
                 .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
             .. restarts.Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
+
+            // A healthy member writes little too. Only beside a bar does its silence tell anything.
             .. Diagnosis.Activities[member].Gaps
+                .Where(gap => Array.Exists(bars, bar => IsOwn(bar) && bar.From < gap.To && gap.From < bar.To))
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)).Where(IsShown),
             .. Diagnosis.Activities[member].Refutations
                 .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)).Where(IsShown),

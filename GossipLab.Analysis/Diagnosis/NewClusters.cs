@@ -1,0 +1,57 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds servers that form a cluster anew, although members ran before. That needs no line of their starts, which the
+/// tail of a log often lacks.
+/// </summary>
+internal static class NewClusters
+{
+    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
+
+    /// <summary>Warns if the last cluster that was formed replaces an earlier one, or may do so.</summary>
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts)
+    {
+        if (FindForming(facts) is not { } formed)
+        {
+            yield break;
+        }
+
+        var what = $"the servers formed a new cluster by {facts.TimeOf(formed.At)}, without keys and ACLs";
+        if (FindLeaderBefore(facts, formed) is { } led)
+        {
+            yield return new DataWarning(formed.At, $"Data is lost, unless another server still has it: {what}, "
+                + $"although {facts.NameOf(led.Author)} knew a leader at {facts.TimeOf(led.At)}. Keep the old data "
+                + "folders, check the keys, and restore a snapshot.");
+        }
+        else if (HadLostServers(facts, formed))
+        {
+            yield return new DataWarning(formed.At, $"Data may be lost: {what}. Servers had run before, but these "
+                + "lines do not tell whether they had stored anything. Check the keys.");
+        }
+    }
+
+    // A server that was away at the first election gets the first entries later, from a leader that is not new.
+    private static LogEvent? FindForming(LogFacts facts)
+    {
+        var known = facts.Log.Side.Of(LogEventKind.Bootstrapped).LastOrNull();
+        var first = facts.Log.Side.Of(LogEventKind.FirstEntries).LastOf(line =>
+            FindLeaderBefore(facts, line) is not { } led || WereAllAwaySince(facts, led.At, line.At));
+        return known is not { } bootstrap || first?.At - bootstrap.At > ProblemPeriod.Pause ? first : known;
+    }
+
+    private static bool WereAllAwaySince(LogFacts facts, TimeSpan from, TimeSpan to) => RaftServers.HaveMajority(facts,
+        facts.Within(from, to).Where(IsOfAbsence).Select(found => found.Subject)
+            .Concat(facts.Restarts.Where(start => start.At > from && start.At < to).Select(start => start.Author)));
+
+    private static LogEvent? FindLeaderBefore(LogFacts facts, LogEvent formed) =>
+        facts.Log.Elections.Where(found => found.IsElection).Concat(facts.Log.Side.Of(LogEventKind.Registered))
+            .Where(found => found.At < formed.At - StartDuration).OrderBy(found => found.At).LastOrNull();
+
+    private static bool HadLostServers(LogFacts facts, LogEvent formed) =>
+        facts.Log.Rejoins.Any(found => found.At < formed.At && facts.Servers.Contains(found.Author))
+        || facts.Log.Side.Of(LogEventKind.ServerRemoved).Any(found => found.At < formed.At)
+        || facts.Within(TimeSpan.MinValue, formed.At)
+            .Any(found => IsOfAbsence(found) && facts.Servers.Contains(found.Subject));
+
+    private static bool IsOfAbsence(LogEvent found) => found.IsFailure || found.Kind == LogEventKind.Left;
+}
