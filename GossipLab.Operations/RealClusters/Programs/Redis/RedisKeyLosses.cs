@@ -14,7 +14,7 @@ internal sealed class RedisKeyLosses
     private const int WarningSeconds = 600;
 
     // Clients also delete keys between two answers.
-    private const int MinLostKeys = 100;
+    private const int MinLostKeys = 10;
     private const double MinLostShare = 0.1;
 
     private readonly ConcurrentDictionary<string, Term> _byNode = new(StringComparer.Ordinal);

@@ -188,13 +188,16 @@ internal sealed class RedisNodeList(string address)
     private string? DescribeLag(NodeLine self)
     {
         var name = self.Id[..NameLetters];
-        if (!self.IsPrimary && HoldsBackWrites())
+
+        // A primary that was replaced still lists its former replica for seconds, which can be its new primary.
+        if (!self.IsPrimary)
         {
-            return $"The replica {name} is paused and applies no writes, so a failover can fail or lose writes.";
+            return HoldsBackWrites()
+                ? $"The replica {name} is paused and applies no writes, so a failover can fail or lose writes." : null;
         }
 
         var lags = new RedisFacts(Facts).Replicas.Select(one => RedisFacts.NumberOf(RedisFacts.FieldOf(one, "lag")));
-        if (self.IsPrimary && lags.Any(lag => lag > RedisTrend.MaxLagSeconds))
+        if (lags.Any(lag => lag > RedisTrend.MaxLagSeconds))
         {
             return $"A replica of {name} has confirmed nothing for more than {RedisTrend.MaxLagSeconds} s, so a "
                 + "failover can lose writes. INFO replication there names it.";

@@ -7,6 +7,7 @@ namespace GossipLab.Tests.Services.RealClusters.Polling;
 public sealed class RedisTrendTests
 {
     private readonly RedisTrend _trend = new();
+    private string _role = "master - 0 0 1 connected 0-16383";
 
     [Theory]
     [InlineData("OOM")]
@@ -71,6 +72,17 @@ public sealed class RedisTrendTests
         Assert.Equal(doubt, answers[^1].Doubt?.Split(',')[0]);
     }
 
+    // Redis 8.8.0 and Valkey 9.1.0, for about 6 s after the repair of a partition.
+    [Fact]
+    public void A_replaced_primary_says_nothing_about_the_replica_that_it_still_lists()
+    {
+        const string Facts = "master_repl_offset:99 slave0:ip=10.0.0.4,port=6379,state=online,lag=9,offset=50";
+        Answer(100, Facts);
+        _role = $"slave {new string('4', 40)} 0 0 2 connected";
+
+        Assert.DoesNotContain("replica at", Answer(109, Facts).Doubt ?? "");
+    }
+
     [Fact]
     public void A_counted_error_is_not_said_to_affect_all_writes()
     {
@@ -103,6 +115,7 @@ public sealed class RedisTrendTests
     [InlineData("keys=1500", "keys=1000", "n4 has taken over with 1,000 of 1,500 keys")]
     [InlineData("keys=1000,expires=1000,avg_ttl=3600000", "", "n4 has taken over with 0 of 1,000 keys")]
     [InlineData("keys=1000,expires=1000,avg_ttl=10000", "", null)]
+    [InlineData("keys=400", "keys=334", "n4 has taken over with 334 of 400 keys")]
     [InlineData("keys=1000", "keys=950", null)]
     public void A_replica_that_takes_over_without_many_keys_gets_a_warning(string had, string kept, string? clause)
     {
@@ -149,7 +162,7 @@ public sealed class RedisTrendTests
 
     private PollAnswer Answer(int uptimeSeconds, string facts, string run = "a", string pong = "+PONG")
     {
-        var nodes = $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383";
+        var nodes = $"{new string('1', 40)} 10.0.0.1:6379@1 myself,{_role}";
         var lines = $"run_id:{run}\nuptime_in_seconds:{uptimeSeconds}\n# Errorstats\n{facts.Replace(' ', '\n')}";
         var replies = RedisReply.ReadAll($"+{nodes}\r\n+{lines}\r\n{pong}\r\n");
         return RedisQuery.Read(replies, "10.0.0.1:6379", ["INFO errorstats", "PING"], new(), _trend);
