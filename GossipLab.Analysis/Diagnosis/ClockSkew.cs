@@ -47,8 +47,8 @@ internal sealed record ClockSkew(int Author, TimeSpan Shift, SkewKind Kind)
         var possible = skews.FindAll(skew => skew.Kind == SkewKind.Possible);
         var names = possible.ConvertAll(skew => log.Members[skew.Author].Name);
         return names.Count == 0 ? null : "This answer holds only if the clocks agree, which no line confirms for "
-            + $"{LogFacts.List(names)}: other logs have similar reports at other times. Logs of another cluster look "
-            + "the same.";
+            + $"{LogFacts.List(names)}: other logs have similar reports at other times. A freeze or a cut can cause "
+            + "that too, and so can logs of another cluster.";
     }
 
     private static string DescribeStep(TimeSpan step) =>

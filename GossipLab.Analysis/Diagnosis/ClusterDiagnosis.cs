@@ -241,7 +241,7 @@ public sealed record ClusterDiagnosis
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
-        dated = StaleReplicas.WithRescue(facts, dated, state);
+        dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
     }
 

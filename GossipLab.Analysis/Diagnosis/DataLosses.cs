@@ -44,7 +44,8 @@ internal static class DataLosses
         warnings.AddRange(ReplacedPrimaries.Describe(facts));
         warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
         List<DataWarning> ofServers = [.. EmptyServers.DescribeLoss(facts), .. LoneLeaders.DescribeLoss(facts)];
-        warnings.AddRange(ofServers.Count > 0 ? ofServers : NewClusters.DescribeLoss(facts));
+        var inferred = NewClusters.DescribeLoss(facts).Concat(EmptyServers.DescribeStaleLeader(facts));
+        warnings.AddRange(ofServers.Count > 0 ? ofServers : inferred);
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
         return warnings;
     }
@@ -99,6 +100,11 @@ internal static class DataLosses
                 + "latest data, both have lost it. Check DBSIZE, and add the log of the primary.";
         }
     }
+
+    /// <summary>Returns whether a loss comes soon after a start, and no crash in between accounts for it.</summary>
+    public static bool MayFollowFrom(LogFacts facts, LogEvent start, TimeSpan soon) => facts.DataWarnings.Exists(loss =>
+        loss.At >= start.At && loss.At <= start.At + soon
+        && !facts.Restarts.Where(facts.Starts.IsAfterCrash).Any(other => other.At > start.At && other.At <= loss.At));
 
     /// <summary>Tells of the last snapshot that the servers were asked to restore.</summary>
     public static IEnumerable<string> DescribeRollback(LogFacts facts) =>

@@ -68,6 +68,28 @@ internal static class EmptyServers
             .FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired && found.At > start.At)?.At)
         .SelectMany(same => DescribeLoss(facts, [.. same.Reverse().DistinctBy(start => start.Author)])).TakeLast(1);
 
+    /// <summary>Warns if a server that had been away was elected with the vote of one without a state.</summary>
+    /// <remarks>A voter refuses a candidate that lacks its entries, but this one has none.</remarks>
+    public static IEnumerable<DataWarning> DescribeStaleLeader(LogFacts facts) => (
+        from start in facts.Restarts.TakeLast(MaxStarts)
+        where HasLostState(facts, start) && facts.Servers.Count <= RaftServers.UsualMinimum
+        let won = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > start.At)
+        let led = facts.Log.Elections.LastOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At < start.At)
+        where won is { } next && next.Author != start.Author && next.Author != led?.Author
+            && HasMissedEntries(facts, next.Author, start) && !WasReplaced(facts, start, next.At)
+        let election = won.GetValueOrDefault()
+        select new DataWarning(election.At, $"Data may be lost: {facts.NameOf(election.Author)} had been away, and was "
+            + $"elected at {facts.TimeOf(election.At)}, when {facts.NameOf(start.Author)} was back without the state "
+            + "of Raft and could vote for it. Writes from its absence are then gone. Check the keys.")).TakeLast(1);
+
+    // It was missed while the server that has lost its state still ran, and was not back well before that loss.
+    private static bool HasMissedEntries(LogFacts facts, int server, LogEvent start) => facts.OutagesOf(server).Any(
+        outage => outage is { IsFailed: true, First.IsSecondPool: false } && outage.Listers.Contains(start.Author)
+            && outage.From < start.At && (outage.IsOpen || outage.End > start.At - StartDuration));
+
+    private static bool WasReplaced(LogFacts facts, LogEvent start, TimeSpan until) => facts.Log.RaftConnections
+        .Any(found => found.Subject == start.Author && found.At > start.At && found.At < until);
+
     // The starts are those before one election, the latest first.
     private static IEnumerable<DataWarning> DescribeLoss(LogFacts facts, List<LogEvent> starts)
     {

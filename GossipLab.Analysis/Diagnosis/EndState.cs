@@ -22,6 +22,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Whether the text says that too few servers run to elect a leader.</summary>
     public bool HasLostQuorum { get; private init; }
 
+    /// <summary>The times at which data was lost, or may have been.</summary>
+    public IReadOnlyList<TimeSpan> TimesOfDataLoss { get; internal init; } = [];
+
     /// <summary>The members behind a cut whose logs all end early, so that nothing shows their state.</summary>
     internal IReadOnlyList<int> Unseen { get; init; } = [];
 

@@ -10,6 +10,7 @@ internal static class FailedStores
 
     // A follower is sent the entries again every 10 s. A leader steps down, and fails again when it is next elected.
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxRetries = TimeSpan.FromSeconds(22);
 
     // A leader that has just failed to write still opens its pipelines.
     private static readonly TimeSpan SteppingDown = TimeSpan.FromSeconds(1);
@@ -45,7 +46,7 @@ internal static class FailedStores
         var last = errors[^1].At;
         var accepted = FindRepair(facts, member, last);
         var repair = IsOfLastElection(facts, accepted) ? null : accepted;
-        var isLasting = accepted is null && facts.End - last <= MaxPause
+        var isLasting = accepted is null && facts.End - last <= FindMaxPause(facts, errors)
             && !facts.By(member, last, facts.End).Any(OwnLines.IsStartOrStop)
             && !facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From >= last);
         var isFull = errors.Exists(found => found.Line >= 0 && NoSpace.IsIn(facts.Log.Texts[found.Line]));
@@ -73,6 +74,15 @@ internal static class FailedStores
             },
             For = [new("It says so itself.", facts.LinesOf(errors))],
         };
+    }
+
+    // The line that shows a repair is in the log of the leader, whose tail can lack it. But the errors then stop.
+    private static TimeSpan FindMaxPause(LogFacts facts, List<LogEvent> errors)
+    {
+        var isFollower = errors is [.., var before, var last] && last.At - before.At <= MaxRetries / 2
+            && !facts.Log.Elections.Any(found => found.At > before.At);
+        var mayLackRepair = facts.Servers.Exists(server => facts.Log.Members[server].First > errors[^1].At);
+        return isFollower || mayLackRepair ? MaxRetries : MaxPause;
     }
 
     // The empty entry of a new term fits on a full disk too. Only a calm time after it shows that others do.

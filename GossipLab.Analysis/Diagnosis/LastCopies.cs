@@ -30,7 +30,9 @@ internal static class LastCopies
             .ToLookup(member => HasStartedEmpty(facts, member));
         if (refused.Contains(false))
         {
-            yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}";
+            var doubt = refused[false].All(member => FindOriginOfKeys(facts, member) is not null) ? ""
+                : " The logs do not rule out that it is empty: check DBSIZE before you promote it.";
+            yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}{doubt}";
         }
 
         if (refused.Contains(true))
@@ -82,12 +84,20 @@ internal static class LastCopies
     }
 
     /// <summary>Returns whether no line shows that a node has got keys since its start.</summary>
-    public static bool HasStartedEmpty(LogFacts facts, int member)
-    {
-        var last = facts.By(member).LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys
-            or LogEventKind.Synchronized or LogEventKind.ReplicaConnected);
-        return last is { Kind: LogEventKind.Started } start && RestartedPrimaries.HasLoadedNoKeys(facts, start);
-    }
+    public static bool HasStartedEmpty(LogFacts facts, int member) =>
+        FindOriginOfKeys(facts, member) is { Kind: LogEventKind.Started } start
+        && RestartedPrimaries.HasLoadedNoKeys(facts, start);
+
+    /// <summary>Returns whether the author of a line has had no replication since its restart.</summary>
+    public static bool IsBeforeFirstCopy(LogFacts facts, LogEvent line) => facts
+        .By(line.Author, TimeSpan.MinValue, line.At).LastOf(found => found.Kind
+            is LogEventKind.Started or LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.PrimaryLost
+            or LogEventKind.ReplicaConnected)
+        is { Kind: LogEventKind.Started } start && facts.Restarts.Contains(start);
+
+    private static LogEvent? FindOriginOfKeys(LogFacts facts, int member) => facts.By(member).LastOf(found => found.Kind
+        is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized
+        or LogEventKind.ReplicaConnected);
 
     // Unlike the state at the end, this needs no address, which a log with only warnings lacks.
     private static bool IsStillRefused(LogFacts facts, int member)

@@ -26,7 +26,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     public bool IsSilenceVacant { get; private init; }
 
     /// <summary>The time from which the lines show that there was no leader.</summary>
-    public TimeSpan From => IsSilenceVacant && SilentSince is { } since ? since : End.At;
+    public TimeSpan From => IsSilenceVacant && SilentSince is { } since ? since : MissedSince ?? End.At;
+
+    // The time from which most servers found no leader, if that is well before the first line about its end.
+    private TimeSpan? MissedSince { get; init; }
 
     /// <summary>Returns the vacancies that follow the leaders whose own logs have their election.</summary>
     public static List<LeaderVacancy> Find(LogFacts facts)
@@ -71,7 +74,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
 
         vacancies.RemoveAll(vacancy => !HasLogsOfAllServers(facts, vacancy.From) && vacancy.HasCalmTime(facts, lines));
-        return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts));
+        return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts).WithMisses(facts));
     }
 
     /// <summary>Returns the times for which the logs show that no server led. There can be more.</summary>
@@ -190,7 +193,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             LogEventKind.Suspicion => "was missed and wrote nothing from",
             _ => "had ended by",
         };
-        var freeze = IsSilenceVacant ? $"stood still from {facts.TimeOf(From)} at the latest, then " : "";
+        var freeze = this switch
+        {
+            { IsSilenceVacant: true } => $"stood still from {facts.TimeOf(From)} at the latest, then ",
+            { MissedSince: not null } => $"was missed by most servers from {facts.TimeOf(From)} on, and ",
+            _ => "",
+        };
         var end = $"{facts.NameOf(Leader)}, the leader, {freeze}{what} {facts.TimeOf(End.At)}";
         if (Election is not { } election)
         {
@@ -268,6 +276,25 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         var isVacant = outage.IsFailed && HasLogsOfAllServers(facts, outage.From);
         return this with { SilentSince = outage.From, IsSilenceVacant = isVacant };
+    }
+
+    // A leader that hangs and is then killed leaves no line until its restart. But no leader has a majority while
+    // most servers find none.
+    private LeaderVacancy WithMisses(LogFacts facts)
+    {
+        var log = facts.Log.Members[Leader];
+        var lastLine = log.Last < End.At ? log.Last : log.FindSilenceBefore(End.At - Moment)?.From;
+        if (IsSilenceVacant || lastLine is not { } since || !HasLogsOfAllServers(facts, since))
+        {
+            return this;
+        }
+
+        var misses = facts.Log.Elections.Concat(facts.Log.KnownLeaders)
+            .Where(found => found.At > since && found.At < End.At).OrderBy(found => found.At).Reverse()
+            .TakeWhile(found => found.Kind == LogEventKind.LeaderMissing).Reverse();
+        var ofMajority = misses.Where(found => facts.Servers.Contains(found.Author))
+            .DistinctBy(found => found.Author).Skip(facts.Servers.Count / 2).FirstOrNull();
+        return End.At - ofMajority?.At > Spreading ? this with { MissedSince = ofMajority?.At } : this;
     }
 
     private static bool HasLogsOfAllServers(LogFacts facts, TimeSpan from) => facts.AreAllServersKnown

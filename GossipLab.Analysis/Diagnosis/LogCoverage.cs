@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class LogCoverage
 {
+    private const string Incomplete =
+        "Faults and losses of data before that can be missing. Give whole logs, from well before the problem.";
+
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
@@ -35,9 +38,9 @@ internal static class LogCoverage
 
         var period = $"the time from {facts.TimeOf(from)} on";
         return facts.OnlyAuthor >= 0
-            ? $"This log seems to be an excerpt: it has only {period}. Give whole logs, from well before the problem."
+            ? $"This log seems to be an excerpt: it has only {period}. {Incomplete}"
             : $"These logs seem to be excerpts: only {period}, when that of {facts.NameOf(latest)} begins, is "
-                + "covered by all. Give whole logs, from well before the problem.";
+                + $"covered by all. {Incomplete}";
     }
 
     /// <summary>Returns a sentence and a space if two logs are apart, and no third spans the gap; or null.</summary>

@@ -40,10 +40,14 @@ internal static class LoneAccusers
     {
         var name = facts.NameOf(member);
         var accused = facts.NamesOf([.. outages.Select(outage => outage.Member).Distinct().Order()]);
+
+        // Members that start without their data forget it too, and then greet it with the same line.
+        var rival = outages.TrueForAll(outage => LogCoverage.BeginsLate(facts, outage))
+            ? " They can also have ended, and started again without their data." : "";
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = $"{name} alone listed {accused} as failed, until others saw it return. So it seems to have been "
-                + "cut off itself, since before their logs begin.",
+                + $"cut off itself, since before their logs begin.{rival}",
             Advice = $"Look at the network of {name} at this time, and add the older logs.",
             From = outages[0].From,
             To = outages.Max(outage => outage.To),

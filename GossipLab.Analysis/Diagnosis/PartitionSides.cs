@@ -6,6 +6,9 @@ internal static class PartitionSides
     // A suspicion that nobody confirms ends with a verdict within this time.
     private const int ProbesToVerdict = 40;
 
+    // A member that is cut off probes less often, and reports a miss at least this often.
+    private const int ProbesToNextMiss = 10;
+
     // A suspicion comes from a member's own ping. A failure is often learned from others, and can be false.
     private const int SuspicionWeight = 1_000;
     private const int Rounds = 5;
@@ -227,6 +230,30 @@ internal static class PartitionSides
             + DescribeUnseen(facts, smaller.Except(unknown).Except(companions));
 
         string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
+    }
+
+    /// <summary>Adds to a partition that its smaller side may be several, if one there has missed another.</summary>
+    public static LikelyCause WithInnerCut(LogFacts facts, LikelyCause cut)
+    {
+        if (cut is not { Kind: FaultKind.Partition, Members.Count: > 1 } || cut.Majority == PartitionSide.Named)
+        {
+            return cut;
+        }
+
+        var larger = facts.Authors.Except(cut.Members).ToHashSet();
+        var inner = facts.Within(cut.From, cut.To).FirstOf(found =>
+            found is { Kind: LogEventKind.Suspicion, IsSecondPool: false } && cut.Members.Contains(found.Author)
+            && Probes(found.Subject, found.At - facts.ProbeInterval, found.At)
+            && Probes(found.Subject, found.At, found.At + ProbesToNextMiss * facts.ProbeInterval));
+        return inner is not { } miss ? cut : cut with
+        {
+            Title = $"{cut.Title} {facts.NameOf(miss.Author)} also missed {facts.NameOf(miss.Subject)}, which still "
+                + "ran, so each may have lost its own link.",
+        };
+
+        // It was neither frozen nor down while it was probed, and it was cut off from the larger side too.
+        bool Probes(int member, TimeSpan from, TimeSpan to) => facts.By(member, from, to).Any(found =>
+            found.Kind == LogEventKind.Suspicion && !larger.Contains(member) && larger.Contains(found.Subject));
     }
 
     /// <summary>Returns the reservation for members of the smaller side that no log shows running; or "".</summary>

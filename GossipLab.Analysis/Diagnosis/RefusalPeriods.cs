@@ -39,7 +39,7 @@ internal static class RefusalPeriods
                 + "requests to it may have failed before that";
         }
 
-        return "; requests to the failed primary may have failed before that";
+        return "; requests to the primary that was missed may have failed before that";
     }
 
     /// <summary>Returns the same for a refusal without a verdict; empty unless a primary had ended before.</summary>

@@ -119,6 +119,7 @@ internal static class ReplicaCauses
             (_, LogEventKind.ElectionLost) => "it got too few votes",
             (LogEventKind.ElectionLost, _) => "it got too few votes, until it had been without a connection to its "
                 + "primary for too long to try again",
+            _ when LastCopies.IsBeforeFirstCopy(facts, own[0]) => "it had not replicated since its own start",
             _ => "it had been without a connection to its primary for too long",
         };
         var end = facts.Next(member, LogEventKind.Available, own[^1].At)
@@ -274,8 +275,7 @@ internal static class ReplicaCauses
                 + $"{LogFacts.Count(requests.Count, "requested failover")}.",
         };
         int[] forced = [.. requests.Where(found => found.IsForced).Select(found => found.Author).Distinct().Order()];
-        var isLossy = restarts.Exists(start =>
-            facts.DataWarnings.Exists(one => one.At >= start.At && one.At <= start.At + Together));
+        var isLossy = restarts.Exists(start => DataLosses.MayFollowFrom(facts, start, Together));
         var verdict = isLossy ? "Data may have been lost meanwhile: see the warning." : "That is no fault.";
         var result = forced.Length == 0 ? verdict
             : $"The failover to {facts.NamesOf(forced)} was forced: writes that had not been replicated are lost."

@@ -50,7 +50,11 @@ internal static class StateRemarks
             }
         }
 
-        var amended = state with { Text = string.Join(' ', remarks.Prepend(state.Text)) };
+        var amended = state with
+        {
+            Text = string.Join(' ', remarks.Prepend(state.Text)),
+            TimesOfDataLoss = facts.DataWarnings.ConvertAll(warning => warning.At),
+        };
         amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
             : FindUrgent(facts, causes, others, state).Aggregate(amended, (told, next) => told.WithHeadline(next));
         if (LogCoverage.DescribeLoneLog(facts) is { } lone)

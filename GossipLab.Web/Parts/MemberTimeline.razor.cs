@@ -89,6 +89,7 @@ public enum MemberMarkKind
     Failed,
     CutOff,
     Away,
+    DataLoss,
     NoLeader,
     LeaderMissed,
     MissedByImpaired,

@@ -162,7 +162,7 @@ public sealed class AftermathTests
 
     [Fact]
     public void The_end_of_a_leader_is_told_also_if_it_was_missed_before_its_port_refused() => Assert.StartsWith(
-        "s2, the leader, had ended by 09:28:37, and no election follows",
+        "s2, the leader, was missed by most servers from 09:28:28 on, and had ended by 09:28:37, and no election",
         Of("consul-new-leader-killed-beside-a-firewall").Interruptions[0].Text);
 
     [Fact]

@@ -90,6 +90,30 @@ public sealed class ExcerptTests
         "Writes that had not reached n4 when it took over at 10:35:24 are lost. The logs do not tell whether there "
         + "were any.", Of("redis-replica-misses-the-last-writes").Notes);
 
+    // The disk of s1 is freed at 12:59:20. The leader's tail lacks the line that shows that.
+    [Fact]
+    public void A_full_disk_does_not_last_once_its_errors_stop()
+    {
+        var diagnosis = Of("consul-tails-after-a-disk-is-freed");
+
+        Assert.False(diagnosis.State!.HasLostQuorum);
+        Assert.Contains("its disk was full", diagnosis.Summary);
+    }
+
+    // n2 restarts empty while its primary is down. Its tail has only refused connections.
+    [Fact]
+    public void A_replica_whose_keys_no_line_shows_may_be_empty() =>
+        Assert.Contains("check DBSIZE before you promote it", Of("redis-tail-of-an-empty-replica").Cautions[0]);
+
+    [Fact]
+    public void Tails_that_lack_all_signs_of_a_wipe_do_not_rule_it_out()
+    {
+        var diagnosis = Of("consul-shortest-tails-of-wiped-servers");
+
+        Assert.Contains("losses of data before that can be missing", diagnosis.Coverage);
+        Assert.EndsWith("started again without their data.", Assert.Single(diagnosis.Incidents).Title);
+    }
+
     private static List<OutageBar> BarsOf(ClusterDiagnosis diagnosis, string name) =>
         [.. OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == name)];
 }

@@ -29,7 +29,8 @@ public sealed class MisreadSignTests
     [Fact]
     public void A_late_report_of_a_leader_that_has_ended_is_no_election() => Assert.Contains(
         Of(CutThenKill).Interruptions,
-        one => one.IsOngoing && one.Text.StartsWith("s1, the leader, had ended by 23:03:37, and no election follows"));
+        one => one.IsOngoing && one.Text.StartsWith("s1, the leader, was missed by most servers from 23:03:31 on, and "
+            + "had ended by 23:03:37, and no election follows"));
 
     [Theory]
     [InlineData("consul-old-election-arrives-after-a-repair", "stepped down at 23:26:02, and no election follows")]

@@ -20,4 +20,26 @@ public sealed class OutageTimelineTests : MudContext
         var row = timeline.FindAll("tr").Single(one => one.QuerySelector("th")?.TextContent == "web1");
         Assert.Equal(ending, row.QuerySelectorAll("[role=img]")[^1].GetAttribute("aria-label"));
     }
+
+    [Theory]
+    [InlineData("consul-tails-of-wiped-servers", true)]
+    [InlineData("consul-all-servers-are-killed-and-started", false)]
+    public void Servers_that_are_back_without_their_data_get_a_line_for_the_loss(string recording, bool hasLine)
+    {
+        var timeline = Render<OutageTimeline>(
+            parameters => parameters.Add(one => one.Diagnosis, LogSamples.Of(recording)));
+
+        Assert.Equal(hasLine, timeline.FindAll("th").Any(name => name.TextContent == DiagnoseText.DataLoss));
+    }
+
+    [Fact]
+    public void The_silence_of_a_member_that_nobody_misses_is_not_drawn()
+    {
+        var diagnosis = LogSamples.Of("consul-seconds-after-all-servers-are-killed");
+
+        var timeline = Render<OutageTimeline>(parameters => parameters.Add(one => one.Diagnosis, diagnosis));
+
+        var silent = timeline.FindAll("tr").Where(row => row.QuerySelector("rect.gap") is not null);
+        Assert.Equal(["s1", "s2", "s3"], silent.Select(row => row.QuerySelector("th")?.TextContent));
+    }
 }

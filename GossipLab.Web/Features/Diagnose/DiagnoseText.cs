@@ -36,8 +36,7 @@ internal static class DiagnoseText
     public const string MatrixCorner = "accuser ↓, accused →";
     public const string Timeline = "Timeline";
     public const string TimelineLead =
-        "Each member has a line. A gap in its log matters if others suspect it then: healthy members write little. "
-        + "An empty place does not prove health: a fault need not leave a line.";
+        "Each member has a line. An empty place does not prove health: a fault need not show in the logs.";
 
     public const string ShownTime = "Time shown";
     public const string WholeLogs = "Whole logs (marks have a minimum width)";
@@ -61,6 +60,7 @@ internal static class DiagnoseText
     public const string Missing = "missing";
     public const string Suspected = "suspected";
     public const string Failed = "listed as failed";
+    public const string DataLoss = "Data loss?";
     public const string NoLeader = "No leader";
     public const string LeaderMissed = "Leader missed";
     public const string LeaderMissedBySome = "some members found no leader or no server";

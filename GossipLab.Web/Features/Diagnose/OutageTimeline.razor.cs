@@ -69,7 +69,7 @@ public sealed partial class OutageTimeline
             .ToLookup(found => found.Author, found => found.At);
         _rows =
         [
-            .. RowsOfLeader().Where(row => row.Marks.Count > 0),
+            .. RowsOfLeader().Prepend(RowOfData()).Where(row => row.Marks.Count > 0),
             .. Enumerable.Range(0, Diagnosis.Log.Members.Count)
                 .Where(member => !Diagnosis.Log.Members[member].IsAddress || bars.Contains(member))
                 .OrderByDescending(member => bars[member].Count(IsOwn) + restarts[member].Count())
@@ -114,6 +114,10 @@ public sealed partial class OutageTimeline
         return new MemberTimelineRow(name, DiagnoseText.Marks([(name, marks.Length)]), marks);
     }
 
+    // Members that are back do not bring the data back, so their check marks must not be all that the picture has.
+    private MemberTimelineRow RowOfData() => RowOf(DiagnoseText.DataLoss, Diagnosis.State is not { } state ? []
+        : state.TimesOfDataLoss.Select(at => new MemberMark(MemberMarkKind.DataLoss, at, state.At)));
+
     // The logs prove few of the times without a leader. A member that finds none can be the only one.
     private MemberTimelineRow[] RowsOfLeader()
     {
@@ -144,10 +148,7 @@ public sealed partial class OutageTimeline
             .. bars.OrderBy(bar => Array.IndexOf(Layers, bar.Kind))
                 .Select(bar => new MemberMark(MarkOf(bar.Kind), bar.From, bar.To, WitnessesOf(bar))),
             .. restarts.Select(at => new MemberMark(MemberMarkKind.Restart, at, at)),
-
-            // A healthy member writes little too. Only beside a bar does its silence tell anything.
-            .. Diagnosis.Activities[member].Gaps
-                .Where(gap => Array.Exists(bars, bar => IsOwn(bar) && bar.From < gap.To && gap.From < bar.To))
+            .. Diagnosis.Activities[member].Gaps.Where(gap => IsTelling(gap, member, bars))
                 .Select(gap => new MemberMark(MemberMarkKind.Gap, gap.From, gap.To)).Where(IsShown),
             .. Diagnosis.Activities[member].Refutations
                 .Select(at => new MemberMark(MemberMarkKind.Refutation, at, at)).Where(IsShown),
@@ -159,6 +160,11 @@ public sealed partial class OutageTimeline
             Ending = TimelineEndings.OfMember(Diagnosis, member, bars),
         };
     }
+
+    // A healthy member writes little too, and a line along its silence would read as a sign of life.
+    private bool IsTelling(LogSilence gap, int member, OutageBar[] bars) =>
+        Array.Exists(bars, bar => IsOwn(bar) && bar.From < gap.To && gap.From < bar.To)
+        || Diagnosis.Causes.Any(cause => cause.Kind == FaultKind.OverloadedMember && cause.Members.Contains(member));
 
     private string WitnessesOf(OutageBar bar) => bar.Witnesses.Count == 0 ? ""
         : DiagnoseText.MissedBy([.. bar.Witnesses.Select(witness => Diagnosis.Log.Members[witness].Name)]);
