@@ -44,8 +44,9 @@ internal static class DataLosses
         warnings.AddRange(ReplacedPrimaries.Describe(facts));
         warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
         List<DataWarning> ofServers = [.. EmptyServers.DescribeLoss(facts), .. LoneLeaders.DescribeLoss(facts)];
-        var inferred = NewClusters.DescribeLoss(facts).Concat(EmptyServers.DescribeStaleLeader(facts));
-        warnings.AddRange(ofServers.Count > 0 ? ofServers : inferred);
+        var inferred = NewClusters.DescribeLoss(facts).Concat(EmptyServers.DescribeStaleLeader(facts))
+            .Concat(DroppedEntries.DescribeLoss(facts));
+        warnings.AddRange(ofServers.Count > 0 ? ofServers : inferred.Take(1));
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
         return warnings;
     }

@@ -29,7 +29,8 @@ internal static class FailedAppends
         {
             Basis = TimeBasis.Exact,
             Text = $"{facts.AuthorOf(last)} could not write its append-only file {when}. A primary refuses all writes "
-                + "meanwhile (MISCONF). Check the free space of its disk.",
+                + $"meanwhile (MISCONF).{FailedSaves.DescribeRole(facts, last.Author, from, until)} Check the free "
+                + "space of its disk.",
         };
     }
 }

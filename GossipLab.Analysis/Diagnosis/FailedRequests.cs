@@ -42,7 +42,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
         // Without its later attempts, a time would seem to end while it lasts.
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
-            .SelectMany(SplitByAgent)
+            .SelectMany(SplitByAgent).SelectMany(part => SplitAtElections(facts, part))
             .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)))
             .Where(part => !causes.Any(cause => PartialPartitions.Explains(cause, part[^1])));
         return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
@@ -201,6 +201,26 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     // Only a leader reports a connection that works, so that tells nothing about other agents.
     private TimeSpan? FindRepair(LogFacts facts) => Authors is [_] ? RaftPort.FindRepair(facts, Attempts) : null;
 
+    // The servers have reached each other in a pause with an election, so what follows can be another fault.
+    private static List<List<LogEvent>> SplitAtElections(LogFacts facts, List<LogEvent> attempts)
+    {
+        var parts = new List<List<LogEvent>>();
+        foreach (var run in LogFacts.Split(attempts, 2 * MaxAttempt))
+        {
+            if (parts is [.., var earlier] && !facts.Log.Elections.Any(found =>
+                found.Kind == LogEventKind.LeadershipAcquired && found.At > earlier[^1].At && found.At < run[0].At))
+            {
+                earlier.AddRange(run);
+            }
+            else
+            {
+                parts.Add(run);
+            }
+        }
+
+        return parts;
+    }
+
     // An agent that alone fails at several servers has a fault of its own. If only others fail later, that is another.
     private static List<List<LogEvent>> SplitByAgent(List<LogEvent> attempts)
     {
@@ -234,8 +254,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
         var authors = attempts.Select(found => found.Author).ToHashSet();
         var from = attempts[0].At;
+        var election = facts.Log.Elections.LastOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At < from);
         var stalls = facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestStalled
-            && found.At < attempts[0].At && authors.Contains(found.Author));
+            && found.At < attempts[0].At && !(found.At < election?.At) && authors.Contains(found.Author));
         foreach (var stall in stalls.LatestFirst().Take(MaxAttempts))
         {
             if (from - stall.At > MaxPause || facts.Servers.Exists(server => WasAway(facts, server, stall.At)))

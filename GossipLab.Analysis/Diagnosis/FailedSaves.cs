@@ -22,6 +22,34 @@ internal static class FailedSaves
         .Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
         .Concat(LastEvidence.FindRefusing(facts));
 
+    /// <summary>Returns a space and a sentence if a node was a replica at the end of a time; else nothing.</summary>
+    public static string DescribeRole(LogFacts facts, int node, TimeSpan from, TimeSpan? until)
+    {
+        if (!IsReplicaAt(facts, node, until ?? facts.End))
+        {
+            return "";
+        }
+
+        var change = facts.By(node, from, until ?? facts.End).FirstOf(found => facts.IsOfReplica(found) == true);
+        return change is { } first && !IsReplicaAt(facts, node, from)
+            ? $" It was a replica from {facts.TimeOf(first.At)} on, and took no writes of clients then."
+            : " It was a replica, which takes no writes of clients.";
+    }
+
+    /// <summary>Returns a sentence for the headline for each role of the nodes that still cannot write.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="effects">The times in which nodes could not write a file.</param>
+    /// <param name="what">What they cannot do, such as "save a snapshot".</param>
+    public static IEnumerable<string> DescribeLasting(LogFacts facts, IEnumerable<Interruption> effects, string what) =>
+        from node in effects.Where(one => one.IsOngoing).SelectMany(one => one.Members)
+        group node by IsReplicaAt(facts, node, facts.End) into same
+        let result = same.Key ? "writes may fail there after a failover" : "writes may fail"
+        select $"{facts.NamesOf([.. same])} cannot {what}, so {result}.";
+
+    private static bool IsReplicaAt(LogFacts facts, int node, TimeSpan at) => facts.By(node, TimeSpan.MinValue, at)
+        .LastOf(found => found.Line >= 0 && !OwnLines.IsStartOrStop(found)) is { } last
+        && facts.IsOfReplica(last) == true;
+
     private static IEnumerable<Interruption> FindRepaired(LogFacts facts)
     {
         var failures = new Dictionary<int, LogEvent>();
@@ -56,7 +84,8 @@ internal static class FailedSaves
         {
             Basis = TimeBasis.Exact,
             Text = $"{facts.AuthorOf(failure)} could not save a snapshot at {facts.TimeOf(failure.At)}, and no later "
-                + "one has succeeded. With the default settings, a primary then refuses all writes (MISCONF). Check "
-                + "its disk, its data directory and its memory, then run BGSAVE.",
+                + "one has succeeded. With the default settings, a primary then refuses all writes (MISCONF)."
+                + $"{DescribeRole(facts, failure.Author, failure.At, until: null)} Check its disk, its data directory "
+                + "and its memory, then run BGSAVE.",
         };
 }

@@ -490,4 +490,7 @@ public enum LogEventKind
 
     /// <summary>The author, a server without a state, gets the entries of the first leader of a cluster.</summary>
     FirstEntries,
+
+    /// <summary>The author drops entries of its Raft log that its leader lacks; the number has how many.</summary>
+    EntriesDropped,
 }

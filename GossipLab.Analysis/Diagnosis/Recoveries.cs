@@ -9,6 +9,9 @@ internal static class Recoveries
     /// <summary>The nodes learn of a return one by one, as their connections recover and their pings are due.</summary>
     public static readonly TimeSpan Spreading = TimeSpan.FromSeconds(10);
 
+    // Twice the default of cluster-node-timeout, and a ping.
+    private static readonly TimeSpan UsualFlagTime = TimeSpan.FromSeconds(32);
+
     /// <summary>With a timeout of up to 60 s, all have cleared the flag of a running primary by then.</summary>
     public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(120) + Spreading;
 
@@ -141,8 +144,13 @@ internal static class Recoveries
         where holders.TrueForAll(holder => facts.Log.Members[holder].Last - clears[^1].At > Spreading)
         where !holders.Exists(holder => SlowScripts.IsUnfinished(facts, holder))
         let name = facts.NameOf(one.Member)
+        let step = holders.TrueForAll(holder => HasFlaggedLately(facts, holder, one.Member))
+            ? ". A flag on a primary is kept for twice cluster-node-timeout. If it lasts longer, check" : ": check"
         select $"Most nodes had cleared the flag of {name} by {facts.TimeOf(clears[^1].At)}, but not "
-            + $"{facts.NamesOf(holders)}: check the network from there to {name}.";
+            + $"{facts.NamesOf(holders)}{step} the network from there to {name}.";
+
+    private static bool HasFlaggedLately(LogFacts facts, int holder, int member) =>
+        facts.By(holder, facts.End - UsualFlagTime, facts.End).Any(found => found.IsFailure && found.Subject == member);
 
     /// <summary>Says which nodes replicate again without any cleared flag. That of a replica goes at once.</summary>
     public static IEnumerable<string> DescribeUncleared(LogFacts facts, EndState state) =>

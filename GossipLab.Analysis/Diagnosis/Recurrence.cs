@@ -70,6 +70,12 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
                 || failed.Contains(found.Author))?.At ?? cause.To;
         }
 
+        // Suspicions go on after the end of a member, but only an answer shows that TCP is open.
+        if (cause.Kind == FaultKind.BlockedUdp)
+        {
+            return cause.Problems.LastOf(found => found.Kind == LogEventKind.OnlyTcpAnswered)?.At ?? cause.To;
+        }
+
         if (cause.Kind != FaultKind.SecondPool)
         {
             return cause.To;

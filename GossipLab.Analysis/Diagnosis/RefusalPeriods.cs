@@ -35,8 +35,11 @@ internal static class RefusalPeriods
 
         if (verdict is { Subject: var node } && FindEnd(facts, node, refusal.At) is { } ended)
         {
-            return $"; {facts.NameOf(node)} seems to have ended {LogFacts.Duration(refusal.At - ended)} earlier, so "
-                + "requests to it may have failed before that";
+            // The first refused connection in a tail need not be the first of all.
+            var bound = facts.Authors.Any(author => (ended - facts.Log.Members[author].First)?.Duration() <= 2 * Moment)
+                ? "at least " : "";
+            return $"; {facts.NameOf(node)} seems to have ended {bound}{LogFacts.Duration(refusal.At - ended)} "
+                + "earlier, so requests to it may have failed before that";
         }
 
         return "; requests to the primary that was missed may have failed before that";

@@ -31,6 +31,12 @@ internal sealed class ReplacedConnections
         foreach (var found in log.Events)
         {
             var primary = primaries[found.Author];
+            if (primary.IsUnnoticedByReplica(log, found))
+            {
+                primary._first = null;
+                continue;
+            }
+
             if (!primary.IsReplaced(found))
             {
                 events.Add(found);
@@ -40,6 +46,33 @@ internal sealed class ReplacedConnections
         }
 
         return log with { Events = events.ToArray() };
+    }
+
+    // The log lacks the old connection. But the replica that has just connected writes on, and reports no loss.
+    private bool IsUnnoticedByReplica(ClusterLog log, LogEvent loss)
+    {
+        if (loss.Kind != LogEventKind.ReplicaLost || _first is not { } first || loss.Address != first.Address
+            || loss.At - first.At > UntilTimeout)
+        {
+            return false;
+        }
+
+        var events = EventIndex.AsArray(log.Events);
+        var near = EventIndex.Within(events, first.At - Moment / 10, first.At + Moment / 10).ToList();
+        var requests = near.FindAll(found =>
+            found.Kind is LogEventKind.ReplicationResumed or LogEventKind.ReplicationBegun);
+
+        // No line tells which request went to this primary, so all have to be known, and none may have ended.
+        return requests.Count >= near.Count(found => found.Kind == LogEventKind.ReplicaConnected)
+            && requests.TrueForAll(KeepsLink);
+
+        bool KeepsLink(LogEvent request)
+        {
+            var later = EventIndex.Within(events, request.At, loss.At + UntilTimeout)
+                .Where(found => found.Author == request.Author && found.At > request.At).ToList();
+            return later.Exists(found => found.At > loss.At + Moment) && !later.Exists(found =>
+                found.Kind is LogEventKind.PrimaryLost or LogEventKind.Promoted || OwnLines.IsStartOrStop(found));
+        }
     }
 
     // After a reset, the line has only the number of the connection.

@@ -67,8 +67,9 @@ internal static class StaleReplicas
         let mayHang = causes.Exists(one => one.Kind == FaultKind.StoppedOrHung && one.Affected.Contains(shard.Replica))
             || state.Absent.Any(one => one.Member == shard.Replica && one.Kind == Absence.ListedAsFailed)
         let place = mayHang ? $"If {name} only hangs, its memory" : $"The files of {name}"
-        select $"{place} may have the only copy of the shard. It drops that if {facts.NameOf(shard.Primary)} is "
-            + "started without its keys: copy and check the data files before you restart either.";
+        select $"{place} may have the only copy of the shard, if the files of {facts.NameOf(shard.Primary)} lack the "
+            + $"keys; otherwise those can be newer. It drops its copy if {facts.NameOf(shard.Primary)} is started "
+            + "without its keys: copy and check the data files before you restart either.";
 
     /// <summary>Says which of two missing primaries of one shard has the later writes.</summary>
     /// <remarks>With Redis 8.8.0 and Valkey 9.1.0, the old primary alone did not end the outage.</remarks>

@@ -226,16 +226,12 @@ internal static class StateRemarks
             yield return $"If {facts.NamesOf(servers)} are down, too few servers remain for a quorum, and writes fail.";
         }
 
-        var saves = FailedSaves.Find(facts, state).Where(one => one.IsOngoing);
-        if (saves.SelectMany(one => one.Members).ToList() is [_, ..] unsaved)
+        var saves = FailedSaves.DescribeLasting(facts, FailedSaves.Find(facts, state), "save a snapshot");
+        var appends = FailedSaves.DescribeLasting(
+            facts, FailedAppends.Find(facts, state), "write the append-only file");
+        foreach (var sentence in saves.Concat(appends))
         {
-            yield return $"{facts.NamesOf(unsaved)} cannot save a snapshot, so writes may fail.";
-        }
-
-        var appends = FailedAppends.Find(facts, state).Where(one => one.IsOngoing);
-        if (appends.SelectMany(one => one.Members).ToList() is [_, ..] stuck)
-        {
-            yield return $"{facts.NamesOf(stuck)} cannot write the append-only file, so writes may fail.";
+            yield return sentence;
         }
 
         if (state.Absent.Count == 0 && FindCandidacy(facts) is { } waiting)

@@ -315,7 +315,7 @@ internal static class StoppedProcesses
         var others = facts.Restarts.Where(one => !lateShutdowns.Contains(facts.Starts.ShutdownBefore(one)));
         foreach (var restart in others)
         {
-            var settled = BeforeNextOutage(facts, restart, restart.At + Ending);
+            var settled = BeforeNextOutage(facts, restart, BeforeNextRestart(restarts, restart, restart.At + Ending));
             yield return new ProcessEnd(restart.Author, restart.At, settled)
             {
                 Restart = restart,

@@ -115,6 +115,7 @@ internal static class ConsulLog
             OfAuthor("restored user snapshot", LogEventKind.SnapshotRestored),
             OfAuthor("attempting bootstrap", LogEventKind.Bootstrapped),
             OfAuthor("failed to get previous log", LogEventKind.FirstEntries) with { Condition = IsOfFirstTerm },
+            OfAuthor("clearing log suffix", LogEventKind.EntriesDropped) with { Read = ReadDropped },
             new("deregistering member", LogEventKind.Reaped)
             {
                 Field = "member",
@@ -186,6 +187,11 @@ internal static class ConsulLog
 
     private static LogMessage ReadVoters(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { Number = byte.CreateSaturating(after.Count("Suffrage:Voter")) };
+
+    private static LogMessage ReadDropped(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        long.TryParse(LogName.FindField(after, "from"), out var first)
+        && long.TryParse(LogName.FindField(after, "to"), out var last)
+            ? message with { Number = byte.CreateSaturating(last - first + 1) } : message;
 
     private static LogMessage ReadPeerAfter(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { Subject = LogAddress.At(after), Address = LogAddress.At(after) };

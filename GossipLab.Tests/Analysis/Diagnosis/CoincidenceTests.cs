@@ -31,6 +31,48 @@ public sealed class CoincidenceTests
     public void Planned_work_is_not_blamed_for_the_loss_in_a_later_crash() =>
         Assert.Contains("1 requested failover. That is no fault.", Of("redis-crash-seconds-after-maintenance").Summary);
 
+    // All servers are stopped. s1 and s3 start with folders that are 10 s old, and 39 keys are gone.
+    [Fact]
+    public void Many_entries_that_restarted_servers_overwrite_may_be_lost_writes() => Assert.StartsWith(
+        "Data may be lost: s2 dropped 40 entries of its Raft log at 13:46:27, after a restart of s1 and s3.",
+        Assert.Single(Of("consul-two-servers-start-with-old-data").DataWarnings));
+
+    [Theory]
+    [InlineData("consul-frozen-leader-wakes-up")]
+    [InlineData("consul-all-servers-are-killed-beside-busy-clients")]
+    public void The_last_entries_of_an_old_leader_are_no_loss(string recording) =>
+        Assert.Empty(Of(recording).DataWarnings);
+
+    [Fact]
+    public void A_kill_seconds_after_a_planned_restart_is_an_incident_of_its_own() => Assert.Contains(
+        "c1 restarted, with no shutdown in the logs", Of("consul-client-is-killed-just-after-a-restart").Summary);
+
+    // The link of s1 and s2 is cut until 13:39:23, and port 8300 of s1 is blocked from 13:39:43 on. Then UDP of c2 is
+    // blocked, and c2 is killed at 13:41:09.
+    [Fact]
+    public void An_election_divides_failed_requests_and_only_an_answer_shows_that_TCP_is_open()
+    {
+        var diagnosis = Of("consul-cut-link-then-blocked-ports");
+
+        var times = diagnosis.Incidents.Select(diagnosis.Describe).ToList();
+
+        Assert.Contains("noticed at 13:39:46, last seen at 13:40:41, not known to be over", times);
+        Assert.Contains("noticed at 13:40:51, last seen at 13:41:10, not known to be over", times);
+    }
+
+    [Fact]
+    public void A_flag_that_is_younger_than_the_others_does_not_point_to_the_network() => Assert.Contains(
+        "but not n4. A flag on a primary is kept for twice", Of("redis-restarted-replica-flags-late").State!.Text);
+
+    [Fact]
+    public void A_full_disk_no_longer_stops_writes_after_a_failover()
+    {
+        var diagnosis = Of("redis-failover-from-a-full-disk");
+
+        Assert.EndsWith("so writes may fail there after a failover.", diagnosis.State!.Headline);
+        Assert.Contains("It was a replica from 13:39:25 on", Assert.Single(diagnosis.Interruptions).Text);
+    }
+
     [Fact]
     public void A_restarted_replica_that_cannot_take_over_is_not_said_to_have_old_data() => Assert.Contains(
         "redis-5 did not take over from its primary: it had not replicated since its own start.",

@@ -114,6 +114,16 @@ public sealed class ExcerptTests
         Assert.EndsWith("started again without their data.", Assert.Single(diagnosis.Incidents).Title);
     }
 
+    // The primary was killed 61 s before the verdict.
+    [Fact]
+    public void The_first_refusal_in_a_tail_gives_only_a_bound_for_the_end_of_a_primary() => Assert.Contains(
+        "seems to have ended at least 2.9 s earlier", Of("redis-tail-begins-among-refusals").Interruptions[^1].Text);
+
+    // n5 connects again at 13:36:52. Its old connection, which the log lacks, ends at 13:37:08.
+    [Fact]
+    public void The_end_of_an_old_connection_is_no_loss_of_a_replica_that_writes_on() => Assert.DoesNotContain(
+        "lost the connection to a replica", Of("redis-rotated-before-a-replica-loses-power").State!.Text);
+
     private static List<OutageBar> BarsOf(ClusterDiagnosis diagnosis, string name) =>
         [.. OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == name)];
 }
