@@ -48,6 +48,7 @@ internal static class DataLosses
             .Concat(DroppedEntries.DescribeLoss(facts));
         warnings.AddRange(ofServers.Count > 0 ? ofServers : inferred.Take(1));
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
+        warnings.AddRange(DescribeTruncated(facts).TakeLast(MaxTold));
         return warnings;
     }
 
@@ -55,7 +56,7 @@ internal static class DataLosses
     public static List<string> DescribeUnsure(LogFacts facts)
     {
         List<string> notes = [.. DescribeCopies(facts)];
-        if (notes.Count + facts.DataWarnings.Count == 0 && FindUnplannedTakeover(facts) is { } won)
+        if (FindUnplannedTakeover(facts) is { } won && !IsWarnedOf(facts, won.At))
         {
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
                 + $"{facts.TimeOf(won.At)} are lost. The logs do not tell whether there were any.");
@@ -64,10 +65,24 @@ internal static class DataLosses
         return notes;
     }
 
+    /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
+    public static bool IsWarnedOf(LogFacts facts, TimeSpan at) =>
+        facts.DataWarnings.Exists(warning => (warning.At - at).Duration() <= MaxReconnect);
+
     // A replica that is asked to take over first waits for all writes of its primary, unless it is forced.
     private static LogEvent? FindUnplannedTakeover(LogFacts facts) => facts.Log.Events.LastOf(won =>
         won.Kind == LogEventKind.Promoted && !facts.By(won.Author, won.At - MaxReconnect, won.At)
             .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false }));
+
+    // A node that becomes a replica gets its keys from another.
+    private static IEnumerable<DataWarning> DescribeTruncated(LogFacts facts) =>
+        from line in facts.Log.Side.Of(LogEventKind.AppendFileTruncated)
+        let next = facts.By(line.Author, line.At, facts.End).FirstOf(found => found.Kind
+            is LogEventKind.Available or LogEventKind.Following or LogEventKind.Started || found.IsLoadFailure)
+        where next is { Kind: LogEventKind.Available }
+        select new DataWarning(line.At, $"Data may be lost: {facts.NameOf(line.Author)} found the end of its "
+            + $"append-only file missing at {facts.TimeOf(line.At)}, and went on as primary. That can be one write or "
+            + "many: check DBSIZE.");
 
     private static IEnumerable<string> DescribeCopies(LogFacts facts)
     {

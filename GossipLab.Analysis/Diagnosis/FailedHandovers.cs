@@ -12,6 +12,15 @@ internal static class FailedHandovers
     // An election ends after two timeouts, by default 30 s.
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(35);
 
+    /// <summary>Returns a space and a sentence if a replica asks for votes as soon as it has its copy.</summary>
+    public static string DescribeLaterCandidacy(LogFacts facts, LogEvent end)
+    {
+        var requests = facts.Log.Candidacies.Where(found => found.Author == end.Author && found.At > end.At);
+        return end.Kind == LogEventKind.Synchronized
+            && LogFacts.Split(requests.Prepend(end), InterruptionReport.SameEnd)[0] is [_, .., var last]
+            ? $" That reason ended with its copy, but it waited for votes until {facts.TimeOf(last.At)} at least." : "";
+    }
+
     /// <summary>Warns of each replica whose requested failover has timed out, and that has not recovered.</summary>
     public static IEnumerable<string> DescribeTimeouts(LogFacts facts) => (
         from timeout in facts.Log.Side.Of(LogEventKind.FailoverTimedOut).LatestFirst().DistinctBy(one => one.Author)

@@ -249,11 +249,11 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         // A firewall that refuses new connections resets the open ones at once.
         if (attempts[0].Kind == LogEventKind.RequestRefused)
         {
-            return new FailedRequests(attempts, attempts[0].At);
+            return new FailedRequests(attempts, FindFirst(facts, attempts[0]));
         }
 
         var authors = attempts.Select(found => found.Author).ToHashSet();
-        var from = attempts[0].At;
+        var from = FindFirst(facts, attempts[0]);
         var election = facts.Log.Elections.LastOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At < from);
         var stalls = facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestStalled
             && found.At < attempts[0].At && !(found.At < election?.At) && authors.Contains(found.Author));
@@ -268,6 +268,14 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         }
 
         return new FailedRequests(attempts, from);
+    }
+
+    // Only the last attempts are examined. Under load, those are the last seconds of a long fault.
+    private static TimeSpan FindFirst(LogFacts facts, LogEvent first)
+    {
+        var all = facts.Log.FailedRequests.Where(found => found.Kind != LogEventKind.RequestStalled).ToList();
+        var skipped = all.SkipLast(MaxAttempts).Where(one => one.Kind == first.Kind && one.Author == first.Author);
+        return LogFacts.Split(skipped.Append(first), MaxPause)[^1][0].At;
     }
 
     // Only the text of a stalled request tells its server, by name or by address.

@@ -198,7 +198,13 @@ internal static class InterruptionSearch
         var last = facts.TimeOf(same.Max(report => report.Last));
         var when = last == first ? $"at {first}" : $"at times between {first} and {last}";
         var latest = same[^1].First;
-        var isApart = same[^1].LastFound > all.From && all.Members.Count > 1;
+
+        // A server notices a lost leader within seconds, so one that reports that much later had a leader until then.
+        var isLate = facts.Servers.Contains(latest.Author) && latest.At - all.From > MaxElection
+            && (facts.Log.Members[latest.Author].First < latest.At - FirstElection || facts.Log.Elections.Any(found =>
+                found.Kind == LogEventKind.LeadershipLost && found.Author == latest.Author
+                && (found.At - latest.At).Duration() <= FirstElection));
+        var isApart = (same[^1].LastFound > all.From || isLate) && all.Members.Count > 1;
         var part = isApart ? $" ({facts.NameOf(latest.Author)} only from {facts.TimeOf(latest.At)} on)" : "";
         var start = $"{facts.NamesOf(all.Members)} found no leader {when}{part}";
         var end = all switch

@@ -22,7 +22,11 @@ internal static class LastingCuts
             .Select(member => facts.By(member, period.From - MajorityLosses.Together, end + Moment)
                 .LastOf(found => found.Kind == LogEventKind.LostMajority))
             .OfType<LogEvent>().ToList();
-        if (losses.Where(loss => Lasts(facts, loss)).Max(loss => (TimeSpan?)loss.At) is { } last)
+
+        // An outage of the whole cluster ends when most serve again. A node that stays away has an incident of its own.
+        var isOver = incident.Kind == FaultKind.Unknown && incident.Members.Count == facts.MemberCount
+            && 2 * losses.Count(loss => FindRecovery(facts, loss) is not null) > facts.MemberCount;
+        if (!isOver && losses.Where(loss => Lasts(facts, loss)).Max(loss => (TimeSpan?)loss.At) is { } last)
         {
             return incident with { Period = period with { Until = null, LastSeen = last, IsFlagHeld = false } };
         }

@@ -493,4 +493,7 @@ public enum LogEventKind
 
     /// <summary>The author drops entries of its Raft log that its leader lacks; the number has how many.</summary>
     EntriesDropped,
+
+    /// <summary>The author starts with an append-only file whose end is missing.</summary>
+    AppendFileTruncated,
 }

@@ -137,6 +137,10 @@ internal static class ReplicaCauses
         {
             title += FailedHandovers.DescribeLostVotes(facts, own);
         }
+        else
+        {
+            title += FailedHandovers.DescribeLaterCandidacy(facts, end.Value);
+        }
 
         var flags = facts.AllOutages.Where(one => one.From <= own[0].At).ToList();
         var lasting = flags.FindAll(one => one.Contains(own[0].At));

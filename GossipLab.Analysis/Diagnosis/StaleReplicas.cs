@@ -43,7 +43,7 @@ internal static class StaleReplicas
     {
         var isReplaced = incident is { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung, Affected: [var node] }
             && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && HasSuccessor(facts, one));
-        return !isReplaced || facts.DataWarnings.Count > 0 ? incident : incident with
+        return !isReplaced || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
         {
             Advice = $"{incident.Advice} If its last writes matter, copy its files before it runs again: it then "
                 + "drops those that its successor did not get.",

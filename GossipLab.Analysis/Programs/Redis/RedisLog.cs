@@ -215,6 +215,7 @@ internal static class RedisLog
             OfAuthor("Done loading RDB, keys loaded: ", LogEventKind.LoadedKeys),
             OfAuthor("Running mode=standalone", LogEventKind.Standalone),
             OfAuthor("DB loaded from disk", LogEventKind.SnapshotLoaded),
+            OfAuthor("short read while loading the AOF file", LogEventKind.AppendFileTruncated),
             OfAuthor("DB loaded from append only file", LogEventKind.AppendFileLoaded),
             OfAuthor("Creating AOF base file ", LogEventKind.AppendFileCreated),
             OfAuthor("Calling fsync() on the AOF file", LogEventKind.AppendFileWritten),

@@ -73,6 +73,39 @@ public sealed class CoincidenceTests
         Assert.Contains("It was a replica from 13:39:25 on", Assert.Single(diagnosis.Interruptions).Text);
     }
 
+    // One shard loses keys at 14:07:36. Later n2 takes 100 writes that n5 does not get, and is killed.
+    [Fact]
+    public void A_loss_in_one_shard_does_not_hide_the_risk_in_another()
+    {
+        var diagnosis = Of("redis-two-shards-lose-writes-in-turn");
+
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("Writes that had not reached n5"));
+        Assert.Contains("copy its files before it runs again", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    // The port is closed for c1 at 14:03:49, under load.
+    [Fact]
+    public void Hundreds_of_failed_requests_are_dated_by_the_first() => Assert.Contains(
+        Of("consul-busy-client-is-refused").Interruptions, one => one.Text.Contains("failed between 14:03:50 and"));
+
+    // n2 starts with 83 of 301 keys.
+    [Fact]
+    public void A_primary_with_a_truncated_append_only_file_may_have_lost_writes() => Assert.StartsWith(
+        "Data may be lost: n2 found the end of its append-only file missing",
+        Assert.Single(Of("redis-append-only-file-is-truncated").DataWarnings));
+
+    [Fact]
+    public void A_replica_that_is_killed_in_an_outage_of_all_does_not_prolong_it()
+    {
+        var outage = Of("redis-replica-is-killed-in-a-cut-of-all").Incidents.Single(one => one.Members.Count == 6);
+
+        Assert.EndsWith("until 14:09:49 at the latest, now over", outage.Period.ToString());
+    }
+
+    [Fact]
+    public void A_replica_that_asks_for_votes_after_its_copy_is_said_to_do_so() => Assert.Contains(
+        "it waited for votes until 14:07:51 at least", Of("valkey-old-primary-asks-for-votes-after-its-copy").Summary);
+
     [Fact]
     public void A_restarted_replica_that_cannot_take_over_is_not_said_to_have_old_data() => Assert.Contains(
         "redis-5 did not take over from its primary: it had not replicated since its own start.",

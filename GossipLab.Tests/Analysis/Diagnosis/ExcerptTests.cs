@@ -124,6 +124,11 @@ public sealed class ExcerptTests
     public void The_end_of_an_old_connection_is_no_loss_of_a_replica_that_writes_on() => Assert.DoesNotContain(
         "lost the connection to a replica", Of("redis-rotated-before-a-replica-loses-power").State!.Text);
 
+    // s5 leads the larger side of a partition, and steps down only at the repair.
+    [Fact]
+    public void A_leader_is_not_counted_among_those_that_missed_one_for_the_whole_time() => Assert.Contains(
+        "(s5 only from 14:09:0", Of("consul-tails-of-a-repaired-cut-of-five-servers").Interruptions[^1].Text);
+
     private static List<OutageBar> BarsOf(ClusterDiagnosis diagnosis, string name) =>
         [.. OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == name)];
 }
