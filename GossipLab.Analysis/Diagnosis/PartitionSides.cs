@@ -211,6 +211,16 @@ internal static class PartitionSides
         .DistinctBy(found => found.Subject).Where(first => first.IsFailure && side.Contains(first.Author))
         .Any(first => side.Contains(first.Subject) && !facts.Log.Members[first.Subject].HasLog);
 
+    /// <summary>Returns those of the larger side that miss all of the smaller, and only these miss them.</summary>
+    public static IEnumerable<int> FindOpposed(LogFacts facts, int[] smaller, int[] larger, List<LogEvent> problems)
+    {
+        var pairs = problems.Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false })
+            .Select(found => (found.Author, found.Subject)).ToHashSet();
+        return larger.Where(member => smaller.Length > 0 && facts.Log.Members[member].HasLog
+            && smaller.All(other => pairs.Contains((member, other)) && pairs.Contains((other, member)))
+            && !larger.Any(own => pairs.Contains((own, member))));
+    }
+
     /// <summary>Returns the sentences that name the sides.</summary>
     public static string Describe(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
     {

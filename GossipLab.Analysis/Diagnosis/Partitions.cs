@@ -450,7 +450,8 @@ internal static class Partitions
         ];
         var companions = FindCompanions(facts, smaller, [.. larger.Union(down).Except(smaller)], problems);
         var unlinked = PartitionSides.FindUnlinked(facts, inSmaller, problems, doubted);
-        int[] unknown = [.. doubted.Concat(unlinked).Except(companions).Order()];
+        var opposed = PartitionSides.FindOpposed(facts, smaller, larger, problems);
+        int[] unknown = [.. doubted.Concat(unlinked).Except(companions).Except(opposed).Order()];
         return new LikelyCause(FaultKind.Partition, smaller)
         {
             Title = PartitionSides.Describe(facts, smaller, larger, companions, unknown),

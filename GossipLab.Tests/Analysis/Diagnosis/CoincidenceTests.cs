@@ -83,6 +83,11 @@ public sealed class CoincidenceTests
         Assert.Contains("copy its files before it runs again", diagnosis.OngoingFirst[0].Advice);
     }
 
+    // n3 is still cut off when n1 and n4 are divided from n2 and n3.
+    [Fact]
+    public void A_member_that_only_the_smaller_side_misses_and_that_misses_it_has_a_side() => Assert.Contains(
+        "n2 on one side, n1 and n4 on the other.", Of("consul-partition-begins-during-a-cut").Summary);
+
     // The port is closed for c1 at 14:03:49, under load.
     [Fact]
     public void Hundreds_of_failed_requests_are_dated_by_the_first() => Assert.Contains(
