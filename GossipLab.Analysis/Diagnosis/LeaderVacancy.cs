@@ -283,7 +283,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     private LeaderVacancy WithMisses(LogFacts facts)
     {
         var log = facts.Log.Members[Leader];
-        var lastLine = log.Last < End.At ? log.Last : log.FindSilenceBefore(End.At - Moment)?.From;
+        var before = End.At - Moment;
+        var lastLine = log.FindSilenceBefore(before) is { } silence && silence.To >= before ? silence.From : log.Last;
         if (IsSilenceVacant || lastLine is not { } since || !HasLogsOfAllServers(facts, since))
         {
             return this;

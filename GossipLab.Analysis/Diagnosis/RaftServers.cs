@@ -7,6 +7,7 @@ internal static class RaftServers
     public const int UsualMinimum = 3;
 
     private const int MaxFailures = 200;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
 
@@ -141,10 +142,19 @@ internal static class RaftServers
             var until = returns.Min();
             var isCommon = 2 * returns.Count(at => at is not null) > returns.Count
                 && facts.Servers.TrueForAll(server => FailuresOf(server).Any(one => one.Contains(from)));
-            if (isCommon && until - from > MaxLease)
+            if (isCommon && until - from > MaxLease && !facts.Servers.Exists(server => WritesOn(server, from, until)))
             {
                 yield return new IncidentPeriod(from, until);
             }
+        }
+
+        // Most lines of a leader are no events. A member that is cut off lists it as failed all the same.
+        bool WritesOn(int server, TimeSpan from, TimeSpan? until)
+        {
+            var log = facts.Log.Members[server];
+            var before = until.GetValueOrDefault() - Moment;
+            var last = log.FindSilenceBefore(before) is { } silence && silence.To >= before ? silence.From : log.Last;
+            return !(last <= from + Moment);
         }
 
         IEnumerable<LogOutage> FailuresOf(int server) =>

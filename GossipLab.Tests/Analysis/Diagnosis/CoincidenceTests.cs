@@ -88,6 +88,11 @@ public sealed class CoincidenceTests
     public void A_member_that_only_the_smaller_side_misses_and_that_misses_it_has_a_side() => Assert.Contains(
         "n2 on one side, n1 and n4 on the other.", Of("consul-partition-begins-during-a-cut").Summary);
 
+    // n3 and the client n5 are cut off, and n3 is killed. n1 leads all the time.
+    [Fact]
+    public void A_leader_that_writes_on_is_not_drawn_as_missing_because_a_client_lists_all_servers() =>
+        Assert.Empty(Of("consul-cut-off-client-lists-all-servers").TimesWithoutLeader);
+
     // The port is closed for c1 at 14:03:49, under load.
     [Fact]
     public void Hundreds_of_failed_requests_are_dated_by_the_first() => Assert.Contains(

@@ -42,7 +42,8 @@ public sealed class AgentLogTests : IAsyncDisposable
     [InlineData("a b:c", "Agent logs: \"b:c\" is not a host:port")]
     public async Task An_invalid_address_is_named(string addresses, string reason)
     {
-        using var agents = await SerfAgents.StartAsync(1, "-profile=local");
+        // With the profile "local", Serf closes a connection after 1 s, which a busy machine can exceed.
+        using var agents = await SerfAgents.StartAsync(1);
 
         var refusal = await Assert.ThrowsAsync<LabLimitException>(() => _rig.AttachAsync(
             Asking(new WatchRequest(WatchedProgram.Memberlist, agents.AddressOf(0)), addresses, "")));
