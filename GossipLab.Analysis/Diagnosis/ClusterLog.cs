@@ -288,6 +288,10 @@ public sealed record LogMember(string Name)
     /// <summary>The paths of its logs.</summary>
     internal IReadOnlyList<string> Paths { get; init; } = [];
 
+    /// <summary>Returns the start of its silence at a time; if it is not silent then, its last line of all.</summary>
+    internal TimeSpan? FindSilenceStart(TimeSpan time) =>
+        FindSilenceBefore(time) is { } silence && silence.To >= time ? silence.From : Last;
+
     /// <summary>Returns the last silence that begins at a time or before it; null if there is none.</summary>
     internal LogSilence? FindSilenceBefore(TimeSpan time)
     {

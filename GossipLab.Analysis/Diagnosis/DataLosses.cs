@@ -46,7 +46,16 @@ internal static class DataLosses
         List<DataWarning> ofServers = [.. EmptyServers.DescribeLoss(facts), .. LoneLeaders.DescribeLoss(facts)];
         var inferred = NewClusters.DescribeLoss(facts).Concat(EmptyServers.DescribeStaleLeader(facts))
             .Concat(DroppedEntries.DescribeLoss(facts));
-        warnings.AddRange(ofServers.Count > 0 ? ofServers : inferred.Take(1));
+        foreach (var warning in inferred)
+        {
+            // One loss leaves several signs, but it must not hide a loss at another time.
+            if (!ofServers.Exists(told => (told.At - warning.At).Duration() <= ProblemPeriod.Pause))
+            {
+                ofServers.Add(warning);
+            }
+        }
+
+        warnings.AddRange(ofServers);
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
         warnings.AddRange(DescribeTruncated(facts).TakeLast(MaxTold));
         return warnings;

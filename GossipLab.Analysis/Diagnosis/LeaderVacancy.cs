@@ -282,9 +282,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     // most servers find none.
     private LeaderVacancy WithMisses(LogFacts facts)
     {
-        var log = facts.Log.Members[Leader];
-        var before = End.At - Moment;
-        var lastLine = log.FindSilenceBefore(before) is { } silence && silence.To >= before ? silence.From : log.Last;
+        var lastLine = facts.Log.Members[Leader].FindSilenceStart(End.At - Moment);
         if (IsSilenceVacant || lastLine is not { } since || !HasLogsOfAllServers(facts, since))
         {
             return this;
@@ -374,8 +372,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     private static LogEvent? FindFreeze(LogFacts facts, LogEvent won, LogEvent election)
     {
         var before = election.At - Moment;
-        var log = facts.Log.Members[won.Author];
-        var lastLine = log.FindSilenceBefore(before) is { } silence && silence.To >= before ? silence.From : log.Last;
+        var lastLine = facts.Log.Members[won.Author].FindSilenceStart(before);
         if (election.Kind != LogEventKind.LeadershipAcquired || lastLine is not { } since || since > before)
         {
             return null;

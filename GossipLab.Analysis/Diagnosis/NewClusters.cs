@@ -35,11 +35,11 @@ internal static class NewClusters
     {
         var known = facts.Log.Side.Of(LogEventKind.Bootstrapped).LastOrNull();
         var first = facts.Log.Side.Of(LogEventKind.FirstEntries).LastOf(line =>
-            FindLeaderBefore(facts, line) is not { } led || WereAllAwaySince(facts, led.At, line.At));
+            FindLeaderBefore(facts, line) is not { } led || WereMostAway(facts, led.At, line.At));
         return known is not { } bootstrap || first?.At - bootstrap.At > ProblemPeriod.Pause ? first : known;
     }
 
-    private static bool WereAllAwaySince(LogFacts facts, TimeSpan from, TimeSpan to) => RaftServers.HaveMajority(facts,
+    private static bool WereMostAway(LogFacts facts, TimeSpan from, TimeSpan to) => RaftServers.HaveMajority(facts,
         facts.Within(from, to).Where(IsOfAbsence).Select(found => found.Subject)
             .Concat(facts.Restarts.Where(start => start.At > from && start.At < to).Select(start => start.Author)));
 

@@ -149,13 +149,8 @@ internal static class RaftServers
         }
 
         // Most lines of a leader are no events. A member that is cut off lists it as failed all the same.
-        bool WritesOn(int server, TimeSpan from, TimeSpan? until)
-        {
-            var log = facts.Log.Members[server];
-            var before = until.GetValueOrDefault() - Moment;
-            var last = log.FindSilenceBefore(before) is { } silence && silence.To >= before ? silence.From : log.Last;
-            return !(last <= from + Moment);
-        }
+        bool WritesOn(int server, TimeSpan from, TimeSpan? until) =>
+            !(facts.Log.Members[server].FindSilenceStart(until.GetValueOrDefault() - Moment) <= from + Moment);
 
         IEnumerable<LogOutage> FailuresOf(int server) =>
             facts.OutagesOf(server).Where(outage => outage is { IsFailed: true, First.IsSecondPool: false });

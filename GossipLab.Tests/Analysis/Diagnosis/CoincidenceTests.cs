@@ -93,6 +93,19 @@ public sealed class CoincidenceTests
     public void A_leader_that_writes_on_is_not_drawn_as_missing_because_a_client_lists_all_servers() =>
         Assert.Empty(Of("consul-cut-off-client-lists-all-servers").TimesWithoutLeader);
 
+    // Two recordings of the same names, half an hour apart.
+    [Fact]
+    public void One_loss_of_the_servers_does_not_hide_another()
+    {
+        var first = LinesOf("sequences/consul-stale-server-is-elected-by-a-wiped-one");
+        var second = LinesOf("sequences/consul-two-servers-start-with-old-data");
+
+        var warnings = Diagnose(TextOf(first.Concat(second))).DataWarnings;
+
+        Assert.Contains(warnings, warning => warning.Contains("s2 had been away", StringComparison.Ordinal));
+        Assert.Contains(warnings, warning => warning.Contains("13:4", StringComparison.Ordinal));
+    }
+
     // The port is closed for c1 at 14:03:49, under load.
     [Fact]
     public void Hundreds_of_failed_requests_are_dated_by_the_first() => Assert.Contains(
