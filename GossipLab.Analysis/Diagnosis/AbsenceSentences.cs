@@ -216,7 +216,8 @@ internal static class AbsenceSentences
         }
 
         var earlier = DividedViews.LastingOf(facts, absent.Member).Where(outage => outage.From <= missed);
-        var byWhom = DividedViews.ByWhom(facts, [.. earlier]);
+        var byWhom = absent.EarlyAccusers.Count > 0
+            ? $" by {facts.NamesOf(absent.EarlyAccusers)}" : DividedViews.ByWhom(facts, [.. earlier]);
         var since = absent.Since.Write(facts.Log.Times);
         return byWhom.Length > 0 ? $"{since}; missed since {facts.TimeOf(missed)}{byWhom}"
             : $"{since}; missed already at {facts.TimeOf(missed)}, and not back since";

@@ -77,6 +77,9 @@ public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since)
     /// <summary>Whether those that list it as failed miss more members than they are.</summary>
     internal bool HasOutnumberedListers { get; init; }
 
+    /// <summary>The few that missed it well before, while others that ran did not; otherwise empty.</summary>
+    internal IReadOnlyList<int> EarlyAccusers { get; init; } = [];
+
     /// <summary>Returns whether it was retired, or has been away for so long that this is likely.</summary>
     internal bool IsOld(TimeSpan end) => Kind == Absence.Retired || end - Since.At > TimeSpan.FromDays(1);
 }

@@ -9,6 +9,7 @@ internal static class DividedViews
     private const int MaxNamed = 8;
     private const int MaxMembers = 12; // Of more members that report a failure, not all are kept.
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(15);
 
     /// <summary>Returns words such as " by n1 and n2" if the verdicts are those of one side; otherwise empty.</summary>
     public static string ByWhom(LogFacts facts, IReadOnlyList<LogOutage> outages)
@@ -38,9 +39,35 @@ internal static class DividedViews
         return hasRun && authors.Length is > 0 and <= MaxNamed ? $" by {facts.NamesOf(authors)}" : "";
     }
 
-    /// <summary>Notes whether those that list a member as failed miss more members than they are.</summary>
-    public static AbsentMember Mark(LogFacts facts, AbsentMember absent) =>
-        absent with { HasOutnumberedListers = HasOutnumberedListers(facts, absent) };
+    /// <summary>Notes where only a part of the members stands behind an absence, or behind its start.</summary>
+    public static AbsentMember Mark(LogFacts facts, AbsentMember absent) => absent with
+    {
+        HasOutnumberedListers = HasOutnumberedListers(facts, absent),
+        EarlyAccusers = FindEarlyAccusers(facts, absent),
+    };
+
+    // A verdict reaches every member on the side of its author. So one that ran without it was on another side.
+    private static int[] FindEarlyAccusers(LogFacts facts, AbsentMember absent)
+    {
+        if (!facts.Log.Program.ReportsProbes || facts.Size > MaxMembers
+            || Onsets.FindEarlierMiss(facts, absent.Member, absent.Since.At) is not { } missed)
+        {
+            return [];
+        }
+
+        var early = facts.About(absent.Member, missed, absent.Since.At - Ending)
+            .Where(found => found is { IsSecondPool: false, Author: >= 0 }).ToList();
+        int[] accusers =
+        [
+            .. early.Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion)
+                .Select(found => found.Author).Distinct().Order(),
+        ];
+        var others = facts.Authors.Except(accusers).Except([absent.Member]).Select(other => facts.Log.Members[other]);
+        var isDivided = early.FirstOf(found => found.IsFailure) is { } verdict
+            && absent.Since.At - verdict.At > Spreading && 2 * accusers.Length < facts.Sizes.At(missed)
+            && others.Any(other => other.First <= missed - Spreading && other.Last >= absent.Since.At);
+        return isDivided ? accusers : [];
+    }
 
     private static bool HasOutnumberedListers(LogFacts facts, AbsentMember absent)
     {
@@ -64,36 +91,39 @@ internal static class DividedViews
     public static List<LogOutage> LastingOf(LogFacts facts, int member) =>
         [.. facts.OutagesOf(member).Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })];
 
-    /// <summary>Says which of the failed members ran after the verdict, and whether they miss their accusers.</summary>
-    public static IEnumerable<string> Describe(
-        LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
+    /// <summary>Says which of the failed members ran after the verdict.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts, List<AbsentMember> absent)
     {
-        if (!facts.Log.Program.ReportsProbes)
+        int[] running = [.. FindOutlived(facts, absent).Select(outage => outage.Member).Order()];
+        if (running.Length > 0)
         {
-            yield break;
-        }
-
-        var outages = absent.Where(one => one.Kind is Absence.ListedAsFailed or Absence.Removed)
-            .Where(one => one.Kind == Absence.Removed || !(facts.Log.Members[one.Member].Last < one.Since.At))
-            .SelectMany(one => LastingOf(facts, one.Member).TakeLast(1)).ToList();
-        int[] running = [.. outages.Where(outage => RanOn(facts, outage)).Select(outage => outage.Member).Order()];
-        if (running.Length == 0)
-        {
-            yield break;
-        }
-
-        var limit = LastLines.AsOf(facts, running);
-        yield return $"{facts.NamesOf(running)} still ran after being listed as failed{limit}.";
-
-        // A member that the others refuse misses them too.
-        var refused = causes.Where(cause => cause.IsRejection || cause.Kind == FaultKind.NameConflict)
-            .Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members);
-        if (outages.Exists(outage => running.Except(refused).Contains(outage.Member) && IsMutual(facts, outage)))
-        {
-            yield return "Members that ran have missed each other, which points to the network (such as a partition) "
-                + "or to overload.";
+            yield return $"{facts.NamesOf(running)} still ran after being listed as failed"
+                + $"{LastLines.AsOf(facts, running)}.";
         }
     }
+
+    /// <summary>Says that failed members miss their accusers; null if they do not, or a cause tells why.</summary>
+    /// <remarks>Without it, a headline from the tails of a partition reads as a list of broken members.</remarks>
+    public static string? DescribeMutual(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        // A member that the others refuse misses them too.
+        var explained = causes.Where(cause => cause.Period.Until is null)
+            .Where(cause => cause.IsRejection || cause.Kind is FaultKind.NameConflict or FaultKind.SendRefused
+                or FaultKind.Partition or FaultKind.PartialPartition)
+            .SelectMany(cause => cause.Members).ToHashSet();
+        var isMutual = FindOutlived(facts, state.Absent)
+            .Any(outage => !explained.Contains(outage.Member) && IsMutual(facts, outage));
+        return isMutual ? "Members that ran have missed each other, which points to the network (such as a partition) "
+            + "or to overload: a member that is listed as failed can be healthy." : null;
+    }
+
+    private static IEnumerable<LogOutage> FindOutlived(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
+        from one in absent
+        where facts.Log.Program.ReportsProbes && one.Kind is Absence.ListedAsFailed or Absence.Removed
+        where one.Kind == Absence.Removed || !(facts.Log.Members[one.Member].Last < one.Since.At)
+        from outage in LastingOf(facts, one.Member).TakeLast(1)
+        where RanOn(facts, outage)
+        select outage;
 
     private static bool RanOn(LogFacts facts, LogOutage outage) =>
         outage.IsOpen && facts.Log.Members[outage.Member].Last > outage.FirstFailure?.At + Ending;

@@ -16,6 +16,20 @@ internal static class EndRemarks
             && found is { Kind: LogEventKind.ConnectionSilent, IsSync: false, IsSecondPool: false });
     }
 
+    /// <summary>Returns whether a port of a member can have accepted a connection while it was missed.</summary>
+    public static bool MayBeListening(LogFacts facts, LogOutage outage)
+    {
+        // If members share a machine, no line tells whose port it was.
+        var ofMachine = outage.Accusers
+            .SelectMany(accuser => facts.By(accuser, outage.From - facts.ProbeInterval, outage.To))
+            .Where(found => found.Subject >= facts.MemberCount);
+
+        // The second pool still probes it after the verdict, when a cut that hid the hang can be over.
+        var late = EventIndex.Within(facts.Echoes, outage.From, outage.IsOpen ? facts.End : outage.End)
+            .Where(found => found.Subject == outage.Member && !found.IsSync);
+        return ofMachine.Concat(late).Any(found => found.Kind == LogEventKind.ConnectionSilent);
+    }
+
     /// <summary>Returns them as sentences.</summary>
     public static IEnumerable<string> Find(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
@@ -40,7 +54,7 @@ internal static class EndRemarks
         if (facts.Log.Program.ReportsProbes
             && ends.TrueForAll(end => end is { Kind: EndKind.Stopped, IsRefusing: false, EndedAt: null }))
         {
-            yield return "A machine that is down or paused leaves the same lines.";
+            yield return "A machine that is down or paused leaves the same lines, and so does a hang behind a cut.";
         }
 
         // A node reports a cut only once, so an excerpt that begins just after that line is empty too.

@@ -120,7 +120,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .. UnjoinedMembers.DescribeSilent(facts, absent),
             .. SilentMembers.DescribeEndedLogs(facts, causes, absent),
             .. RaftPort.DescribeLostHosts(facts, absent),
-            .. DividedViews.Describe(facts, causes, absent),
+            .. DividedViews.Describe(facts, absent),
             .. AbsenceSentences.DescribeRunning(facts, absent),
             .. LastLines.DescribeReturns(facts, absent),
             .. LastEvidence.DescribeDoubts(facts, absent, listed),

@@ -227,7 +227,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         {
             { Kind: FaultKind.FailoverBlocked, Period.Until: not null } => ReplicaCauses.PastFailoverAdvice,
             _ when MovedNodes.IsAfterRepair(facts, cause) => cause.Advice,
-            { Advice: SecondPool.AdviceWithRaft } => cause.Advice,
+            { Advice: SecondPool.AdviceWithRaft or StreamCauses.LinkAdvice } => cause.Advice,
             _ when CrashLoops.IsOfDisk(facts, cause) => OwnReports.DiskAdvice,
             _ when ReplicaCauses.IsHandover(facts, cause) => ReplicaCauses.HandoverAdvice,
             { Kind: FaultKind.Shutdown } when ReplicaCauses.IsShutdownOfReplicas(facts, cause)

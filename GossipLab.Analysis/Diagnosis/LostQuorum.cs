@@ -52,7 +52,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         }
 
         var byRemoval = facts.Servers.ToLookup(server => WasRemovedBy(facts, server, last - MaxRemoval));
-        var order = byRemoval.Count < 2 ? "" : AdviseStart(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
+        var order = byRemoval.Count < 2 ? "" : AdviseOrder(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
         return new LostQuorum(
             $"The servers have lost their quorum{ConditionOf(facts)}: writes fail.",
             $"All of the servers {facts.NamesOf(facts.Servers)} are missing.{order}",
@@ -112,7 +112,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var byRemoval = gone.Select(one => one.Member).Union(away).Order()
             .ToLookup(server => WasRemovedBy(facts, server, lost - MaxRemoval));
         return byRemoval.Count < 2 ? DescribeUnseenRemoval(gone)
-            : AdviseStart(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
+            : AdviseOrder(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
     }
 
     // A leader removes a failed server within seconds.
@@ -181,7 +181,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         int[] idle = [.. running.Intersect(removed)];
         int[] needed = [.. facts.Servers.Except(running).Except(removed)];
         var isTooFew = idle.Length > 0 && needed.Length > 0 && running.Length - idle.Length <= needed.Length;
-        return isTooFew ? AdviseStart(facts, idle, needed) : null;
+        return isTooFew ? AdviseOrder(facts, idle, needed) : null;
     }
 
     private static string DescribeRemovals(LogFacts facts, int[] running) => running.Length < facts.Servers.Count
@@ -190,9 +190,10 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
                 + "Raft between those that run."
             : "";
 
-    private static string AdviseStart(LogFacts facts, int[] removed, int[] needed) =>
+    // Those that are needed can also be frozen or cut off, so a start need not be the remedy.
+    private static string AdviseOrder(LogFacts facts, int[] removed, int[] needed) =>
         $" A server that was removed earlier has no vote, which holds for {facts.NamesOf(removed)}: "
-        + $"start {facts.NamesOf(needed)} first.";
+        + $"bring back {facts.NamesOf(needed)} first.";
 
     // A candidate asks each server for its vote, and a connection takes 10 s to time out.
     private static string? DescribeTimeouts(LogFacts facts, int[] running)

@@ -8,6 +8,12 @@ internal static class MemberReturns
     /// <summary>Returns the outages of those members of an incident that had failed, and are back.</summary>
     public static List<LogOutage> Of(LikelyCause cause)
     {
+        // One end of a link is not back while the other is missed.
+        if (cause is { Kind: FaultKind.SecondPool, Members.Count: 2, Period.Until: null })
+        {
+            return [];
+        }
+
         var missing = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
         var back = cause.Members.Except(missing).ToHashSet();
         return [.. cause.Outages.Where(outage => outage.IsFailed && back.Contains(outage.Member))];
@@ -17,7 +23,7 @@ internal static class MemberReturns
     public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
     {
         // Verdicts come and go while such a cut lasts.
-        if (cause.Kind == FaultKind.PartialPartition)
+        if (cause.Kind is FaultKind.PartialPartition or FaultKind.BlockedRaft)
         {
             return cause;
         }

@@ -76,7 +76,7 @@ public sealed record OutageBar(
             var to = EndOf(outage, cause, absent, state);
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
-            bars.AddRange(diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : [bar]);
+            bars.AddRange(diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : Divide(bar, absent));
             if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {
                 int[] own = [.. witnesses.Except(cause.Members)];
@@ -106,6 +106,18 @@ public sealed record OutageBar(
     {
         var verdict = outage.FirstFailure?.At ?? outage.To;
         return [bar with { To = verdict }, bar with { Kind = OutageBarKind.Unknown, From = verdict }];
+    }
+
+    // A member can work on one side of a cut until it ends.
+    private static OutageBar[] Divide(OutageBar bar, AbsentMember? absent)
+    {
+        if (bar.Kind != OutageBarKind.Failed || absent is not { EarlyAccusers: [_, ..] early, Since.At: var since }
+            || since <= bar.From || since > bar.To)
+        {
+            return [bar];
+        }
+
+        return [bar with { Kind = OutageBarKind.OneSided, To = since, Witnesses = early }, bar with { From = since }];
     }
 
     // A bar that just ends would read as a return.

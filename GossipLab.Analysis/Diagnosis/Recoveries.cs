@@ -150,7 +150,8 @@ internal static class Recoveries
             + $"{facts.NamesOf(holders)}{step} the network from there to {name}.";
 
     private static bool HasFlaggedLately(LogFacts facts, int holder, int member) =>
-        facts.By(holder, facts.End - UsualFlagTime, facts.End).Any(found => found.IsFailure && found.Subject == member);
+        facts.By(holder, facts.End - UsualFlagTime, facts.End)
+            .Any(found => (found.IsFailure || found.Kind == LogEventKind.LateVerdict) && found.Subject == member);
 
     /// <summary>Says which nodes replicate again without any cleared flag. That of a replica goes at once.</summary>
     public static IEnumerable<string> DescribeUncleared(LogFacts facts, EndState state) =>

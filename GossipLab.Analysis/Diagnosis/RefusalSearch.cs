@@ -152,10 +152,21 @@ internal static class RefusalSearch
     {
         var members = same.Select(report => report.First.Author).ToHashSet();
         return same.Exists(one => IsForAll(one) && !HaveOthersIgnored(facts, one.First)
+                && !FollowsLateVerdict(facts, one.First)
                 && !(one.IsOngoing && MajorityLosses.OthersServeOn(facts, one.First)))
             || (members.Count >= MinWitnesses && 2 * members.Count >= facts.Authors.Count
             && !facts.Within(same[0].First.At - SameStart, same[0].First.At + SameStart).Any(found =>
                 found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed && members.Contains(found.Subject)));
+    }
+
+    // A node that wakes up reads the verdicts that wait in its connections, also those that all others have cleared.
+    private static bool FollowsLateVerdict(LogFacts facts, LogEvent refusal)
+    {
+        var verdict = facts.By(refusal.Author, refusal.At - Moment, refusal.At)
+            .LastOf(found => found.IsFailure || found.Kind == LogEventKind.LateVerdict);
+        var others = facts.Authors.Except([refusal.Author]).ToList();
+        return verdict?.Kind == LogEventKind.LateVerdict
+            && 2 * others.Count(other => MajorityLosses.WasUnavailable(facts.By(other), refusal.At)) < others.Count;
     }
 
     // Nodes can differ in cluster-require-full-coverage, as after a restart that has undone a CONFIG SET.

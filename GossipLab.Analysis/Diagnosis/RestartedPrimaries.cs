@@ -57,6 +57,12 @@ internal static class RestartedPrimaries
                 + $"snapshot, and went on as primary. {writes}");
         }
 
+        var others = starts.Except(runs.Select(run => run[0])).Select(start => RunOf(facts, start));
+        foreach (var warning in others.SelectMany(run => DescribeRestartedSuccessor(facts, run)).TakeLast(MaxTold))
+        {
+            yield return warning;
+        }
+
         // The log of the primary tells more, unless it begins with the load of a snapshot.
         var open = runs.Where(run => BeginsLog(facts, run[0]))
             .Where(run => LoadOf(facts, run) is not (null or LogEventKind.AppendFileLoaded));
@@ -103,6 +109,21 @@ internal static class RestartedPrimaries
         where facts.Log.Program.HasCluster && IsWithoutCluster(facts, start)
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
+
+    // A failover saves nothing if the replica has restarted too, and has replicated only from this process since.
+    private static IEnumerable<DataWarning> DescribeRestartedSuccessor(LogFacts facts, List<LogEvent> run) =>
+        from request in run.Where(found => found.Kind == LogEventKind.ReplicaConnected).Take(1)
+        where facts.Restarts.Contains(run[0]) && !MayHaveSavedAll(facts, run)
+        where !run.Exists(found => found.Kind == LogEventKind.Following && found.At <= request.At)
+        from won in facts.Within(request.At, request.At + MaxCopy).Where(found => found.Kind == LogEventKind.Promoted)
+        where StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == request.Author
+        from start in facts.Restarts.Where(one => one.Author == won.Author && one.At < won.At).TakeLast(1)
+        let own = RunOf(facts, start)
+        where own.FirstOf(found => found.Kind == LogEventKind.Synchronized)?.At >= request.At
+            && !MayHaveSavedAll(facts, own)
+        select new DataWarning(won.At, $"Data may be lost: {facts.NameOf(request.Author)} and its replica "
+            + $"{facts.NameOf(won.Author)} had both restarted when that one took over at {facts.TimeOf(won.At)}. The "
+            + "shard has only what was on disk, so the writes since its last snapshot are gone. Check DBSIZE.");
 
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
         facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts)

@@ -134,8 +134,11 @@ internal static class SecondPool
         facts.Next(problem.Author, LogEventKind.Started, TimeSpan.MinValue)?.At <= problem.At;
 
     /// <summary>Returns the server that nearly all lines concern, or else all servers, and the same in words.</summary>
-    public static (int[] Members, string Between) FindEnds(LogFacts facts, List<LogEvent> lines)
+    public static (int[] Members, string Between) FindEnds(LogFacts facts, List<LogEvent> problems)
     {
+        // Any server repeats a verdict, but a failed probe or connection has two ends.
+        var lines = problems.FindAll(found => !found.IsFailure && found.Subject != found.Author) is [_, ..] direct
+            ? direct : problems;
         var counts = lines.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one).ToList();
         var least = Math.Max(Most * lines.Count, counts.Max(one => one.Value));
         int[] central = [.. counts.Where(one => one.Value >= least).Select(one => one.Key)];

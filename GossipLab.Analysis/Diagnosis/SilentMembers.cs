@@ -278,8 +278,10 @@ internal static class SilentMembers
         var latest = elections[^1];
         var informed = elections.Where(found => (found.At - known.At).Duration() <= Settling)
             .Select(found => found.Author).ToHashSet();
-        var news = facts.Log.Elections.Where(found => found.At > last + Settling && latest.At - found.At < CatchingUp)
-            .ToList();
+
+        // That a leader is missed after a report does not confirm the report.
+        var news = facts.Log.Elections.Where(found => found.At > last + Settling && found.At <= latest.At)
+            .Where(found => latest.At - found.At < CatchingUp).ToList();
         return latest.At > last + 2 * Settling && news.Count > 1 && !WasSeenSince(facts, member, latest.At)
             && news.Exists(found => found.Kind != LogEventKind.LeaderElected || informed.Contains(found.Author))
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed

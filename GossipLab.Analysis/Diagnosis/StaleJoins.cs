@@ -13,32 +13,49 @@ internal static class StaleJoins
     /// <summary>Returns the log without those joins.</summary>
     public static ClusterLog Remove(ClusterLog log)
     {
-        if (!log.Events.Any(found => found.Kind == LogEventKind.Joined && IsSilent(found)))
+        if (!log.Events.Any(found => found.Kind == LogEventKind.Joined && (IsSilent(found) || IsUncovered(found))))
         {
             return log;
         }
 
         var refutations = new EventIndex(log, _ => 0, found => found.Kind == LogEventKind.Refutation);
         var accusations = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Suspicion);
+        var refusals = new EventIndex(log, found => found.Subject, IsRefusal);
         var joinsBy = new EventIndex(log, found => found.Author, IsJoin);
         var joinsOf = new EventIndex(log, found => found.Subject, IsJoin);
         return log with { Events = log.Events.Where(found => !IsStale(found)).ToArray() };
 
         static bool IsJoin(LogEvent found) => found is { Kind: LogEventKind.Joined, IsSecondPool: false };
 
+        static bool IsRefusal(LogEvent found) => found.Kind == LogEventKind.ConnectionRefused;
+
         bool IsSilent(LogEvent join) => !(join.At - log.Members[join.Subject].Last <= MaxSkew);
+
+        bool IsUncovered(LogEvent join) => log.Members[join.Subject].First - join.At > MaxSkew;
 
         bool IsStale(LogEvent found)
         {
-            if (found.Kind != LogEventKind.Joined || !IsSilent(found)
+            if (found.Kind != LogEventKind.Joined || !(IsSilent(found) || IsUncovered(found))
                 || !accusations.Of(found.Subject, found.At, found.At + MaxSkew).Any())
             {
                 return false;
             }
 
             var isRefuted = refutations.Of(0, found.At - Waking, found.At + Waking).Any();
+            if (IsUncovered(found))
+            {
+                return (isRefuted || ComesWithOther(found)) && IsRefusedAtOnce(found);
+            }
+
             return log.Members[found.Subject].HasLog
                 ? isRefuted || ComesWithOther(found) : isRefuted && ComesWithOther(found) && IsUnshared(found);
+        }
+
+        // A process that has started opens its ports before it joins.
+        bool IsRefusedAtOnce(LogEvent join)
+        {
+            var first = joinsOf.Of(join.Subject, join.At - Waking, join.At).FirstOrDefault(join).At;
+            return refusals.Of(join.Subject, first, first + Waking).Any();
         }
 
         // The one that wakes up is listed in the same exchange.

@@ -35,6 +35,7 @@ internal static class StaleReplicas
         from primary in state.Absent
         where primary.Member == followed && (primary.Kind == Absence.Left || HasEnded(causes, primary.Member)
             || (primary.Kind == Absence.Down && primary.Since.At - replica.Since.At > MaxSpread))
+        where primary.Kind != Absence.StillFlagged
         where MayHaveRunWithout(facts, primary, replica) && !HasSuccessor(facts, primary)
         select DescribeAway(facts.NameOf(replica.Member), facts.NameOf(primary.Member))).Take(MaxTold);
 

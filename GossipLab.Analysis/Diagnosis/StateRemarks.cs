@@ -55,8 +55,11 @@ internal static class StateRemarks
             Text = string.Join(' ', remarks.Prepend(state.Text)),
             TimesOfDataLoss = facts.DataWarnings.ConvertAll(warning => warning.At),
         };
-        amended = LostQuorum.Find(facts, causes, state) is { } quorum ? amended.With(quorum)
-            : FindUrgent(facts, causes, others, state).Aggregate(amended, (told, next) => told.WithHeadline(next));
+        var quorum = LostQuorum.Find(facts, causes, state);
+        var urgent = quorum is null
+            ? FindUrgent(facts, causes, others, state) : DescribeWitnesses(facts, causes, state);
+        amended = quorum is null ? amended : amended.With(quorum);
+        amended = urgent.Aggregate(amended, (told, next) => told.WithHeadline(next));
         if (LogCoverage.DescribeLoneLog(facts) is { } lone)
         {
             amended = amended.WithHeadline(lone);
@@ -100,6 +103,10 @@ internal static class StateRemarks
     ];
 
     private static bool HasFault(List<LikelyCause> causes, EndState state) => state.Absent.Count + causes.Count > 0;
+
+    private static string[] DescribeWitnesses(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+        (MinorityVerdicts.Describe(facts, causes, state) ?? DividedViews.DescribeMutual(facts, causes, state))
+            is { } doubt ? [doubt] : [];
 
     // An orderly leave is no incident, but it uses up the margin of the quorum.
     private static string? DescribeLeftServers(LogFacts facts, EndState state)
@@ -192,7 +199,7 @@ internal static class StateRemarks
         ];
         var incidents = faults.OfType<string>().DefaultIfEmpty(DescribeUnnamedIncident(facts, causes, others, state));
         foreach (var sentence in incidents.Prepend(DescribeRefusedReturn(facts, causes, state))
-            .Append(MinorityVerdicts.Describe(facts, causes, state))
+            .Concat(DescribeWitnesses(facts, causes, state))
             .Append(SlowScripts.DescribeLasting(facts, causes))
             .Append(StalledFollowers.Describe(facts, state))
             .Append(RaftServers.DescribeOutsiders(facts, state)).OfType<string>()

@@ -345,7 +345,7 @@ internal static class StoppedProcesses
             EndedAt = endedAt,
             IsRefusing = isRefusing,
             MayHang = isClosed ? EndRemarks.FindReopening(facts, outage) is not null
-                : !showsHangs || IsSomebodyListening(facts, outage),
+                : !showsHangs || EndRemarks.MayBeListening(facts, outage),
         };
     }
 
@@ -374,11 +374,6 @@ internal static class StoppedProcesses
         .Where(outage => outage.Member == start.Author && outage.From > start.At + Moment && outage.From <= latest
             && IsExact(facts, start.Author))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
-
-    // If members share a machine, no line tells whose port accepted a connection and then stayed silent.
-    private static bool IsSomebodyListening(LogFacts facts, LogOutage outage) => outage.Accusers
-        .SelectMany(accuser => facts.By(accuser, outage.From - facts.ProbeInterval, outage.To))
-        .Any(found => found.Kind == LogEventKind.ConnectionSilent && found.Subject >= facts.MemberCount);
 
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)
     {

@@ -3,6 +3,11 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds members that answer pings, while the exchange of member lists over TCP fails.</summary>
 internal static class StreamCauses
 {
+    /// <summary>The advice if only two members are concerned. A ping that others pass on leaves no line.</summary>
+    public const string LinkAdvice = "Check the routes and firewall rules between these two members, in both "
+        + "directions. Either the gossip port is closed for TCP, or all traffic between them is cut: that gives the "
+        + "same lines, because others pass on their pings.";
+
     private const int MinFailures = 2;
     private const double Most = 0.8;
     private static readonly TimeSpan Near = TimeSpan.FromSeconds(30);
@@ -36,8 +41,9 @@ internal static class StreamCauses
         return Describe(facts, failures, past, new LikelyCause(FaultKind.BlockedTcp, [member])
         {
             Title = $"TCP connections {direction} {facts.NameOf(member)} time out.",
-            Advice = "Open the gossip port for TCP too, in both directions: in firewalls, security groups and network "
-                + "policies. Without it, members cannot join there and miss updates.",
+            Advice = FindOtherEnds(failures, member) is [_] ? LinkAdvice
+                : "Open the gossip port for TCP too, in both directions: in firewalls, security groups and network "
+                    + "policies. Without it, members cannot join there and miss updates.",
         });
     }
 
@@ -78,6 +84,9 @@ internal static class StreamCauses
         return own.Count >= MinFailures && own.Count >= Most * failures.Count / 2 ? (member, own) : null;
     }
 
+    private static List<int> FindOtherEnds(List<LogEvent> failures, int member) =>
+        [.. failures.SelectMany(found => new[] { found.Author, found.Subject }).Except([member])];
+
     // A ping that does not leave the machine causes no suspicion.
     private static bool CannotSend(LogFacts facts, LogEvent failure) => facts
         .By(failure.Author, failure.At - Near, failure.At + Near)
@@ -93,8 +102,7 @@ internal static class StreamCauses
         var lines = failures.ToHashSet();
         var text = $"{LogFacts.Count(failures.Count, "exchange")} over TCP failed.";
         cause = cause with { IsStated = true, For = [facts.Cite(text, lines.Contains)] };
-        var ends = failures.SelectMany(found => new[] { found.Author, found.Subject }).Except(cause.Members).ToList();
-        var doubt = ends is [var other]
+        var doubt = FindOtherEnds(failures, cause.Members[0]) is [var other]
             ? $" The other end was always {facts.NameOf(other)}, so the fault can also be there." : "";
         if (failures[^1].IsSecondPool && !failures[0].IsSecondPool)
         {

@@ -8,6 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Known">Those replicas by index; empty if a node is away whose primary is unknown.</param>
 internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
 {
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Shortly = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns them for each primary that may have some.</summary>
@@ -19,12 +20,14 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
     {
         var starts = shards.ConvertAll(shard => shard.Start);
         var primaries = facts.NamesOf([.. starts.Select(start => start.Author).Order()]);
-        var replicas = shards.Exists(shard => shard.Known.Count == 0)
-            ? "a replica that is away" : facts.NamesOf([.. shards.SelectMany(shard => shard.Known).Order()]);
-        return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}. "
-            + "Before you wake, start or reconnect such a replica, copy its files, and block its way to the client "
-            + "port of its primary, or it drops its keys. If DBSIZE then shows them, run SAVE and copy that file. "
-            + "CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since.");
+        int[] known = [.. shards.SelectMany(shard => shard.Known).Order()];
+        var replicas = shards.Exists(shard => shard.Known.Count == 0) ? "a replica that is away" : facts.NamesOf(known);
+        var former = Array.Exists(known, member => ReplicaCauses.IsPrimary(facts, member))
+            ? " A former primary returns as a replica, and lacks the writes since it was replaced." : "";
+        return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}."
+            + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
+            + "client port of its primary, or it drops its keys. If DBSIZE then shows them, run SAVE and copy that "
+            + "file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since.");
     }
 
     private static SurvivingReplicas? Find(LogFacts facts, LogEvent start)
@@ -53,12 +56,19 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         && !facts.By(member, start.At, facts.End)
             .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.LoadedNothing);
 
+    // A primary that has been away since its failover has yet to learn that it is a replica.
+    private static bool WasReplacedBy(LogFacts facts, int member, LogEvent start) =>
+        facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found => found.Kind == LogEventKind.Promoted)
+            is { } won
+        && StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) == member
+        && facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From <= won.At + Shortly);
+
     // Returns null if the lines do not tell.
     private static bool? IsReplicaOf(LogFacts facts, int member, LogEvent start)
     {
         if (ReplicaCauses.IsPrimary(facts, member))
         {
-            return false;
+            return WasReplacedBy(facts, member, start);
         }
 
         if (facts.By(member).LastOf(found => found.Kind == LogEventKind.Following) is not { } request)

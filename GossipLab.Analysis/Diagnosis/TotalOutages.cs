@@ -115,13 +115,20 @@ internal static class TotalOutages
     private static bool WasMissedBefore(LogFacts facts, LogEvent start, TimeSpan time) => facts.OutagesOf(start.Author)
         .Any(outage => outage.IsFailed && outage.From < time - Starting && (outage.IsOpen || outage.End >= time));
 
+    // A member goes on for seconds after its leave.
+    private static TimeSpan? FindEndOfShutdown(LogFacts facts, LogEvent start) =>
+        facts.Starts.ShutdownBefore(start) is { } begin
+            ? facts.By(start.Author, begin.At, start.At).LastOf(found => found.Kind == LogEventKind.Stopped)?.At
+                ?? begin.At
+            : null;
+
     private static Interruption Describe(LogFacts facts, List<LogEvent> starts)
     {
         int[] members = [.. starts.Select(start => start.Author).Order()];
         var names = facts.NamesOf(members);
         var back = starts[0].At;
         var again = $"were started again {facts.Between(back, starts[^1].At)}";
-        var stops = starts.Select(start => facts.Starts.ShutdownBefore(start)?.At).ToList();
+        var stops = starts.ConvertAll(start => FindEndOfShutdown(facts, start));
         if (stops.TrueForAll(stop => stop < back) && stops.Max() is { } from)
         {
             return new Interruption(members, from, back, IsOngoing: false)

@@ -39,8 +39,13 @@ internal sealed class LeaderAssessor
 
     private int Losses => _answering.Sum(server => server.LostLeaderships);
 
-    private IReadOnlyList<string>? NonVoters =>
-        _answering.Select(server => server.Answer?.NonVoters).FirstOrDefault(peers => peers is not null);
+    private IReadOnlyList<string>? NonVoters => AnswerWithVotes?.NonVoters;
+
+    private LeaderAnswer? AnswerWithVotes =>
+        _answering.Select(server => server.Answer).FirstOrDefault(answer => answer?.NonVoters is not null);
+
+    // A follower that was asked later than the leader can know a new peer first.
+    private bool AreVotesOutdated => AnswerWithVotes is { } answer && !_peers.IsSubsetOf(answer.Peers);
 
     /// <summary>Draws the conclusion.</summary>
     /// <param name="isLasting">Whether a problem has lasted longer than a quick election.</param>
@@ -63,6 +68,7 @@ internal sealed class LeaderAssessor
                 new(VerdictKind.Unknown, $"The servers{_place} keep losing their leader. Writes may fail."),
             _ when AreVotersMissing() =>
                 new(VerdictKind.Unknown, $"Not all servers{_place} have a vote. Stop no other server until they do."),
+            _ when AreVotesOutdated => new(VerdictKind.Unknown, $"The Raft peers{_place} are changing."),
             _ when isComparing => new(VerdictKind.Unknown, $"The Raft logs{_place} are being compared."),
             _ when isAwaited => new(VerdictKind.Unknown, $"Not all servers{_place} have named their leader yet."),
 

@@ -22,7 +22,7 @@ public sealed class AftermathTests
 
         var lasting = Assert.Single(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
         Assert.EndsWith("at about the same time: s1, s2 and s3. A machine that is down or paused leaves the same "
-            + "lines.", lasting.Title);
+            + "lines, and so does a hang behind a cut.", lasting.Title);
         Assert.Contains("lost their quorum", diagnosis.State!.Headline);
     }
 

@@ -161,8 +161,8 @@ public sealed class ClusterDiagnosisTests
     {
         var diagnosis = Diagnose(KilledBesideAnUnknownFault()).WithSimulation();
 
-        Assert.Equal("client6 probably stopped. A machine that is down or paused leaves the same lines. "
-            + "It was removed with force-leave at 19:53:58.", Assert.Single(diagnosis.Causes).Title);
+        Assert.Equal("client6 probably stopped. A machine that is down or paused leaves the same lines, and so does a "
+            + "hang behind a cut. It was removed with force-leave at 19:53:58.", Assert.Single(diagnosis.Causes).Title);
         Assert.True(diagnosis.Check?.IsMatch);
     }
 

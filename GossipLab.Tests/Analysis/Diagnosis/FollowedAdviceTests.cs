@@ -190,7 +190,7 @@ public sealed class FollowedAdviceTests
     {
         var text = Of("consul-removed-server-behind-a-cut-and-a-kill").State!.Text;
 
-        Assert.Contains("has no vote, which holds for n1: start n2 first", text);
+        Assert.Contains("has no vote, which holds for n1: bring back n2 first", text);
         Assert.DoesNotContain("repair that first", text);
     }
 

@@ -83,7 +83,7 @@ public sealed class IsolatedWitnessTests
 
     [Fact]
     public void The_survivors_tell_which_server_restores_the_quorum() =>
-        Assert.Contains("start n2 first", Of("consul-survivors-of-a-removal-and-a-shutdown").State?.Text);
+        Assert.Contains("bring back n2 first", Of("consul-survivors-of-a-removal-and-a-shutdown").State?.Text);
 
     [Fact]
     public void A_replica_shows_the_end_of_its_primary_behind_a_cut() => Assert.Contains(

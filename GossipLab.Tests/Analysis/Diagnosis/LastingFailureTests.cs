@@ -86,7 +86,8 @@ public sealed class LastingFailureTests
     [Fact]
     public void An_end_that_only_silence_shows_is_not_stated_as_a_fact() =>
         Assert.Contains(Of("consul-client-falls-silent").Causes,
-            one => one.Title == "client5 probably stopped. A machine that is down or paused leaves the same lines.");
+            one => one.Title == "client5 probably stopped. A machine that is down or paused leaves the same lines, "
+                + "and so does a hang behind a cut.");
 
     [Fact]
     public void A_client_that_reaches_no_server_is_an_incident() => Assert.StartsWith(

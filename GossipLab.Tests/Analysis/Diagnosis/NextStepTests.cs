@@ -49,7 +49,7 @@ public sealed class NextStepTests
 
     [Fact]
     public void After_a_lost_quorum_the_server_that_still_has_a_vote_is_to_be_started_first() => Assert.Contains(
-        "has no vote, which holds for s1, s4 and s5: start s3 first.",
+        "has no vote, which holds for s1, s4 and s5: bring back s3 first.",
         Of("consul-four-of-five-servers-end-in-turn").State!.Details);
 
     [Fact]

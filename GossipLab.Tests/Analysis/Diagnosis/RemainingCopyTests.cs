@@ -101,4 +101,21 @@ public sealed class RemainingCopyTests
     public void A_start_that_ends_the_refusals_of_a_replica_is_a_restart() => Assert.Contains(
         Of("redis-logs-begin-just-before-a-primary-restarts").Notes,
         text => text.StartsWith("n4 restarted from a snapshot at 10:36:18"));
+
+    // n1 is shut down with a snapshot of 100 keys. n4 takes over, is killed, and returns empty.
+    [Fact]
+    public void The_files_of_a_former_primary_can_have_what_its_successor_has_lost() => Assert.Contains(
+        Of("redis-successor-restarts-empty").DataWarnings,
+        text => text.StartsWith("The data from before the restart of n4 may still be on n1."));
+
+    // All nodes are killed 50 writes after a snapshot. n2 starts last, and n5 then replaces it.
+    [Fact]
+    public void A_failover_saves_no_writes_if_both_nodes_had_restarted() => Assert.Contains(
+        Of("redis-failover-after-a-loss-of-power").DataWarnings,
+        text => text.StartsWith("Data may be lost: n2 and its replica n5 had both restarted"));
+
+    // n1 is back without keys, and the frozen n4 has the only copy. To wait has lost all keys.
+    [Fact]
+    public void A_primary_that_runs_is_not_to_be_started_before_its_replica() => Assert.DoesNotContain(
+        Of("redis-flagged-primary-is-back-before-its-replica").Notes, text => text.Contains("before you bring n4"));
 }

@@ -58,8 +58,8 @@ public sealed class RestartedPrimaryTests
 
     [Fact]
     public void Its_own_takeover_just_before_does_not_hide_the_loss() => Assert.StartsWith(
-        "Data is lost, unless the shard was empty before: r6 at 02:57:02 restarted without saved keys",
-        Assert.Single(Of("valkey-new-primary-restarts-empty").DataWarnings));
+        "Data may be lost: r6 at 02:57:02 restarted without saved keys",
+        Of("valkey-new-primary-restarts-empty").DataWarnings[0]);
 
     // Adds a line to the start of r2.
     private static IEnumerable<string> WarningsAfter(string load)

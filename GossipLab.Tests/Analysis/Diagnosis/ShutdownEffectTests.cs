@@ -28,4 +28,9 @@ public sealed class ShutdownEffectTests
     public void Members_that_start_late_after_an_end_of_all_can_have_been_down_since_then() => Assert.Contains(
         Of("consul-all-are-killed-and-two-start-late").Interruptions,
         one => one.Text.StartsWith("c1, c3, s1, s2 and s3 were started again between 19:54:42 and 19:55:22"));
+
+    // s3 begins to leave at 16:22:17, and ends at 16:22:28.
+    [Fact]
+    public void All_are_shut_down_only_when_the_last_has_finished_its_leave() => Assert.Contains(
+        Of("consul-all-leave-in-turn").Interruptions, one => one.Text.Contains("at least 9.9 s, from 16:22:28 on"));
 }

@@ -157,12 +157,13 @@ internal sealed class RedisNodeList(string address)
         : "A primary is migrating or importing a slot. Unless a resharding runs, one was interrupted, "
             + "and requests to that slot can fail: see redis-cli --cluster check.";
 
-    // A replica that was reset or wiped returns as a primary without slots.
+    // A replica that was reset or wiped returns as a primary without slots. So does a primary that has ended just
+    // after a failover, until it is flagged.
     private static string? DescribeLostReplica(List<NodeLine> nodes, NodeLine self)
     {
         var name = self.Id[..NameLetters];
         var replicas = nodes.FindAll(node => !node.IsPrimary);
-        var idle = nodes.Find(node => node is { IsPrimary: true, Slots: 0, Address: not ":0" }
+        var idle = nodes.Find(node => node is { IsPrimary: true, Slots: 0, Address: not ":0", Link: "connected" }
             && StateOf(node.Flags) == MemberState.Alive);
         return self.Slots == 0 || idle is null || replicas.Count == 0 || replicas.Exists(node => node.Primary == name)
             ? null : $"{name} has no replica, while {idle.Id[..NameLetters]} is a primary without slots. If that "

@@ -46,6 +46,11 @@ public sealed class LeaderVerdictTests
         + "n1, n2. Without a vote: n2.", Lasting(Names(1), Names(1) with { NonVoters = [RpcOf(2)] }, Names(1)));
 
     [Fact]
+    public void A_peer_that_the_leader_has_not_named_yet_has_no_known_vote() => Assert.StartsWith(
+        "Unknown: The Raft peers are changing.",
+        Lasting(Names(1), Names(1) with { Peers = [RpcOf(0), RpcOf(1)], NonVoters = [] }, Names(1)));
+
+    [Fact]
     public void Healthy_says_so_if_the_leader_does_not_tell_the_voters() =>
         Assert.Contains("Votes were not checked", Lasting(Names(1), Names(1), Names(1)));
 

@@ -42,6 +42,22 @@ public sealed class RedisNodeListTests
         Assert.Equal((isTakeover, false), (facts.HasReplacedPrimary, facts.HasRivalPrimaries));
     }
 
+    // A primary that ends just after a failover has no slots, and is flagged only after the timeout.
+    [Theory]
+    [InlineData("connected", true)]
+    [InlineData("disconnected", false)]
+    public void Only_a_primary_without_slots_that_is_reached_can_become_the_missing_replica(string link, bool isAdvised)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379").Read($"""
+            {new string('1', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 7 connected 0-8000
+            {new string('2', 40)} 10.0.0.2:6379@16379 master - 0 0 1 {link}
+            {new string('3', 40)} 10.0.0.3:6379@16379 master - 0 0 2 connected 8001-16383
+            {new string('4', 40)} 10.0.0.4:6379@16379 slave {new string('3', 40)} 0 0 2 connected
+            """);
+
+        Assert.Equal(isAdvised, answer.Doubt?.Contains("CLUSTER REPLICATE", StringComparison.Ordinal) == true);
+    }
+
     [Fact]
     public void Without_its_settings_a_node_with_a_host_name_has_no_known_address_for_clients() => Assert.Null(
         new RedisNodeList("10.0.0.1:6379") { HidesSettings = true }.Read(Reply).ClientAddress);

@@ -1,0 +1,65 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What one member reports need not hold for the cluster. From Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class SingleViewTests
+{
+    // s2 is cut off. s1 works with s3 until it is killed at 16:17:51.
+    private const string BeyondCut = "consul-server-works-beyond-a-cut-until-killed";
+
+    // n4 is frozen while its primary n1 is killed, restarted and cleared by all others.
+    private const string OldVerdict = "redis-replica-wakes-to-an-old-verdict";
+
+    // s1 reports the first election 25 s after the others. Then its port of Raft is blocked. All members run.
+    [Fact]
+    public void One_late_report_of_an_election_does_not_make_quiet_members_missing() =>
+        Assert.Empty(Of("consul-first-election-is-reported-late").State!.Absent);
+
+    [Fact]
+    public void A_server_that_only_repeats_verdicts_is_no_end_of_a_cut_link() => Assert.Matches(
+        @"^Connections between s2 and s3 timed out.* pings\.$",
+        Of("consul-one-link-between-servers-is-cut").Causes.Single(one => one.Kind == FaultKind.BlockedRaft).Title);
+
+    [Fact]
+    public void Timeouts_between_only_two_members_can_be_a_cut_of_all_their_traffic() => Assert.Contains(
+        "or all traffic between them is cut",
+        Of("consul-cut-link-then-blocked-ports").Causes.Single(one => one.Kind == FaultKind.BlockedTcp).Advice);
+
+    [Fact]
+    public void A_member_that_only_one_missed_before_its_end_was_not_away_since_then() =>
+        Assert.Contains("(noticed at 16:17:51; missed since 16:17:21 by s2)", Of(BeyondCut).State?.Headline);
+
+    [Fact]
+    public void The_timeline_draws_such_a_member_as_failed_only_from_its_end()
+    {
+        var diagnosis = Of(BeyondCut);
+
+        var bars = OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == "s1");
+
+        Assert.Equal([OutageBarKind.OneSided, OutageBarKind.Failed], bars.Select(bar => bar.Kind));
+    }
+
+    [Fact]
+    public void The_headline_says_that_members_which_miss_each_other_can_be_healthy() => Assert.EndsWith(
+        "a member that is listed as failed can be healthy.", Of("consul-leave-and-kill-beside-a-cut").State?.Headline);
+
+    // s2 is dead from 16:17:13 to 16:19:21. The frozen s1 wakes up at 16:18:14, and still lists it as alive.
+    [Fact]
+    public void A_join_of_a_member_whose_port_is_closed_is_no_return() => Assert.Single(
+        Of("consul-tails-with-a-stale-join").Incidents, one => one.Title.StartsWith("s2", StringComparison.Ordinal));
+
+    // n1 gets no packets for 10 s, and is frozen from the second of these on.
+    [Fact]
+    public void A_port_that_accepts_connections_after_a_cut_can_be_that_of_a_frozen_process() =>
+        Assert.Equal(FaultKind.StoppedOrHung, Assert.Single(Of("consul-hang-outlasts-a-cut").Causes).Kind);
+
+    [Fact]
+    public void A_replica_that_wakes_to_an_old_verdict_does_not_make_the_cluster_unavailable() =>
+        Assert.StartsWith("n4 has been unable", Of(OldVerdict).Interruptions.Single(one => one.IsOngoing).Text);
+
+    [Fact]
+    public void An_old_verdict_is_kept_for_a_while_without_a_fault_of_the_network() =>
+        Assert.Contains("If it lasts longer, check the network", Of(OldVerdict).State?.Details);
+}
