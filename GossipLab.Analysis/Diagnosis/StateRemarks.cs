@@ -56,9 +56,13 @@ internal static class StateRemarks
             TimesOfDataLoss = facts.DataWarnings.ConvertAll(warning => warning.At),
         };
         var quorum = LostQuorum.Find(facts, causes, state);
+        if (quorum is not null)
+        {
+            amended = amended.With(quorum);
+        }
+
         var urgent = quorum is null
             ? FindUrgent(facts, causes, others, state) : DescribeWitnesses(facts, causes, state);
-        amended = quorum is null ? amended : amended.With(quorum);
         amended = urgent.Aggregate(amended, (told, next) => told.WithHeadline(next));
         if (LogCoverage.DescribeLoneLog(facts) is { } lone)
         {
