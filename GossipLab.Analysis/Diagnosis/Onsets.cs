@@ -143,8 +143,7 @@ internal static class Onsets
     // A new verdict in a log that begins after all earlier witnesses have fallen silent can follow an unseen return.
     private static TimeSpan? FindAfterGap(LogFacts facts, LogOutage outage)
     {
-        if (outage is not { IsOpen: true, FirstFailure: { } verdict } || !facts.Log.Program.ReportsProbes
-            || facts.Log.Members[outage.Member].HasLog)
+        if (outage is not { IsOpen: true, FirstFailure: { } verdict } || facts.Log.Members[outage.Member].HasLog)
         {
             return null;
         }

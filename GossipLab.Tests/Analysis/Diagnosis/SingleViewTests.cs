@@ -62,4 +62,9 @@ public sealed class SingleViewTests
     [Fact]
     public void An_old_verdict_is_kept_for_a_while_without_a_fault_of_the_network() =>
         Assert.Contains("If it lasts longer, check the network", Of(OldVerdict).State?.Details);
+
+    // The node is back from 16:18:15 to 16:18:21. The only witness of its first failure freezes before that.
+    [Fact]
+    public void A_new_verdict_after_a_gap_in_the_logs_does_not_continue_an_old_one() => Assert.Contains(
+        "cc498c9a (since 16:18:26 or earlier)", Of("redis-tails-hide-a-return-between-two-kills").State?.Headline);
 }
