@@ -255,7 +255,8 @@ public sealed record ClusterDiagnosis
 
     private static string? FindQuestion(LogFacts facts, bool isQuiet)
     {
-        var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
+        var question = isQuiet
+            ? LogHealth.FindDoubt(facts) : TotalOutages.DescribePlanned(facts) ?? OpenQuestions.Describe(facts);
         return question is null && facts.Log.SetAside.Count > 0
             ? "The usable logs show no fault, but a log that was set aside may show one." : question;
     }

@@ -69,8 +69,8 @@ internal static class FailedHandovers
     public static string DescribeOldVerdict(LogFacts facts, LogEvent won) => Recoveries.FollowsOldVerdict(facts, won)
         ? " No other log has a verdict then. So it may have acted on an old one, and replaced a healthy primary." : "";
 
-    /// <summary>Returns whether an attempt that has expired is that of an earlier failover, won by another.</summary>
-    /// <remarks>Redis 8.8.0 keeps the time of the attempt when the replica begins to follow the winner.</remarks>
+    /// <summary>Returns whether an attempt that has expired is that of an earlier failover.</summary>
+    /// <remarks>Redis 8.8.0 keeps the time of the attempt when a node begins to follow another primary.</remarks>
     public static bool IsOfEarlierFailover(LogFacts facts, LogEvent expiry) =>
         expiry.Kind == LogEventKind.ElectionLost && !facts.Log.IsFiltered
         && facts.By(expiry.Author, expiry.At - ProblemPeriod.Pause, expiry.At)

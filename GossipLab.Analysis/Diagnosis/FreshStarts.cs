@@ -31,6 +31,13 @@ internal sealed class FreshStarts
         _signs = new EventIndex(log with { Events = [.. signs.OrderBy(found => found.At)] }, found => found.Subject);
     }
 
+    /// <summary>Returns whether others had just met a member when it failed for good, without a further line.</summary>
+    /// <remarks>The process that had started has then ended too, as in a crash loop.</remarks>
+    public static bool HasJustJoined(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
+        && outage.IsOpen && facts.Log.Members[outage.Member].Last < outage.From
+        && facts.About(outage.Member, outage.From - StoppedProcesses.Ending, outage.From)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Author != outage.Member);
+
     /// <summary>Returns the start that ended the suspicions of an outage well before a time; null if none.</summary>
     public TimeSpan? FindEndOf(LogOutage outage, TimeSpan now) => outage.IsFailed || now - outage.To <= MaxProbe
         ? null : _signs.Of(outage.Member, outage.To - MaxProbe, now - MaxProbe).FirstOrNull()?.At;

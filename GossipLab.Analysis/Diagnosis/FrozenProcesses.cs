@@ -64,7 +64,8 @@ internal static class FrozenProcesses
             .Where(outage => outage.Accusers.Count >= minAccusers || (outage.IsWithinSide && IsStated(facts, outage)))
             .GroupBy(outage => outage.Member)
             .Where(outages => IsRare([.. outages]) || facts.OutagesOf(outages.Key)
-                .Where(one => one is { IsOpen: false, First.IsSecondPool: false }).All(one => IsProved(facts, one)))
+                .Where(one => one is { IsOpen: false, First.IsSecondPool: false })
+                .All(one => IsProved(facts, one) || EndsWithStart(facts, one)))
             .Select(outages => (Count: outages.Count(), Frozen: outages.Where(one => IsFrozen(facts, one)).ToList()))
             .Where(one => 2 * one.Frozen.Count > one.Count).Select(one => one.Frozen)
             .Where(frozen => frozen.Count == 1 || facts.Log.Members[frozen[0].Member].HasLog)
@@ -88,6 +89,9 @@ internal static class FrozenProcesses
     // A member that fails again and again within minutes is slow, and silent by chance.
     private static bool IsRare(LogOutage[] outages) => outages.Length <= 2
         || (outages[^1].From - outages[0].From) / (outages.Length - 1) > MinDistance;
+
+    private static bool EndsWithStart(LogFacts facts, LogOutage outage) =>
+        facts.Next(outage.Member, LogEventKind.Started, outage.From)?.At <= outage.End;
 
     private static bool IsProved(LogFacts facts, LogOutage outage) =>
         outage.IsFailed && IsStated(facts, outage) && IsFrozen(facts, outage);

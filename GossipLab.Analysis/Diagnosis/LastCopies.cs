@@ -39,8 +39,8 @@ internal static class LastCopies
         {
             yield return $"No known line shows that {facts.NamesOf([.. refused[true]])} got keys after starting. Do "
                 + "not promote such a replica: the files of its primary may be the only copy of the shard, and would "
-                + "be replaced when that one returns. Copy them, and start the primary. Force a failover only if they "
-                + "are lost.";
+                + "be replaced when that one returns. Copy them, and start the primary. If it only hangs, wake it "
+                + "instead: its memory can have more. Force a failover only if both are lost.";
         }
 
         // Without the logs of the primaries, no incident has this advice.

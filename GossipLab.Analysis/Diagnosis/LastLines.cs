@@ -62,7 +62,7 @@ internal static class LastLines
             _ when member.HasLog => hasRunOn || FindLateJoin(facts, absent.Member) is not null
                 || FailedStarts.FindBlocked(facts, absent.Member) is not null
                 || ReplicationPeers.FindAfterLog(facts, absent.Member) is not null,
-            _ => !IsWatched(facts, absent.Member, leave.At),
+            _ => !IsWatched(facts, absent.Member, leave.At) && !IsWatchedInTurn(facts, leave),
         };
         return isOutdated ? absent with { Kind = Absence.LeftEarlier } : absent;
 
@@ -78,6 +78,12 @@ internal static class LastLines
     /// <summary>Returns whether another log covers all the time since then, and so would have a return.</summary>
     public static bool IsWatched(LogFacts facts, int member, TimeSpan since) => facts.Authors.Any(author =>
         author != member && facts.Log.Members[author].First <= since && facts.End - LastOf(facts, author) <= Ending);
+
+    // A member that joins lists all that run, so its log continues that of the one which has seen it join.
+    private static bool IsWatchedInTurn(LogFacts facts, LogEvent leave) => facts.Within(leave.At, facts.End)
+        .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject != found.Author)
+        .Any(join => facts.Log.Members[join.Author].First <= leave.At
+            && facts.Log.Members[join.Subject].First <= join.At && facts.End - LastOf(facts, join.Subject) <= Ending);
 
     /// <summary>Returns whether the last lines of a member about others report that it misses them.</summary>
     public static bool MissesOthers(LogFacts facts, int member)

@@ -14,6 +14,10 @@ internal static class NewIdentities
         + "copy it and drop all keys. Copy the data files of that replica, start it if it is down, check its DBSIZE, "
         + "and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
 
+    private const string AfterCopy = "A replica has already copied it, and dropped its keys. If no other has taken "
+        + "over, stop this node, and run CLUSTER FAILOVER FORCE on the replica with the most keys (DBSIZE): that "
+        + "brings back the slots, but not the keys that it lacks. Do the rest only after that.";
+
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the nodes that no line shows in the cluster since such a start.</summary>
@@ -149,7 +153,12 @@ internal static class NewIdentities
         }
 
         int[] members = [.. outside.Select(start => start.Author)];
-        var advice = outside.Exists(start => MayOwnSlots(facts, start)) ? $"{Rescue} {Advice}" : Advice;
+        var advice = outside.FindAll(start => MayOwnSlots(facts, start)) switch
+        {
+            [] => Advice,
+            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
+            _ => $"{Rescue} {Advice}",
+        };
         return cause with
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no known line shows that it "
@@ -160,6 +169,10 @@ internal static class NewIdentities
             For = [.. cause.For, facts.Cite("It found no saved state of the cluster.", outside.Contains)],
         };
     }
+
+    private static bool WasCopied(LogFacts facts, LogEvent start) =>
+        facts.Next(start.Author, LogEventKind.ReplicaConnected, start.At) is { } request
+        && DataLosses.Find(facts).Any(load => load.At >= request.At && load.At - request.At <= 2 * StartDuration);
 
     // A former member can take the place only of an id without a log, which can be its own old one.
     private static List<(int New, int Old)> FindSuccessors(LogFacts facts, EndState state) =>

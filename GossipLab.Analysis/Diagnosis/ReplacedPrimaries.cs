@@ -61,14 +61,20 @@ internal static class ReplacedPrimaries
     {
         var refusals = facts.Log.Side.Of(LogEventKind.ReplicaAhead).LatestFirst()
             .DistinctBy(found => found.Author).Take(MaxTold).Reverse().ToList();
-        if (refusals.Count > 0)
+        foreach (var same in refusals.GroupBy(refusal => FollowsOwnStart(facts, refusal)))
         {
-            yield return new DataWarning(refusals, "Data seems to be lost: a node that connected to "
-                + $"{DataLosses.ListWithTimes(facts, refusals)} had changes of the former primary that its successor "
-                + "never got (\"Requested offset for second ID\"). It drops them with its new copy, although clients "
-                + "may have been told OK.");
+            var what = same.Key ? "that were not in the snapshot from which that one had restarted"
+                : "of the former primary that its successor never got";
+            yield return new DataWarning([.. same], "Data seems to be lost: a node that connected to "
+                + $"{DataLosses.ListWithTimes(facts, [.. same])} had changes {what} (\"Requested offset for second "
+                + "ID\"). It drops them with its new copy, although clients may have been told OK.");
         }
     }
+
+    // A snapshot has the id of its replication, so a start from one gives the same line as a failover.
+    private static bool FollowsOwnStart(LogFacts facts, LogEvent refusal) => facts
+        .By(refusal.Author, TimeSpan.MinValue, refusal.At)
+        .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Promoted)?.Kind == LogEventKind.Started;
 
     private static IEnumerable<ReplacedPrimary> FindCutOff(LogFacts facts) => facts.Log.Events
         .Where(loss => loss.Kind == LogEventKind.LostMajority && StaleReplicas.IsOfPrimary(facts, loss))

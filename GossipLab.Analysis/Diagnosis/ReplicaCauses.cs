@@ -115,7 +115,7 @@ internal static class ReplicaCauses
         var reason = (own[0].Kind, own[^1].Kind) switch
         {
             _ when FailedHandovers.IsOfEarlierFailover(facts, own[^1]) =>
-                "it had to wait after its attempt in an earlier failover, which another replica had won",
+                "it had to wait after its attempt in an earlier failover",
             (_, LogEventKind.ElectionLost) => "it got too few votes",
             (LogEventKind.ElectionLost, _) => "it got too few votes, until it had been without a connection to its "
                 + "primary for too long to try again",

@@ -269,7 +269,7 @@ internal static class StoppedProcesses
 
             var until = outage.ReturnedAt is null ? TimeSpan.MaxValue : outage.End;
             var since = outage.From - (facts.Log.Members[outage.Member].IsRenamed ? notice : Ending);
-            if (outage.IsOpen && IsExact(facts, outage.Member))
+            if (outage.IsOpen && (IsExact(facts, outage.Member) || FreshStarts.HasJustJoined(facts, outage)))
             {
                 since = outage.From;
             }
@@ -372,7 +372,7 @@ internal static class StoppedProcesses
 
     private static TimeSpan BeforeNextOutage(LogFacts facts, LogEvent start, TimeSpan latest) => facts.AllOutages
         .Where(outage => outage.Member == start.Author && outage.From > start.At + Moment && outage.From <= latest
-            && IsExact(facts, start.Author))
+            && (IsExact(facts, start.Author) || FreshStarts.HasJustJoined(facts, outage)))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)

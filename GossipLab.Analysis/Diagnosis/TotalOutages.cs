@@ -115,6 +115,28 @@ internal static class TotalOutages
     private static bool WasMissedBefore(LogFacts facts, LogEvent start, TimeSpan time) => facts.OutagesOf(start.Author)
         .Any(outage => outage.IsFailed && outage.From < time - Starting && (outage.IsOpen || outage.End >= time));
 
+    /// <summary>Says that all trouble came with a shutdown and start of all members; null if it did not.</summary>
+    public static string? DescribePlanned(LogFacts facts)
+    {
+        if (FindStarts(facts).LastOrDefault() is not { } starts || starts.Count < facts.Authors.Count
+            || starts.Exists(start => facts.Starts.ShutdownBefore(start) is null)
+            || facts.AllOutages.Any(outage => outage.IsOpen))
+        {
+            return null;
+        }
+
+        var from = starts.Min(start => facts.Starts.ShutdownBefore(start)?.At);
+        var until = starts[^1].At + MaxUnnoticed;
+        var first = facts.Log.Elections.FirstOf(found => found.IsElection)?.At + MaxUnnoticed;
+        var misses = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderMissing && found.At > first);
+        var isLeading = facts.Log.Elections is [] or [.., { IsElection: true }];
+        var isServing = !facts.Authors.Any(one => MajorityLosses.WasUnavailable(facts.By(one), TimeSpan.MaxValue));
+        return isLeading && isServing && facts.Problems.Concat(misses).All(one => one.At >= from && one.At <= until)
+            ? "All members were shut down and started again, and all problems are from that time. That can explain "
+                + "them: members miss each other until most are back. If you did not plan it, find out who did."
+            : null;
+    }
+
     // A member goes on for seconds after its leave.
     private static TimeSpan? FindEndOfShutdown(LogFacts facts, LogEvent start) =>
         facts.Starts.ShutdownBefore(start) is { } begin

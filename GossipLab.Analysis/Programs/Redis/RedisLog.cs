@@ -234,6 +234,9 @@ internal static class RedisLog
         [FaultKind.FrozenProcess] = "Look for a slow command (SLOWLOG GET), a slow fork (latest_fork_usec), swapping "
             + "or a paused machine. To survive such pauses, raise cluster-node-timeout; \"Tune\" finds the value for "
             + "your redis.conf. A primary that was replaced meanwhile loses the writes that it takes as it wakes up.",
+        [FaultKind.StoppedOrHung] = "Look whether the process still exists. If it does, it hangs or its machine stands "
+            + "still, and a kill loses the keys that it has only in memory. If not, look at its exit code, and for a "
+            + "kill when memory ran out.",
         [FaultKind.Shutdown] =
             "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
         [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. A primary that returns "
@@ -274,8 +277,8 @@ internal static class RedisLog
             "This replica has had no connection to its primary for too long, or never had one, so it does not take "
             + "over. See cluster-replica-validity-factor."),
         new(Source, "Currently unable to failover: Failover attempt expired", ActOnIt,
-            "This replica got too few votes, or another one was faster. It needs those of a majority of all primaries, "
-            + "and tries again."),
+            "This replica got too few votes, another one was faster, or it waits after an earlier election. It needs "
+            + "the votes of a majority of all primaries, and tries again."),
         new(Source, "Unable to AUTH to <primary>", ActOnIt,
             "The primary refuses the password of this replica, which therefore gets no data. Check masterauth."),
         new(Source, "Unexpected reply to PSYNC from <primary>", ActOnIt,

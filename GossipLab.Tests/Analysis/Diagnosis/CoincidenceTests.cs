@@ -133,4 +133,18 @@ public sealed class CoincidenceTests
     public void A_restarted_replica_that_cannot_take_over_is_not_said_to_have_old_data() => Assert.Contains(
         "redis-5 did not take over from its primary: it had not replicated since its own start.",
         Of("valkey-taken-over-late").Summary);
+
+    // s1 is frozen three times, killed, started at 17:01:49, and killed again a second later.
+    [Theory]
+    [InlineData("s1 stopped.")]
+    [InlineData("The process of s1 was frozen 3 times")]
+    public void A_restart_hides_neither_the_next_crash_nor_earlier_freezes(string title) => Assert.Contains(
+        Of("consul-server-ends-a-second-after-its-start").Causes,
+        cause => cause.Title.StartsWith(title, StringComparison.Ordinal));
+
+    // n5 wins an election, hands the slots back, and has to wait when its primary fails again.
+    [Fact]
+    public void A_replica_can_have_to_wait_after_an_election_that_it_has_won() => Assert.EndsWith(
+        "it had to wait after its attempt in an earlier failover.",
+        Of("redis-primary-fails-after-a-failback").Causes.Single(one => one.Title.StartsWith("n5 did not")).Title);
 }

@@ -118,4 +118,23 @@ public sealed class RemainingCopyTests
     [Fact]
     public void A_primary_that_runs_is_not_to_be_started_before_its_replica() => Assert.DoesNotContain(
         Of("redis-flagged-primary-is-back-before-its-replica").Notes, text => text.Contains("before you bring n4"));
+
+    // n5 is frozen, with 50 keys that are in no file. Its replica has restarted empty.
+    [Fact]
+    public void A_primary_that_may_hang_is_not_simply_to_be_started_again()
+    {
+        var diagnosis = Of("redis-frozen-primary-has-the-only-copy");
+
+        Assert.Contains(diagnosis.Cautions, text => text.Contains("If it only hangs, wake it instead"));
+        Assert.Contains(diagnosis.Causes, one => one.Advice.Contains("a kill loses the keys that it has only in"));
+    }
+
+    [Fact]
+    public void A_replica_that_has_copied_a_wiped_primary_has_no_keys_to_save() => Assert.Contains(
+        Of("redis-primary-wiped-at-once").Causes, one => one.Advice.StartsWith("A replica has already copied it"));
+
+    [Fact]
+    public void A_start_from_an_old_snapshot_is_not_told_as_a_failover() => Assert.Contains(
+        "not in the snapshot from which that one had restarted",
+        Assert.Single(Of("redis-shutdown-without-saving").DataWarnings));
 }

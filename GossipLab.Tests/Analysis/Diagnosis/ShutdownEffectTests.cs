@@ -33,4 +33,10 @@ public sealed class ShutdownEffectTests
     [Fact]
     public void All_are_shut_down_only_when_the_last_has_finished_its_leave() => Assert.Contains(
         Of("consul-all-leave-in-turn").Interruptions, one => one.Text.Contains("at least 9.9 s, from 16:22:28 on"));
+
+    [Theory]
+    [InlineData("consul-all-leave-in-turn")]
+    [InlineData("valkey-replicas-start-before-their-primaries")]
+    public void A_shutdown_of_all_can_explain_the_problems_of_its_time(string log) =>
+        Assert.StartsWith("All members were shut down and started again", Of(log).Summary);
 }

@@ -12,6 +12,8 @@ public sealed class SingleViewTests
     // n4 is frozen while its primary n1 is killed, restarted and cleared by all others.
     private const string OldVerdict = "redis-replica-wakes-to-an-old-verdict";
 
+    private const string LateLeave = "consul-survivors-of-a-leave-that-times-out";
+
     // s1 reports the first election 25 s after the others. Then its port of Raft is blocked. All members run.
     [Fact]
     public void One_late_report_of_an_election_does_not_make_quiet_members_missing() =>
@@ -67,4 +69,13 @@ public sealed class SingleViewTests
     [Fact]
     public void A_new_verdict_after_a_gap_in_the_logs_does_not_continue_an_old_one() => Assert.Contains(
         "cc498c9a (since 16:18:26 or earlier)", Of("redis-tails-hide-a-return-between-two-kills").State?.Headline);
+
+    // s2 runs "consul leave", which times out.
+    [Fact]
+    public void A_verdict_of_memberlist_on_a_member_that_is_leaving_is_no_failure() => Assert.DoesNotContain(
+        Of(LateLeave).Incidents, one => one.Title.StartsWith("s2 was listed as failed", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_log_of_a_newcomer_continues_those_that_saw_a_leave() =>
+        Assert.Contains("c2 has left or was shut down", Of(LateLeave).State?.Headline);
 }
