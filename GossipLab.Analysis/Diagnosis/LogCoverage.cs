@@ -9,6 +9,7 @@ internal static class LogCoverage
     private const string Incomplete =
         "Faults and losses of data before that can be missing. Give whole logs, from well before the problem.";
 
+    private static readonly TimeSpan MaxRecovery = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
@@ -160,7 +161,22 @@ internal static class LogCoverage
     private static bool CoversFreezes(LogFacts facts, LikelyCause cause) =>
         cause.Problems.Any(found => found.Kind == LogEventKind.Paused)
         || cause.Outages.Where(outage => cause.Members.Contains(outage.Member))
-            .All(outage => outage.IsListening || !BeginsLate(facts, outage));
+            .All(outage => outage.IsListening || !BeginsLate(facts, outage) || NeedsNoRecovery(facts, outage));
+
+    // A primary learns late that it was replaced. After a cut or a start, it would then report that it serves again.
+    private static bool NeedsNoRecovery(LogFacts facts, LogOutage outage)
+    {
+        if (outage.IsOpen || facts.Log.IsFiltered || facts.End - outage.End < MaxRecovery)
+        {
+            return false;
+        }
+
+        var own = facts.By(outage.Member, outage.From, outage.End + MaxRecovery).ToList();
+        return own.FirstOf(found => found.Kind == LogEventKind.Mentioned) is { } turn
+            && StaleReplicas.IsOfPrimary(facts, turn) && (turn.At - outage.End).Duration() <= Moment
+            && facts.Within(outage.From, turn.At - 2 * Moment).Any(found => found.Kind == LogEventKind.Promoted)
+            && !own.Exists(found => found.Kind is LogEventKind.Available or LogEventKind.Started);
+    }
 
     private static bool CoversSides(LogFacts facts, LikelyCause cause)
     {

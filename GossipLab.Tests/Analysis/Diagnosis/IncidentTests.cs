@@ -85,7 +85,7 @@ public sealed class IncidentTests
         }
 
         var incident = Assert.Single(ClusterDiagnosis.Of(reader.Finish()).Incidents);
-        Assert.Matches("^r2-fb180bde was flagged as failed for .* Its own log begins only at ", incident.Title);
+        Assert.StartsWith("r2-fb180bde stood still, and continued.", incident.Title, StringComparison.Ordinal);
     }
 
     [Theory]
