@@ -221,6 +221,13 @@ internal static class LostService
         && election.At - vacancy.From > MaxElection && vacancy.From <= cause.Period.Until
         && election.At >= cause.Period.Until;
 
+    // A leader that leaves steps down too.
+    private static bool IsLossOfMajority(LogFacts facts, LeaderVacancy vacancy, LikelyCause cause) =>
+        vacancy.End is { Kind: LogEventKind.LeadershipLost, At: var at }
+        && at >= cause.Period.From && at <= cause.Period.Until
+        && !facts.By(vacancy.Leader, at - MaxElection, at + MaxElection).Any(found =>
+            found.Kind == LogEventKind.Stopped || (found.Kind == LogEventKind.Left && found.Subject == found.Author));
+
     private static string? AdviseAfterRestart(List<LikelyCause> causes, LikelyCause cause)
     {
         if (cause is not { Kind: FaultKind.Shutdown, Period.Until: { } restart })
@@ -275,6 +282,9 @@ internal static class LostService
             _ when hasServer && reported.Exists(gap => IsLongGapDuring(gap, cause)) => "Even if you planned the "
                 + "shutdown, members found no leader for long. Check that all other servers run and vote before you "
                 + "stop one.",
+            _ when hasServer && facts.Vacancies.Exists(vacancy => IsLossOfMajority(facts, vacancy, cause)) => "Even if "
+                + "you planned the shutdown, the leader stepped down meanwhile, as it does without a majority. Check "
+                + "that all other servers run and vote before you stop one: a server can return without its vote.",
             _ => cause.Advice,
         };
 

@@ -39,4 +39,14 @@ public sealed class ShutdownEffectTests
     [InlineData("valkey-replicas-start-before-their-primaries")]
     public void A_shutdown_of_all_can_explain_the_problems_of_its_time(string log) =>
         Assert.StartsWith("All members were shut down and started again", Of(log).Summary);
+
+    // s2 is back without its vote when s3 is stopped, so the leader s1 steps down.
+    [Fact]
+    public void A_rolling_restart_that_costs_the_majority_gets_no_all_clear() => Assert.Contains(
+        "a server can return without its vote",
+        Of("consul-rolling-restart-is-too-fast").Causes.Single(one => one.Title.StartsWith("s1, s2 and s3")).Advice);
+
+    [Fact]
+    public void The_list_of_restarts_has_those_of_planned_work_too() => Assert.Contains(
+        Of("redis-four-planned-restarts").Notes, note => note.Contains("or a leave: n4 at 17:30:45, n5"));
 }
