@@ -43,6 +43,8 @@ public sealed record RecordedSituation(string Path)
         var diagnosis = ClusterDiagnosis.Of(reader.Finish()).WithSimulation();
         var faults = File.ReadLines(System.IO.Path.ChangeExtension(Path, ".txt")).Select(Fault.Read).ToList();
         string NameOf(int member) => diagnosis.Log.Members[member].Name;
+        var names = diagnosis.Log.Members.Where(member => member.HasFile).Select(member => member.Name).ToList();
+        faults = faults.ConvertAll(fault => fault.WithOtherSide(names, faults));
         var claims = diagnosis.Causes.SelectMany(cause => cause.Members.Select(NameOf).DefaultIfEmpty("all")
             .Select(member => (Cause: cause, Member: member))).ToList();
         var absent = (diagnosis.State?.Absent ?? []).ToDictionary(one => NameOf(one.Member), one => one.Kind);
@@ -109,6 +111,9 @@ public sealed record RecordedSituation(string Path)
 
     private sealed record Fault(string Line, string Name, string[] Members, TimeSpan From, TimeSpan? Until)
     {
+        /// <summary>The members that run at its start, and that it does not name.</summary>
+        public string[] OtherSide { get; init; } = [];
+
         public bool Lasts => Until is null;
 
         public bool IsDown => Lasts && Name is "crash" or "freeze" or "leave";
@@ -117,6 +122,12 @@ public sealed record RecordedSituation(string Path)
             ? new Fault(line, name, members.Split(','), TimeSpan.Parse(from, CultureInfo.InvariantCulture),
                 ReadEnd(until))
             : throw new FormatException($"{line}: must be a fault, its members, and two times");
+
+        public Fault WithOtherSide(List<string> names, List<Fault> all)
+        {
+            var gone = all.Where(other => other.IsDown && other.From < From).SelectMany(other => other.Members);
+            return this with { OtherSide = [.. names.Except(Members).Except(gone)] };
+        }
 
         public bool Overlaps(IncidentPeriod period)
         {
@@ -142,11 +153,14 @@ public sealed record RecordedSituation(string Path)
             || IsOtherSideOf(cause)
             || (Is(cause.Kind) && (Members.Contains(member) || cause.Kind == FaultKind.SecondPool));
 
-        // Of two sides of equal size, either can be named first.
+        // Of two sides of equal size, either can be named first. Earlier faults can make the other side the smaller.
         public bool IsOtherSideOf(LikelyCause cause)
         {
             var names = string.Join(" and ", Members.Order(StringComparer.Ordinal));
-            return Is(cause.Kind) && cause.Title.Contains($"side, {names} on the other.", StringComparison.Ordinal);
+            var isAlone = OtherSide is [var only]
+                && cause.Title.StartsWith($"{only} was cut off from all others.", StringComparison.Ordinal);
+            return Is(cause.Kind)
+                && (isAlone || cause.Title.Contains($"side, {names} on the other.", StringComparison.Ordinal));
         }
 
         private static TimeSpan? ReadEnd(string text) =>

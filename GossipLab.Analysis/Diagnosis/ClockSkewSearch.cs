@@ -136,12 +136,18 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     private bool IsTelling(Match match, List<LogEvent> others) => match.Own.Kind switch
     {
         LogEventKind.Joined when log.Program.ReportsProbes => HasStart(match.Own.Author)
-            ? match.Own.Subject == match.Own.Author : match.Other.Subject == match.Other.Author,
+            ? match.Own.Subject == match.Own.Author && !IsOfRestart(match.Other, others)
+            : match.Other.Subject == match.Other.Author,
         LogEventKind.ReplicaConnected or LogEventKind.PrimaryReplied => match.Own.Kind != match.Other.Kind
             && log.Members.Count(member => member.HasFile) >= MinWithReplicas
             && !others.Exists(other => other.Kind == match.Own.Kind && (other.At - match.Other.At).Duration() < Spread),
         _ => match.Own.Subject == match.Other.Subject,
     };
+
+    // A member that restarts lists all others, however long they have run. Two crash loops have the same intervals.
+    private bool IsOfRestart(LogEvent join, List<LogEvent> reports) => reports
+        .Where(found => found.Kind == join.Kind && found.Author == join.Author && found.Subject == join.Author)
+        .Any(start => start.At - log.Members[join.Author].First > MinSkew && (join.At - start.At).Duration() <= Spread);
 
     private SkewKind? KindOf(List<Match> matches, List<LogEvent> against)
     {

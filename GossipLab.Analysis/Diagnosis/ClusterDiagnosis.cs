@@ -281,6 +281,7 @@ public sealed record ClusterDiagnosis
         amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));
+        amended = amended.ConvertAll(cause => PartitionSides.WithSharedSide(facts, causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));
         return Consistency.WithoutContradictions(amended);
     }

@@ -124,6 +124,9 @@ public sealed record ClusterLog
     /// <summary>The lines in which processes reject their configuration. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> RejectedConfigurations => Side.Of(LogEventKind.ConfigurationRejected);
 
+    /// <summary>The starts that failed beside a process that hangs. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> BlockedStarts { get; init; } = [];
+
     /// <summary>The lines in which processes try their saved members. They are not among the events.</summary>
     internal IReadOnlyList<LogEvent> Rejoins => Side.Of(LogEventKind.Rejoining);
 

@@ -276,7 +276,7 @@ internal sealed class ClusterLogBuilder
         log = UnseenPromotions.Infer(log);
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
-        log = StaleJoins.Remove(OwnLines.WithoutFailedStarts(log));
+        log = StaleJoins.Remove(BlockedStarts.SetApart(OwnLines.WithoutFailedStarts(log)));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
 

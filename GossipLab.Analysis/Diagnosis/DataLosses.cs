@@ -68,10 +68,23 @@ internal static class DataLosses
         if (FindUnplannedTakeover(facts) is { } won && !IsWarnedOf(facts, won.At))
         {
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
-                + $"{facts.TimeOf(won.At)} are lost. The logs do not tell whether there were any.");
+                + $"{facts.TimeOf(won.At)} are lost. No known line tells whether there were any.");
         }
 
         return notes;
+    }
+
+    /// <summary>Returns the sentence for the headline if there is a warning about lost data; otherwise null.</summary>
+    public static string? Summarize(LogFacts facts)
+    {
+        if (facts.DataWarnings.Max(warning => (TimeSpan?)warning.At) is not { } last)
+        {
+            return null;
+        }
+
+        return FindUnplannedTakeover(facts) is { } won && won.At > last + MaxReconnect
+            ? $"Data may have been lost at {facts.TimeOf(last)}, and in the failover at {facts.TimeOf(won.At)}."
+            : $"Data may have been lost, last at {facts.TimeOf(last)}.";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>

@@ -83,6 +83,18 @@ internal static class FailedHandovers
             && !facts.By(won.Author, lag.At, won.At)
                 .Any(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted));
 
+    /// <summary>Returns the line in which the running primary of a new one had lost it for good.</summary>
+    /// <remarks>A primary goes on to take writes without its replica, and its shutdown does not wait for it.</remarks>
+    public static LogEvent? FindLastLoss(LogFacts facts, LogEvent won)
+    {
+        var met = facts.By(won.Author, TimeSpan.MinValue, won.At)
+            .LastOf(found => found != won && found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+        var loss = facts.Within(met?.At + Moment ?? won.At - ProblemPeriod.Pause, won.At - Moment)
+            .LastOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
+                && facts.AddressOfNode(won.Author) == facts.AddressOf(found));
+        return met?.Kind == LogEventKind.Started ? null : loss;
+    }
+
     // Without the address of the winner, the verdict that leads to its election tells whose replica it was.
     private static bool IsAbout(LogFacts facts, LogEvent lag, LogEvent won) =>
         facts.AddressOfNode(won.Author) is { } address ? address == facts.AddressOf(lag)

@@ -108,10 +108,14 @@ internal static class FailedStarts
     public static LogEvent? FindBlocked(LogFacts facts, int member)
     {
         var last = facts.By(member).LastOf(found => found.Line >= 0);
-        var isBlocked = last is { Kind: LogEventKind.StartFailed } start && InUse.IsIn(facts.Log.Texts[start.Line])
+        var isBlocked = last is { } start && IsInUse(facts.Log, start)
             && facts.Log.Members[member].Exits.Count > 0 && !facts.OutagesOf(member).Any(outage => outage.IsOpen);
         return isBlocked ? last : null;
     }
+
+    /// <summary>Returns whether a line says that a start has failed because a port or a file is in use.</summary>
+    public static bool IsInUse(ClusterLog log, LogEvent line) =>
+        line is { Kind: LogEventKind.StartFailed, Line: >= 0 } && InUse.IsIn(log.Texts[line.Line]);
 
     /// <summary>Names the members that a further start will not bring back; null if there are none.</summary>
     public static string? DescribeLasting(LogFacts facts)
@@ -152,7 +156,7 @@ internal static class FailedStarts
 
     private static string? Describe(LogFacts facts, int member) => FindError(facts, member) is { } error
         ? $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\"."
-        : DescribeEarlyStart(facts, member);
+        : BlockedStarts.Describe(facts, member) ?? DescribeEarlyStart(facts, member);
 
     // The new process cannot have the port or the files while the old one shuts down.
     private static string? DescribeEarlyStart(LogFacts facts, int member)

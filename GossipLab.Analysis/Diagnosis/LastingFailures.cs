@@ -93,9 +93,14 @@ internal static class LastingFailures
         var name = facts.NameOf(member);
         var what = outage.First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
         var silence = facts.Log.Members[member].Last is { } last ? $" Its log ends at {facts.TimeOf(last)}." : "";
-        var fate = RefusingPrimaries.FindRefusals(facts, member) is [var refusal, _, ..]
-            ? $"Its replica was refused from {facts.TimeOf(refusal.At)} on, so it has ended, or a firewall did that."
-            : "The logs do not tell whether it still runs.";
+        var fate = (RefusingPrimaries.FindRefusals(facts, member), RaftPort.During(facts, outage).ToList()) switch
+        {
+            ([var refusal, _, ..], _) =>
+                $"Its replica was refused from {facts.TimeOf(refusal.At)} on, so it has ended, or a firewall did that.",
+            (_, [var refusal, _, ..]) =>
+                $"It refused connections from {facts.TimeOf(refusal.At)} on, so it had ended, or a firewall did that.",
+            _ => "The logs do not tell whether it still runs.",
+        };
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var rest = FindFutileStart(facts, outage) is { } start
             ? DescribeFutile(facts, start) : $", and has not come back.{silence} {fate}";

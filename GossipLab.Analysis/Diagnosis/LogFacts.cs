@@ -45,7 +45,8 @@ internal sealed class LogFacts
         _isLocalCluster = !Authors.Any(member => By(member).Any(found => found.Kind == LogEventKind.Started)
             && !By(member).Any(found => found.Kind == LogEventKind.Unroutable));
         var exits = log.Members.SelectMany(member => member.Exits).Select(exit => exit.At);
-        End = exits.Append(log.Members.Max(member => member.Last) ?? TimeSpan.Zero).Max();
+        End = exits.Concat(log.BlockedStarts.Select(start => start.At))
+            .Append(log.Members.Max(member => member.Last) ?? TimeSpan.Zero).Max();
         AllOutages = LogOutage.Find(log);
         Outages = AllOutages;
         _outagesByMember = AllOutages.ToLookup(outage => outage.Member);

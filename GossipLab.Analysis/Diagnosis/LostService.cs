@@ -243,7 +243,8 @@ internal static class LostService
         }
 
         var isRefused = later.Exists(other => other.IsRejection && other.From <= restart + MaxElection);
-        return isRefused ? "Even if you planned the restart, a refusal followed it: see that incident." : null;
+        return isRefused
+            ? "Even if you planned the restart, the others then refused this member: see its other incident." : null;
     }
 
     private static bool IsLastingEnd(LikelyCause cause) =>

@@ -61,9 +61,10 @@ internal static class NewAddresses
         };
     }
 
-    /// <summary>Returns a warning for each such node, unless one of some incidents that lasts has it.</summary>
+    /// <summary>Returns a warning for each such node, unless it is in an incident that lasts and has a cause.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> told) => facts.UnconfirmedAddresses
-        .Where(change => !told.Exists(one => one.Period.Until is null && one.Members.Contains(change.Subject)))
+        .Where(change => !told.Exists(one =>
+            one is { Kind: not FaultKind.Unknown, Period.Until: null } && one.Members.Contains(change.Subject)))
         .Take(MaxTold)
         .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}"
             + (IsCleared(facts, change) ? ". The others reach its cluster bus; no known line shows whether clients "

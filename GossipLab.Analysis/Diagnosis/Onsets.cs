@@ -271,6 +271,8 @@ internal static class Onsets
         {
             FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.FrozenProcess =>
                 own.Min(outage => Of(facts, outage, cause.Kind == FaultKind.FrozenProcess)),
+            FaultKind.CrashLoop => own.Select(outage => FindCredible(facts, outage, outage.From))
+                .Append(cause.Problems.FirstOf(found => found.Kind == LogEventKind.Started)?.At).Min() ?? from,
             FaultKind.Unknown => own.Min(outage => OfAbsence(facts, outage).At),
             _ => from,
         };

@@ -135,6 +135,12 @@ internal static class OverloadedMembers
         return share >= byChance + Most * (1 - byChance);
     }
 
+    // A connection that cannot be made while nobody is accused belongs to a fault of the network.
+    private static bool IsLoneTimeout(LogFacts facts, LogEvent found, int[] members) =>
+        found.Kind == LogEventKind.ConnectionTimeout
+        && !facts.Within(found.At - 2 * UntilVerdict, found.At + UntilVerdict).Any(other =>
+            other.Kind is LogEventKind.Suspicion or LogEventKind.Refutation && Concerns(other, members));
+
     private static bool Concerns(LogEvent found, int[] members) =>
         members.Contains(found.Subject) || members.Contains(found.Author);
 
@@ -149,8 +155,8 @@ internal static class OverloadedMembers
             found => FindAccusation(facts, found) is var (by, of) && members.Contains(of) && by != of);
         int[] missing = [.. members.Where(member => !facts.Log.Members[member].HasLog)];
 
-        // Only its own log tells a process that is slow from one that stands still at times.
-        var mayFreeze = missing.Length > 0 && asAccuser is [];
+        // A process that stands still for seconds at a time also answers late, but it accuses nobody.
+        var mayFreeze = asAccuser is [];
         var state = mayFreeze ? "overloaded, or frozen at times" : "overloaded";
         var pauses = mayFreeze ? " Also look for pauses of its machine, and for swapping." : "";
         var (subject, s) = isOne ? ($"{names} is {state}: it", "s") : ($"{names} are {state}: they", "");
@@ -176,7 +182,7 @@ internal static class OverloadedMembers
                 _ => [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
             },
         };
-        return new Explanation(cause, found => Concerns(found, members))
+        return new Explanation(cause, found => Concerns(found, members) && !IsLoneTimeout(facts, found, members))
         {
             Recurrence = new(Recovery.Silence, $"{names} {was} {state}, and handled probes too late."),
         };

@@ -98,6 +98,20 @@ internal static class PartitionSides
             .Select(own => own.Key).Except(problems.Select(found => found.Subject));
     }
 
+    /// <summary>Returns the members of a side that miss only its own members, while these miss the other.</summary>
+    /// <remarks>Such a member can have ended on the other side, soon after the cut began.</remarks>
+    public static IEnumerable<int> FindContradicted(LogFacts facts, HashSet<int> side, TimeSpan from, TimeSpan to)
+    {
+        return side.Where(member => !ProbesAcross(member, from, to) && MissesOf(member, from, to).Any(miss =>
+            ProbesAcross(miss.Subject, from, miss.At) && ProbesAcross(miss.Subject, miss.At, to)));
+
+        bool ProbesAcross(int member, TimeSpan start, TimeSpan end) =>
+            MissesOf(member, start, end).Any(miss => !side.Contains(miss.Subject));
+
+        IEnumerable<LogEvent> MissesOf(int member, TimeSpan start, TimeSpan end) => facts.By(member, start, end)
+            .Where(found => found is { Kind: LogEventKind.Suspicion, IsSecondPool: false });
+    }
+
     /// <summary>Returns the members that no chain of accusations across a cut links to most of the others.</summary>
     /// <remarks>Such a pair can lie either way across it.</remarks>
     public static IEnumerable<int> FindUnlinked(
@@ -229,7 +243,7 @@ internal static class PartitionSides
             .Select(outage => outage.Member).Except(smaller).Except(larger);
         if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0 && !unseen.Any())
         {
-            return $"{facts.NameOf(smaller[0])} was cut off from all others.";
+            return DescribeAlone(facts, smaller[0]);
         }
 
         var one = NamesOf([.. smaller.Except(unknown)]);
@@ -264,6 +278,36 @@ internal static class PartitionSides
         // It was neither frozen nor down while it was probed, and it was cut off from the larger side too.
         bool Probes(int member, TimeSpan from, TimeSpan to) => facts.By(member, from, to).Any(found =>
             found.Kind == LogEventKind.Suspicion && !larger.Contains(member) && larger.Contains(found.Subject));
+    }
+
+    /// <summary>Takes back that a member was alone if another was cut off too, and neither missed the other.</summary>
+    public static LikelyCause WithSharedSide(LogFacts facts, List<LikelyCause> causes, LikelyCause cut)
+    {
+        if (cut.Members is not [var member] || !IsAlone(cut) || !facts.Log.Program.ReportsProbes
+            || causes.Find(other => IsAlone(other) && other.Members[0] != member && AreClose(other)) is not { } twin)
+        {
+            return cut;
+        }
+
+        var shared = $"{facts.NameOf(member)} was cut off, perhaps together with {facts.NamesOf(twin.Members)}.";
+        return cut with { Title = shared + cut.Title[DescribeAlone(facts, member).Length..] };
+
+        bool IsAlone(LikelyCause one) => one is { Kind: FaultKind.Partition, Members: [var only] }
+            && one.Title.StartsWith(DescribeAlone(facts, only), StringComparison.Ordinal);
+
+        bool AreClose(LikelyCause other)
+        {
+            var from = new[] { cut.From, other.From }.Max() + Agreement;
+            var to = new[] { cut.To, other.To }.Min();
+            return to - from > ProbesToNextMiss * facts.ProbeInterval
+                && !Misses(member, other.Members[0], from, to) && !Misses(other.Members[0], member, from, to);
+        }
+
+        // Nobody probes a member that it has already listed as failed.
+        bool Misses(int author, int subject, TimeSpan from, TimeSpan to) => facts.By(author, TimeSpan.MinValue, to)
+            .LastOf(found => found.Subject == subject && !found.IsSecondPool
+                && (found.IsAnnouncement || (found.Kind == LogEventKind.Suspicion && found.At >= from)))
+            is { Kind: not LogEventKind.Joined };
     }
 
     /// <summary>Returns the reservation for members of the smaller side that no log shows running; or "".</summary>
@@ -319,6 +363,9 @@ internal static class PartitionSides
         var smaller = sides.Sum() > 0 ? -1 : 1;
         return [.. order.Where(member => sides[member] == smaller)];
     }
+
+    private static string DescribeAlone(LogFacts facts, int member) =>
+        $"{facts.NameOf(member)} was cut off from all others.";
 
     private static bool IsMutual(LogFacts facts, LogEvent accusation) =>
         facts.OutagesOf(accusation.Author).Any(outage => outage.Listers.Contains(accusation.Subject));

@@ -445,6 +445,7 @@ internal static class Partitions
             .. PartitionSides.FindUnreturned(facts, inSmaller, problems),
             .. PartitionSides.FindUnproved(facts, smaller, larger, problems),
             .. PartitionSides.FindBystanders(facts, inSmaller, problems),
+            .. PartitionSides.FindContradicted(facts, inSmaller, from, to),
             .. PartitionSides.FindMet(facts, smaller, from, to).Intersect(gone.Unplaced),
             .. PartialPartitions.FindPossibleBridges(facts, inSmaller, larger, problems),
         ];

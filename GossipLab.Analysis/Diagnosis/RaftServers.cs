@@ -152,8 +152,10 @@ internal static class RaftServers
         bool WritesOn(int server, TimeSpan from, TimeSpan? until) =>
             !(facts.Log.Members[server].FindSilenceStart(until.GetValueOrDefault() - Moment) <= from + Moment);
 
-        IEnumerable<LogOutage> FailuresOf(int server) =>
-            facts.OutagesOf(server).Where(outage => outage is { IsFailed: true, First.IsSecondPool: false });
+        // A leader and its follower can be quiet for minutes, while members that are cut off list both as failed.
+        IEnumerable<LogOutage> FailuresOf(int server) => facts.OutagesOf(server)
+            .Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
+            .Where(outage => Onsets.HasCredibleWitness(facts, outage));
     }
 
     // A leader removes each failed server from the voters, so most can fail in turn without a loss of the quorum.

@@ -105,7 +105,8 @@ internal static class RefusingPrimaries
     /// <summary>Says that a flag came too long after the first refusal for the likely timeout; or null.</summary>
     public static string? DescribeLateFlag(LogFacts facts, ProcessEnd end, LostConnections lost)
     {
-        if (facts.Log.Program.ReportsProbes || end.Outage is not { FirstFailure: { } flag } outage
+        if (facts.Log.Program.ReportsProbes
+            || end.Outage is not { FirstFailure: { Kind: not LogEventKind.Unheard } flag } outage
             || (end.EndedAt ?? FindOnset(facts, outage)) is not { } closed
             || facts.Authors.Any(author => MajorityLosses.WasUnavailable(facts.By(author), closed))
             || facts.Within(closed, flag.At - Moment)

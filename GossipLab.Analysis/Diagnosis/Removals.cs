@@ -141,8 +141,14 @@ internal static class Removals
     }
 
     /// <summary>Returns a forced leave as a sentence.</summary>
-    public static string Describe(LogFacts facts, LogEvent removal) =>
-        $"It was removed at {facts.TimeOf(removal.At)}, by force-leave or automatically.";
+    public static string Describe(LogFacts facts, LogEvent removal)
+    {
+        var at = facts.TimeOf(removal.At);
+        var lacksLeader = facts.Servers.Contains(removal.Subject) && facts.Vacancies.Exists(vacancy =>
+            vacancy.From < removal.At - Waking && !(vacancy.Election?.At <= removal.At + Waking));
+        return lacksLeader ? $"The gossip listed it as left at {at}. That takes no vote away unless there is a leader."
+            : $"It was removed at {at}, by force-leave or automatically.";
+    }
 
     /// <summary>Returns whether a plain leave can be the removal of a member that had failed or was cut off.</summary>
     /// <remarks>
@@ -178,7 +184,7 @@ internal static class Removals
     {
         var forced = leaves.FindAll(found => found.IsForced || LoneVerdicts.IsResultOfVerdict(facts, found));
         var first = forced.Min(found => (TimeSpan?)found.At);
-        return leaves.Except(forced).All(found => found.Author != found.Subject && found.At > first);
+        return leaves.Except(forced).All(found => found.Author != found.Subject && found.At >= first);
     }
 
     /// <summary>Returns whether the leaves of a member, the latest first, can as well be a removal.</summary>

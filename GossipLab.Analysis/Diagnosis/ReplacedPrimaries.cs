@@ -8,7 +8,7 @@ internal static class ReplacedPrimaries
 {
     private const int MaxTold = 3;
     private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
-        + "each that still runs, and copy its files before you repair the network or start their successors.";
+        + "each that still runs, and copy its files before you repair the network, or start a successor that is down.";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -61,10 +61,14 @@ internal static class ReplacedPrimaries
     {
         var refusals = facts.Log.Side.Of(LogEventKind.ReplicaAhead).LatestFirst()
             .DistinctBy(found => found.Author).Take(MaxTold).Reverse().ToList();
-        foreach (var same in refusals.GroupBy(refusal => FollowsOwnStart(facts, refusal)))
+        foreach (var same in refusals.GroupBy(refusal => FindLastTurn(facts, refusal)?.Kind))
         {
-            var what = same.Key ? "that were not in the snapshot from which that one had restarted"
-                : "of the former primary that its successor never got";
+            var what = same.Key switch
+            {
+                LogEventKind.Started => "that were not in the snapshot from which that one had restarted",
+                LogEventKind.Promoted => "of the former primary that its successor never got",
+                _ => "which that one lacked, after a failover or a restart from a snapshot",
+            };
             yield return new DataWarning([.. same], "Data seems to be lost: a node that connected to "
                 + $"{DataLosses.ListWithTimes(facts, [.. same])} had changes {what} (\"Requested offset for second "
                 + "ID\"). It drops them with its new copy, although clients may have been told OK.");
@@ -72,13 +76,13 @@ internal static class ReplacedPrimaries
     }
 
     // A snapshot has the id of its replication, so a start from one gives the same line as a failover.
-    private static bool FollowsOwnStart(LogFacts facts, LogEvent refusal) => facts
+    private static LogEvent? FindLastTurn(LogFacts facts, LogEvent refusal) => facts
         .By(refusal.Author, TimeSpan.MinValue, refusal.At)
-        .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Promoted)?.Kind == LogEventKind.Started;
+        .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Promoted);
 
     private static IEnumerable<ReplacedPrimary> FindCutOff(LogFacts facts) => facts.Log.Events
         .Where(loss => loss.Kind == LogEventKind.LostMajority && StaleReplicas.IsOfPrimary(facts, loss))
-        .Where(loss => WasReplaced(facts, loss))
+        .Where(loss => Resets.FindAt(facts, loss) is null && WasReplaced(facts, loss))
         .Select(loss => FindWrites(facts, loss.Author, loss)).OfType<ReplacedPrimary>();
 
     private static bool WasReplaced(LogFacts facts, LogEvent loss)
@@ -93,7 +97,8 @@ internal static class ReplacedPrimaries
         near.AddRange(facts.Within(loss.At, until).Where(found => found.Kind == LogEventKind.Promoted
             && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment / 10) == loss.Author
             && !(facts.Next(found.Author, LogEventKind.PrimaryRefused, loss.At)?.At < found.At)));
-        return near.Exists(found => found.Kind == LogEventKind.DeclaredFailed && found.Subject == loss.Author)
+        return near.Exists(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.Failed
+                && found.Subject == loss.Author)
             && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author
                 && !IsOfOtherShard(found));
 
@@ -171,7 +176,7 @@ internal static class ReplacedPrimaries
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
         { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
-            + "and copy its files before you repair the network or start its successor.",
+            + "and copy its files before you repair the network, or start its successor if that is down.",
     };
 }
 

@@ -377,9 +377,17 @@ internal static class ReplicaCauses
             or LogEventKind.ReplicaConnected)?.Kind == LogEventKind.Resumed;
 
     // A node that is cut off hears from nobody.
-    private static bool ReachesOthers(LogFacts facts, LogOutage outage) => facts
-        .By(outage.Member, outage.From, facts.End).TakeWhile(found => found.Kind != LogEventKind.LostMajority)
-        .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned or LogEventKind.Joined);
+    private static bool ReachesOthers(LogFacts facts, LogOutage outage)
+    {
+        var own = facts.By(outage.Member, outage.From, facts.End);
+        var hearsOthers = own.TakeWhile(found => found.Kind != LogEventKind.LostMajority)
+            .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned or LogEventKind.Joined);
+
+        // A node that is cut off would have refused commands by now.
+        var writesOn = facts.Log.Members[outage.Member].Last > outage.From + Together;
+        return hearsOthers
+            || (writesOn && !own.Any() && !MajorityLosses.WasUnavailable(facts.By(outage.Member), facts.End));
+    }
 
     // The last second does not count: then all nodes may have ended together.
     private static bool IsLeftWithoutPrimary(LogFacts facts, int member) => facts.By(member).LatestFirst()

@@ -21,7 +21,7 @@ internal static class StaleReplicas
     /// <summary>Returns a warning for each of the last such takeovers.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
         : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted)
-            .Select(won => ShardChanges.Describe(facts, won) ?? Describe(facts, won))
+            .Select(won => ShardChanges.Describe(facts, won) ?? Describe(facts, won) ?? DescribeLoss(facts, won))
             .OfType<DataWarning>().TakeLast(MaxTold);
 
     /// <summary>Returns a warning for each replica that was lost before its primary, and would replace it.</summary>
@@ -42,7 +42,8 @@ internal static class StaleReplicas
     /// <summary>Adds to the advice for a replaced primary that is down what its start does to its files.</summary>
     public static LikelyCause WithRescue(LogFacts facts, LikelyCause incident, EndState state)
     {
-        var isReplaced = incident is { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung, Affected: [var node] }
+        var isReplaced = incident.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
+            && incident.Affected is [var node]
             && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && HasSuccessor(facts, one));
         return !isReplaced || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
         {
@@ -184,6 +185,12 @@ internal static class StaleReplicas
         var when = isDropped ? $"long before its timeout at {facts.TimeOf(loss.At)}" : facts.TimeOf(loss.At);
         return Warn(facts, won, $"had got nothing from its primary since {when}");
     }
+
+    private static DataWarning? DescribeLoss(LogFacts facts, LogEvent won) =>
+        ReplacedPrimaries.FindRival(facts, won) is null && FailedHandovers.FindLastLoss(facts, won) is { } loss
+        && ReplacedPrimaries.FindWrites(facts, loss.Author, won) is not null
+            ? Warn(facts, won, $"{facts.NameOf(loss.Author)} had run without it from {facts.TimeOf(loss.At)} on")
+            : null;
 
     private static bool WasCutOffWithPrimary(LogFacts facts, LogOutage away)
     {

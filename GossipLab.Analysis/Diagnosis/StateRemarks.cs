@@ -251,9 +251,9 @@ internal static class StateRemarks
                 + $"{facts.TimeOf(waiting.At)}, and waited for votes.";
         }
 
-        if (facts.DataWarnings.Count > 0)
+        if (DataLosses.Summarize(facts) is { } loss)
         {
-            yield return $"Data may have been lost, last at {facts.TimeOf(facts.DataWarnings.Max(one => one.At))}.";
+            yield return loss;
         }
 
         if (RaftServers.DescribeMissedLeader(facts, causes, state) is { } leader)

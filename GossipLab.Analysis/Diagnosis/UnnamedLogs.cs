@@ -41,7 +41,9 @@ internal static class UnnamedLogs
 
             // The report of the failure may have been cut off.
             var failedAt = group.Min(id => id.LastFailedAt);
-            if (taken.Exists(log => LogCoverage.BeginsAfter(log, failedAt) && !BeginsCutOff(events, log, failedAt)))
+            var isDemoted = group is [var node] && BeginsDemoted(events, taken[0], node, clues);
+            if (!isDemoted
+                && taken.Exists(log => LogCoverage.BeginsAfter(log, failedAt) && !BeginsCutOff(events, log, failedAt)))
             {
                 continue;
             }
@@ -101,6 +103,15 @@ internal static class UnnamedLogs
         log.First - failedAt <= Recoveries.Spreading
         && events.Exists(one => one.Author == log.Index && one.At == log.First && one.Kind == LogEventKind.Unavailable)
         && !events.Exists(one => one.IsFailure && (one.At - log.First).Duration() <= Closing);
+
+    // A primary that was replaced turns into a replica just as the others reach it again.
+    private static bool BeginsDemoted(List<LogEvent> events, LogSource log, FailedNode node, Clues clues) =>
+        node.ReturnedAt < TimeSpan.MaxValue && node.ReturnedAt > node.LastFailedAt
+        && WasReplaced(events, node.FailedAt, Moment)
+        && events.FindAll(found => found.Author == log.Index && found.Line >= 0
+            && (found.At - node.ReturnedAt).Duration() <= Moment / 2) is [var first, .., var last] own
+        && !clues.IsOfReplica(first) && clues.IsOfReplica(last)
+        && own.Exists(found => found.Kind == LogEventKind.Mentioned);
 
     // A node that wins an election is reached by a majority, so it is not the one that stays failed.
     private static FailedNode Narrow(FailedNode node, List<LogEvent> lines, List<LogEvent> events, Clues clues)

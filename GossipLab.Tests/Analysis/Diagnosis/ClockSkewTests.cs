@@ -87,6 +87,16 @@ public sealed class ClockSkewTests
         Assert.Null(Diagnose(PartsOf($"sequences/{Consul}")[0]).Premise);
     }
 
+    // n4 and then n3 are killed three times, every 15 s. All clocks agree.
+    [Fact]
+    public void Two_crash_loops_with_the_same_intervals_are_no_change_of_a_clock()
+    {
+        var diagnosis = Of("consul-two-crash-loops-beside-a-cut");
+
+        Assert.Empty(diagnosis.Log.SetAside);
+        Assert.Equal(2, diagnosis.Causes.Count(one => one.Kind == FaultKind.CrashLoop));
+    }
+
     private static ClusterDiagnosis Shifted(string recording, Func<string, string, int> seconds) =>
         Shifted(LinesOf($"sequences/{recording}"), seconds);
 

@@ -65,7 +65,8 @@ public sealed class ClusterDiagnosisTests
     [Theory]
     [InlineData("no line", "n4 is overloaded: it answers too late, and also accuses other members.")]
     [InlineData("Suspect n4", "n4 is overloaded: it reads answers too late and accuses other members.")]
-    [InlineData("Suspect n[^4]", "n4 is overloaded: it answers too late and is accused by other members.")]
+    [InlineData("Suspect n[^4]",
+        "n4 is overloaded, or frozen at times: it answers too late and is accused by other members.")]
     public void An_overloaded_member_is_named_as_accuser_or_as_accused(string removed, string summary) =>
         Assert.Equal(summary, Diagnose(Regex.Replace(Read("starved-member"), removed, "")).Summary);
 

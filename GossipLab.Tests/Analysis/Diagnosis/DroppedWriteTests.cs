@@ -121,4 +121,28 @@ public sealed class DroppedWriteTests
 
         Assert.Contains("do not start them with their old data", Assert.Single(causes, one => one.Kind == kind).Advice);
     }
+
+    // n2 closes the connection of its frozen replica n6, takes 100 keys, and saves them at its shutdown.
+    [Fact]
+    public void A_primary_that_ran_without_its_replica_can_have_the_only_copy() => Assert.Matches(
+        "n6 took over at 01:31:06, but n2 had run without it from 01:30:45 on.* Copy its files before it runs again",
+        Assert.Single(Of("redis-primary-shuts-down-without-its-replica").DataWarnings));
+
+    // Only the failover loses a write.
+    [Fact]
+    public void The_headline_does_not_call_a_loss_the_last_if_a_failover_follows() => Assert.EndsWith(
+        "Data may have been lost at 01:22:04, and in the failover at 01:23:03.",
+        Of("redis-failover-after-an-empty-start").State?.Headline);
+
+    // n1 restarts from an old snapshot, and stays primary. The tail lacks that start.
+    [Fact]
+    public void A_replica_that_is_ahead_shows_no_failover() => Assert.Contains(
+        Of("redis-tails-of-a-restart-from-a-snapshot").DataWarnings,
+        warning => warning.Contains("after a failover or a restart from a snapshot"));
+
+    // n1 is cut off with 100 keys that no other node has. The log of n3, which declares it failed, is missing.
+    [Fact]
+    public void A_primary_behind_a_cut_gets_its_warning_from_a_verdict_that_others_repeat() => Assert.Contains(
+        Of("redis-cut-primary-without-the-log-of-the-verdict").DataWarnings,
+        warning => warning.Contains("n1, a primary, was cut off"));
 }

@@ -87,7 +87,7 @@ public sealed class ExcerptTests
     // n1 takes 400 keys in the 3 s in which it is cut off from its replica n4, and is then killed.
     [Fact]
     public void A_failover_that_is_over_does_not_rule_out_lost_writes() => Assert.Contains(
-        "Writes that had not reached n4 when it took over at 10:35:24 are lost. The logs do not tell whether there "
+        "Writes that had not reached n4 when it took over at 10:35:24 are lost. No known line tells whether there "
         + "were any.", Of("redis-replica-misses-the-last-writes").Notes);
 
     // The disk of s1 is freed at 12:59:20. The leader's tail lacks the line that shows that.

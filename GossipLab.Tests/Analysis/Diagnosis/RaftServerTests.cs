@@ -66,5 +66,11 @@ public sealed class RaftServerTests
     public void A_block_of_UDP_is_over_when_many_probes_leave_no_line() => Assert.NotNull(
         Assert.Single(Of("udp-blocked-then-leave").Causes, cause => cause.Kind == FaultKind.BlockedUdp).Period.Until);
 
+    // s1 is killed and s2 is frozen. A start of s1 restored the quorum.
+    [Fact]
+    public void A_forced_leave_without_a_leader_takes_no_vote_away() => Assert.Contains(
+        Of("server-is-reaped-without-a-leader").Causes.SelectMany(one => one.For),
+        evidence => evidence.Text.EndsWith("01:23:25. That takes no vote away unless there is a leader."));
+
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/consul-{recording}"));
 }

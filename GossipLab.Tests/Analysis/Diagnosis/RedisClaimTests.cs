@@ -20,7 +20,7 @@ public sealed class RedisClaimTests
 
     [Fact]
     public void A_node_that_restarted_after_a_lost_majority_was_back() => Assert.EndsWith(
-        "r2 is down (since 12:19:08). Data may have been lost, last at 12:18:25.",
+        "r2 is down (since 12:19:08). Data may have been lost at 12:18:25, and in the failover at 12:18:55.",
         Of("valkey-shutdown-after-a-restart").State?.Headline);
 
     // A shard is down until 13:42:01. r4 is frozen from 13:41:35 to 13:42:23.
@@ -60,6 +60,17 @@ public sealed class RedisClaimTests
     [Fact]
     public void The_lines_of_a_lost_majority_belong_to_the_incidents_of_the_missing_nodes() =>
         Assert.DoesNotContain(Of("redis-restart-then-lost-majority").Notes, note => note.Contains("unexplained"));
+
+    // n2 is killed, and n1 20 s later. The others refuse commands 36 s after the first kill, without a verdict.
+    [Fact]
+    public void A_lost_majority_is_no_late_flag_that_points_to_a_firewall() => Assert.DoesNotContain(
+        Of("redis-second-crash-delays-a-verdict").Causes, one => one.Title.Contains("firewall"));
+
+    // n4 restarts with a wrong cluster-announce-ip, is flagged 80 s later, and goes on to replicate.
+    [Fact]
+    public void A_flagged_replica_that_writes_on_is_not_reached_at_its_new_address() => Assert.Contains(
+        Of("redis-replica-with-a-wrong-address-is-flagged").Causes,
+        one => one.Title == "n4 runs, but it announces 10.61.0.99:6379, where the others do not reach it.");
 
     private static IncidentStatus StatusOf(LikelyCause incident) => incident.Period.Status;
 }

@@ -265,7 +265,7 @@ public sealed class RepairAttemptTests
         var diagnosis = Of("consul-server-corrects-its-data-center");
 
         Assert.Empty(diagnosis.Log.SetAside);
-        Assert.Contains("a refusal followed it", diagnosis.Incidents[0].Advice);
+        Assert.Contains("then refused this member", diagnosis.Incidents[0].Advice);
     }
 
     [Fact]
@@ -353,4 +353,17 @@ public sealed class RepairAttemptTests
     [InlineData("consul-shutdown-beside-a-missing-route", "Correct the configuration with which s4 cannot start.")]
     public void The_advice_to_start_a_server_again_follows_the_error_of_its_last_start(string log, string step) =>
         Assert.Contains(Of(log).Causes, cause => cause.Advice.StartsWith(step));
+
+    // c3 and then s2 are frozen. Beside each a second process is started, which finds its port in use.
+    [Fact]
+    public void A_second_process_is_no_sign_of_life_of_a_frozen_one()
+    {
+        var diagnosis = Of("consul-second-process-beside-a-frozen-one");
+
+        var freezes = diagnosis.OngoingFirst.Where(one => one.Kind == FaultKind.FrozenProcess).ToList();
+        Assert.StartsWith("The process of s2 is frozen or hangs.", freezes[0].Title);
+        Assert.StartsWith("A start of s2 failed at 01:32:10, because its port", freezes[0].Advice);
+        Assert.Equal("The process of c3 was frozen for at least 30 seconds.", freezes[1].Title);
+        Assert.DoesNotContain("still ran", diagnosis.State?.Text);
+    }
 }

@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -49,4 +50,11 @@ public sealed class RotatedLogTests
     public void The_crash_of_a_server_does_not_hide_an_earlier_error_of_a_client() => Assert.Single(
         Of("consul-blocked-client-before-a-crash").Notes,
         note => note.StartsWith("A request of n4 failed at 00:27:18, before the incidents that last"));
+
+    // The primary n1 is frozen for 31 s. No log has a start, so no line has its id.
+    [Fact]
+    public void A_log_that_begins_with_a_demotion_is_that_of_the_primary_that_returns() => Assert.StartsWith(
+        "n1 stood still, and continued.",
+        Of("redis-rotated-log-begins-with-a-waking").Causes
+            .Single(one => one.Kind == FaultKind.FrozenProcess).Title);
 }

@@ -211,4 +211,21 @@ public sealed class SecondFaultTests
 
         Assert.Equal(Absence.Suspected, Assert.Single(diagnosis.State!.Absent).Kind);
     }
+
+    // s1 is frozen three times for 4 s, until 01:32:25. From 01:32:32 on, c1 is cut off from the servers.
+    [Fact]
+    public void Timeouts_of_a_later_cut_do_not_prolong_an_overload()
+    {
+        var diagnosis = Of("consul-short-freezes-then-a-cut-client");
+
+        var overload = diagnosis.Causes.Single(one => one.Kind == FaultKind.OverloadedMember);
+        Assert.StartsWith("s1 was overloaded, or frozen at times", overload.Title);
+        Assert.EndsWith("until 01:32:24, now over", diagnosis.Describe(overload));
+    }
+
+    // s3 is killed on the larger side, 2 s after a cut has begun.
+    [Fact]
+    public void Refusals_tell_of_a_server_that_ends_as_a_cut_begins() => Assert.Contains(
+        Of("consul-server-is-killed-as-a-cut-begins").Incidents,
+        one => one.Title.Contains("It refused connections from 01:28:02 on"));
 }

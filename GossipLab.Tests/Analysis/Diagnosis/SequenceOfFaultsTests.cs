@@ -62,7 +62,7 @@ public sealed class SequenceOfFaultsTests
     {
         var last = Of("redis-start-fails").Incidents[^1];
 
-        Assert.EndsWith("r1 failed to start at 09:23:20.", last.Title);
+        Assert.StartsWith("A start of r1 failed at 09:23:20,", last.Advice);
         Assert.Null(last.Period.Until);
     }
 

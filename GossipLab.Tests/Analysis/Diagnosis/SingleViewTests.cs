@@ -78,4 +78,24 @@ public sealed class SingleViewTests
     [Fact]
     public void The_log_of_a_newcomer_continues_those_that_saw_a_leave() =>
         Assert.Contains("c2 has left or was shut down", Of(LateLeave).State?.Headline);
+
+    // n1 is cut off, and lists n3 as failed at 01:20:51. n3 is first killed at 01:20:56, and starts 3 s later.
+    [Fact]
+    public void A_crash_loop_does_not_begin_with_the_verdict_of_a_member_that_is_cut_off()
+    {
+        var diagnosis = Of("consul-two-crash-loops-beside-a-cut");
+
+        var loop = diagnosis.Incidents.Last(one => one.Kind == FaultKind.CrashLoop);
+        Assert.Matches(@"^noticed at 01:20:5[6-9]", diagnosis.Describe(loop));
+    }
+
+    // n3 and n4 are cut off, and list n1 and n2 as failed. These two lead and follow without a line.
+    [Fact]
+    public void Quiet_servers_that_only_the_smaller_side_misses_are_not_drawn_without_a_leader() =>
+        Assert.Empty(Of("consul-quiet-servers-are-missed-behind-a-cut").TimesWithoutLeader);
+
+    // n1 is killed. n6 hears of its removal before the verdict, and so writes a plain leave in the same millisecond.
+    [Fact]
+    public void One_plain_leave_beside_a_forced_one_is_no_shutdown() => Assert.Contains(
+        "n1 was taken for failed and removed", Of("consul-removal-is-heard-before-the-verdict").State?.Headline);
 }

@@ -75,6 +75,20 @@ public sealed class UnprovedSideTests
     public void The_headline_begins_with_the_member_that_most_others_miss() =>
         Assert.Contains("19:47:23, n5 is listed", Of("consul-cut-off-member-freezes-in-tails").State?.Headline);
 
+    // n2 and n3 are cut off. n1 misses n3, and is killed 3 s after the cut.
+    [Fact]
+    public void A_member_is_not_put_beside_the_only_one_that_it_misses() => Assert.Contains(
+        "No known line tells the side of n1",
+        Of("consul-server-ends-seconds-into-a-cut").Causes
+            .Single(one => one.Kind == FaultKind.Partition).Title);
+
+    // n3 and n4 are cut off together, 3 s after a restart of n3. The filter has dropped its shutdown.
+    [Fact]
+    public void Two_members_that_never_miss_each_other_are_not_each_cut_off_from_all() => Assert.Equal(
+        ["n3 was cut off, perhaps together with n4.", "n4 was cut off, perhaps together with n3."],
+        Of("consul-filtered-restart-before-a-shared-cut").Incidents
+            .Where(one => one.Kind == FaultKind.Partition).Select(one => one.Title));
+
     private static LikelyCause CutOf(ClusterDiagnosis diagnosis) =>
         Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
 }
