@@ -49,7 +49,8 @@ internal static class DiagnosisReport
         }
 
         AddMessages(text, log);
-        text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, "
+        text.Append(Line($"\n{log.Lines:N0} {(log.Lines == 1 ? "line" : "lines")}, "
+            + $"{log.KnownLines:N0} about the cluster, "
             + log.DescribeMemberCount()));
         AddMembers(text, diagnosis);
         return text.ToString();

@@ -106,13 +106,15 @@ internal sealed class ClockSkewSearch(ClusterLog log)
 
         // A line that fits in both ways tells nothing.
         var against = shared.FindAll(found => !IsAmong(found with { At = found.At + shift }, others));
+        var mutual = own.FindAll(found => IsMutual(found, others));
+        against.AddRange(mutual.Except(against).Where(one => !IsMutual(one with { At = one.At + shift }, others)));
         if (isUnique && best.Exists(match => IsTelling(match, others)) && KindOf(best, against) is { } kind
             && !MayBeSecondStart(best, others))
         {
             return new ClockSkew(own[0].Author, shift, kind);
         }
 
-        var isConfirmed = shared.Count > 0 || own.Exists(found => IsMutual(found, others));
+        var isConfirmed = shared.Count > 0 || mutual.Count > 0;
         return isConfirmed ? null : new ClockSkew(own[0].Author, shift, SkewKind.Possible);
     }
 
@@ -154,9 +156,10 @@ internal sealed class ClockSkewSearch(ClusterLog log)
         var distance = matches[0].Shift.Duration();
         var moments = CountMoments(matches.Select(match => match.Own));
 
-        // A tail can lack the very lines that agree with the others.
+        // A tail can lack the very lines that agree with the others. Each failover has the same lines within seconds.
         var isPlain = against.Count == 0 && distance <= MaxDrift && HasStart(matches[0].Own.Author);
-        if (moments < (isPlain ? MinMoments : MinMoments + 1))
+        var episodes = LogFacts.Split(matches.Select(match => match.Own).OrderBy(found => found.At), MinSkew).Count;
+        if (episodes < (isPlain ? MinMoments : MinMoments + 1))
         {
             return null;
         }

@@ -204,6 +204,11 @@ public sealed record ClusterDiagnosis
         }
 
         var lasting = incident.Affected.Where(member => state.AsOf(member) is null).ToList();
+        if (lasting.Count == 0 && incident.Affected.Max(state.AsOf) is { } known)
+        {
+            return incident.Period.LastSeen is null ? $"{period} as of {Log.Times.Write(known)}" : period;
+        }
+
         var bound = lasting.Count < incident.Affected.Count ? " at least" : "";
         var whom = lasting.Count == incident.Members.Count
             ? "" : $"{bound} for {LogFacts.List([.. lasting.Select(member => Log.Members[member].Name)])}";

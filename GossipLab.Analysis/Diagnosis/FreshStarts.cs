@@ -38,6 +38,10 @@ internal sealed class FreshStarts
         && facts.About(outage.Member, outage.From - StoppedProcesses.Ending, outage.From)
             .Any(found => found.Kind == LogEventKind.Joined && found.Author != outage.Member);
 
+    /// <summary>Returns whether a further start follows the verdict on a member, which is then about its end.</summary>
+    public static bool HasEndedAgain(LogFacts facts, LogOutage outage) => outage is { IsListed: true, IsOpen: false }
+        && facts.Next(outage.Member, LogEventKind.Started, outage.To)?.At <= outage.End;
+
     /// <summary>Returns the start that ended the suspicions of an outage well before a time; null if none.</summary>
     public TimeSpan? FindEndOf(LogOutage outage, TimeSpan now) => outage.IsFailed || now - outage.To <= MaxProbe
         ? null : _signs.Of(outage.Member, outage.To - MaxProbe, now - MaxProbe).FirstOrNull()?.At;

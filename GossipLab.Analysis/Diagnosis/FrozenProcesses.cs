@@ -219,7 +219,7 @@ internal static class FrozenProcesses
                     + "A cut of the network that was as short can cause the same lines.",
                 _ when !Episodes.AreCountable(facts, freezes) =>
                     $"The process of {name} was frozen for at least {duration}.",
-                _ => $"The process of {name} was frozen {freezes.Length} times, once for at least {duration}.",
+                _ => $"The process of {name} was frozen {freezes.Length} times or more, once for at least {duration}.",
             },
             Advice = Advice,
             For = evidence,

@@ -59,7 +59,8 @@ internal static class LogCoverage
         var mayBeNew = !facts.Log.Program.ReportsProbes
             && JoinsAfter(facts, facts.Authors[logs.IndexOf(late)], TimeSpan.MinValue);
         var start = mayBeNew ? $"If {late.Name} was not added later, it is odd that the" : "The";
-        return $"{start} logs of {early.Name} and {late.Name} do not overlap in time: check their time zones. ";
+        return $"{start} logs of {early.Name} and {late.Name} do not overlap in time: give longer ones, or check "
+            + "their time zones. ";
     }
 
     /// <summary>Warns of a log that begins long after all others have ended; null if there is none.</summary>

@@ -224,11 +224,11 @@ internal sealed class LogFacts
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
     public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);
 
-    /// <summary>Returns texts as a list in a sentence.</summary>
+    /// <summary>Returns texts as a list in a sentence; empty if there are none.</summary>
     public static string List(IReadOnlyList<string> all, string conjunction = "and")
     {
         string[] names = all.Count <= 8 ? [.. all] : [.. all.Take(7), Count(all.Count - 7, "other")];
-        return names.Length == 1 ? names[0] : $"{string.Join(", ", names[..^1])} {conjunction} {names[^1]}";
+        return names.Length <= 1 ? string.Concat(names) : $"{string.Join(", ", names[..^1])} {conjunction} {names[^1]}";
     }
 
     /// <summary>

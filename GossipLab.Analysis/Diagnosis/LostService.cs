@@ -4,8 +4,8 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class LostService
 {
     public const string Repair = "Without a majority of the primaries, no replica takes over. Copy the data files, "
-        + "then start the primaries that have their data. For one that is lost for good, run CLUSTER FAILOVER TAKEOVER "
-        + "on a replica whose DBSIZE shows the keys.";
+        + "then wake the primaries that only hang, and start those that have their data. For one that is lost for "
+        + "good, run CLUSTER FAILOVER TAKEOVER on a replica whose DBSIZE shows the keys.";
 
     private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
         + "them again, first a primary that has its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE "

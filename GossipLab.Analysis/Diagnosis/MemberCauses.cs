@@ -189,7 +189,8 @@ internal static class MemberCauses
                     found => found.Kind == LogEventKind.SendRefused && found.At >= refusals[0].At),
             ],
         }, found => (IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At)) && !(found.At >= next)
-            && !later[found.Subject].Any(outage => found.At >= outage.From - lead && found.Author != found.Subject))
+            && !later[found.Subject].Concat(later[found.Author])
+                .Any(outage => found.At >= outage.From - lead && found.Author != found.Subject))
         {
             Recurrence = new(Recovery.ReturnOrSilence,
                 $"The operating system of {facts.NamesOf(members)} refused to send packets.{targets}"),

@@ -94,7 +94,20 @@ public sealed record OutageBar(
         bars.AddRange(FindUnknown(diagnosis.Log, state));
         bars.AddRange(FindImpairments(diagnosis, state));
         bars.AddRange(FindGaps(diagnosis, state, bars.ToLookup(bar => bar.Member)));
-        return [.. bars.OrderBy(bar => bar.From)];
+        return [.. bars.SelectMany(bar => DivideAtVerdict(bar, outages[bar.Member])).OrderBy(bar => bar.From)];
+    }
+
+    // Until the first verdict, a member is only suspected.
+    private static OutageBar[] DivideAtVerdict(OutageBar bar, IEnumerable<LogOutage> outages)
+    {
+        if (bar.Kind != OutageBarKind.Failed
+            || outages.FirstOrDefault(one => one.From == bar.From)?.FirstFailure?.At is not { } verdict
+            || verdict - bar.From <= Meeting || verdict > bar.To)
+        {
+            return [bar];
+        }
+
+        return [bar with { Kind = OutageBarKind.Suspected, To = verdict }, bar with { From = verdict }];
     }
 
     // A member that is removed behind a cut has not failed for that.

@@ -193,7 +193,9 @@ internal static class OwnLines
         var told = turns.Take(MaxTold).OrderBy(own => own[0].At).ToList();
         var removal = cause.Kind == FaultKind.Unknown && cause.Outages is [.., var last]
             ? Removals.FindForced(facts, last) : null;
-        var sentences = told.Select(own => Describe(facts, own, isMeanwhile: isEnd || own[0].At < removal?.At));
+        var latest = cause.Outages.Where(outage => cause.Kind == FaultKind.FrozenProcess && outage.IsListening)
+            .Select(outage => (TimeSpan?)outage.From).Append(removal?.At).Max();
+        var sentences = told.Select(own => Describe(facts, own, isMeanwhile: isEnd || own[0].At < latest));
         var amended = cause with
         {
             Title = string.Join(' ', sentences.Prepend(cause.Title)),

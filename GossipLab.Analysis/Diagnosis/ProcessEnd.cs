@@ -17,6 +17,9 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
 
     public LogEvent? Shutdown { get; init; }
 
+    // The last sign that it ran while it was missed for another fault.
+    public TimeSpan? RanAt { get; init; }
+
     public LogOutage? Outage { get; init; }
 
     // When its connections were closed, if a line tells.

@@ -4,7 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed class ProcessEnds(List<ProcessEnd> ends, TimeSpan before)
 {
     private readonly Dictionary<int, (TimeSpan[] From, TimeSpan[] To)> _byMember = ends.GroupBy(end => end.Member)
-        .ToDictionary(own => own.Key, own => (own.Select(end => end.From - before).ToArray(), Latest(own)));
+        .ToDictionary(own => own.Key, own => (own.Select(end => EarliestOf(end, before)).ToArray(), Latest(own)));
 
     // A member that answers over TCP runs, and one that reports a fault does too.
     public static bool CanExplain(LogEvent found) =>
@@ -26,6 +26,10 @@ internal sealed class ProcessEnds(List<ProcessEnd> ends, TimeSpan before)
 
         return next > 0 && found.At <= times.To[next - 1];
     }
+
+    // An end explains nothing from the time in which its process still ran.
+    private static TimeSpan EarliestOf(ProcessEnd end, TimeSpan before) =>
+        end.RanAt > end.From - before ? end.RanAt.Value : end.From - before;
 
     private static TimeSpan[] Latest(IEnumerable<ProcessEnd> own)
     {

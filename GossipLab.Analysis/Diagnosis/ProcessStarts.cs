@@ -119,8 +119,15 @@ internal sealed class ProcessStarts
     /// <summary>Returns whether a member wrote on while it was missed, so that it was cut off before a start.</summary>
     /// <remarks>Starts that fail do not count, nor do the last lines of a leave that had begun before.</remarks>
     public bool RanDuring(LogOutage outage, LogEvent start) => !(ShutdownBefore(start)?.At <= outage.From)
-        && _facts.By(outage.Member, outage.From + StoppedProcesses.Ending, start.At - StoppedProcesses.Ending)
+        && _facts.By(outage.Member, outage.From + StoppedProcesses.Ending, start.At)
+            .Where(found => found.Kind == LogEventKind.Suspicion || found.At <= start.At - StoppedProcesses.Ending)
             .Any(found => !found.IsLoadFailure && found.Kind != LogEventKind.StartFailed);
+
+    /// <summary>Returns the last probe of a member that was missed before a start, but ran on; or null.</summary>
+    public TimeSpan? FindLastProbe(LogEvent start) =>
+        _facts.OutagesOf(start.Author).Any(outage => outage.Contains(start.At) && RanDuring(outage, start))
+            ? _facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(one => one.Kind == LogEventKind.Suspicion)?.At
+            : null;
 
     private void Add(LogEvent restart, LogEvent? stop)
     {

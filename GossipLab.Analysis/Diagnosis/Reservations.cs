@@ -145,7 +145,9 @@ internal static class Reservations
             return null;
         }
 
-        return facts.About(member, cause.Period.From - Moment, cause.To)
+        // A later line is about the new process.
+        var until = cause.Period.Until < cause.To ? cause.Period.Until.Value : cause.To;
+        return facts.About(member, cause.Period.From - Moment, until)
             .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At;
     }
 

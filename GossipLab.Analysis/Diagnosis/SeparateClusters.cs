@@ -139,7 +139,8 @@ internal static class SeparateClusters
         var names = clusters.Select(news => ListOf(logs[news.Key].Select(member => member.Name)));
         return "These logs seem to be of separate clusters, because no line of one group is about a member of another: "
             + $"{string.Join("; ", names)}. Give the logs of one group at a time. If the groups should be one cluster, "
-            + "they have not found each other: compare their lists of members, and the addresses that they join.";
+            + "they were divided before these lines, or have not found each other: compare their lists of members, and "
+            + "the addresses that they join.";
     }
 
     private static string NameOf(LogProgram program)

@@ -274,8 +274,9 @@ internal static class StoppedProcesses
                 since = outage.From;
             }
 
-            var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late)
-                .FirstOrNull();
+            // A process can end again seconds after its start. The verdict is then about that end.
+            var near = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late);
+            var restart = near.FirstOf(one => outage.IsListed && one.At > outage.From) ?? near.FirstOrNull();
             var end = new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
 
             // A restart that another incident explains is not told twice.
@@ -320,6 +321,7 @@ internal static class StoppedProcesses
             {
                 Restart = restart,
                 Shutdown = facts.Starts.ShutdownBefore(restart),
+                RanAt = facts.Starts.FindLastProbe(restart),
             };
         }
     }
@@ -372,7 +374,8 @@ internal static class StoppedProcesses
 
     private static TimeSpan BeforeNextOutage(LogFacts facts, LogEvent start, TimeSpan latest) => facts.AllOutages
         .Where(outage => outage.Member == start.Author && outage.From > start.At + Moment && outage.From <= latest
-            && (IsExact(facts, start.Author) || FreshStarts.HasJustJoined(facts, outage)))
+            && (IsExact(facts, start.Author) || FreshStarts.HasJustJoined(facts, outage)
+                || FreshStarts.HasEndedAgain(facts, outage)))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)

@@ -21,7 +21,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         var starts = shards.ConvertAll(shard => shard.Start);
         var primaries = facts.NamesOf([.. starts.Select(start => start.Author).Order()]);
         int[] known = [.. shards.SelectMany(shard => shard.Known).Order()];
-        var replicas = shards.Exists(shard => shard.Known.Count == 0) ? "a replica that is away" : facts.NamesOf(known);
+        var replicas = shards.Exists(shard => shard.Known.Count == 0)
+            ? "a replica that is away or not connected" : facts.NamesOf(known);
         var former = Array.Exists(known, member => ReplicaCauses.IsPrimary(facts, member))
             ? " A former primary returns as a replica, and lacks the writes since it was replaced." : "";
         return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}."
@@ -36,11 +37,15 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         var candidates = Enumerable.Range(0, facts.MemberCount)
             .Where(member => member != start.Author && HasKeptData(facts, member, start)).ToList();
         var known = candidates.FindAll(member => Follows(member) == true && (copy is null || IsAway(member)));
-        var mayExist = copy is null && candidates.Exists(member => Follows(member) is null && IsAway(member));
+        var mayExist = copy is null
+            && candidates.Exists(member => Follows(member) is null && (IsAway(member) || IsWaiting(member)));
         var isPrimary = facts.Next(start.Author, LogEventKind.Following, start.At) is null;
         return isPrimary && (known.Count > 0 || mayExist) ? new SurvivingReplicas(start, known) : null;
 
         bool IsAway(int member) => facts.OutagesOf(member).Any(outage => outage.IsOpen);
+
+        // It has asked a primary for a copy, and has not got one.
+        bool IsWaiting(int member) => facts.Next(member, LogEventKind.Following, start.At) is not null;
 
         bool? Follows(int member) => IsReplicaOf(facts, member, start);
     }

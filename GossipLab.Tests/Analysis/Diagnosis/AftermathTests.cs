@@ -71,7 +71,7 @@ public sealed class AftermathTests
 
     [Fact]
     public void Without_a_majority_of_the_primaries_the_advice_tells_how_to_serve_again() => Assert.StartsWith(
-        "Without a majority of the primaries, no replica takes over. Copy the data files, then start",
+        "Without a majority of the primaries, no replica takes over. Copy the data files, then wake",
         Assert.Single(Of("valkey-two-primaries-killed-with-keys").Causes).Advice);
 
     [Fact]

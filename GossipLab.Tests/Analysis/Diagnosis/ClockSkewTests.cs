@@ -97,6 +97,21 @@ public sealed class ClockSkewTests
         Assert.Equal(2, diagnosis.Causes.Count(one => one.Kind == FaultKind.CrashLoop));
     }
 
+    // c1 and c2 start before the servers, and join at their next attempt, 30 s later. All clocks agree.
+    [Fact]
+    public void A_late_join_is_no_clock_that_is_behind() => Assert.DoesNotContain(
+        CopiedAt("consul-rolling-restart-with-a-late-suspicion", "02:36:50").Notes,
+        note => note.Contains("The clock of"));
+
+    // One has two failovers of the same node, the other planned failovers in turn. All clocks agree.
+    [Theory]
+    [InlineData("redis-takeover-outside-the-logs", 30)]
+    [InlineData("valkey-lost-majority-and-a-retired-node", 60)]
+    public void Two_failovers_that_take_the_same_course_are_no_shift_of_a_clock(string recording, int lines) =>
+        Assert.DoesNotContain(
+            TailsOf(recording, lines).Notes,
+            note => note.Contains("The clock of") || note.Contains("Its clock seems"));
+
     private static ClusterDiagnosis Shifted(string recording, Func<string, string, int> seconds) =>
         Shifted(LinesOf($"sequences/{recording}"), seconds);
 

@@ -59,7 +59,7 @@ public sealed class ClockStepTests
         var logs = PartsOf("sequences/valkey-incoming-bus-is-blocked");
         logs[0] = logs[0].Replace("2026 15:", "2027 15:", StringComparison.Ordinal);
 
-        Assert.Contains(Diagnose(logs).Notes, note => note.EndsWith("do not overlap in time: check their time zones."));
+        Assert.Contains(Diagnose(logs).Notes, note => note.EndsWith("or check their time zones."));
     }
 
     [Theory]

@@ -31,4 +31,14 @@ public sealed class DataRescueTests
     public void A_failover_leaves_the_new_primary_without_a_replica() => Assert.Contains(
         "No known line shows a running replica of redis-5. If a primary without one fails, nothing can replace it.",
         Of("redis-forced-failover").Notes);
+
+    // n1 restarts empty. As advised, n4 is started behind a block. CLUSTER FAILOVER FORCE then restored all 35 keys.
+    [Fact]
+    public void Data_is_not_called_lost_while_a_replica_waits_for_its_copy()
+    {
+        var warnings = Of("redis-rescued-replica-waits-behind-a-block").DataWarnings;
+
+        Assert.StartsWith("Data may be lost", warnings[0]);
+        Assert.Contains("may still be on a replica that is away or not connected", warnings[1]);
+    }
 }

@@ -50,7 +50,7 @@ public sealed class ExcerptTests
     // s2 is frozen and s3 killed at 10:38:30. Only the logs of the two clients are given.
     [Fact]
     public void Witnesses_that_reach_the_machine_of_a_frozen_member_are_not_taken_for_cut_off() => Assert.Equal(
-        [OutageBarKind.Failed],
+        [OutageBarKind.Suspected, OutageBarKind.Failed],
         BarsOf(Of("consul-clients-miss-a-killed-and-a-frozen-server"), "s3").Select(bar => bar.Kind));
 
     // s1 is cut off, the leader is killed, and the cut is repaired. s1 and s2 elect nobody, as s1 was removed.

@@ -30,6 +30,10 @@ internal static class LogSamples
         LinesOf($"sequences/{recording}").GroupBy(line => line.Author).SelectMany(own => own.TakeWhile(line =>
             string.CompareOrdinal(Regex.Match(line.Text, @"\d\d:\d\d:\d\d").Value, time) < 0))));
 
+    /// <summary>Returns the diagnosis of the last lines of each log of such a recording.</summary>
+    public static ClusterDiagnosis TailsOf(string recording, int lines) => Diagnose(TextOf(
+        LinesOf($"sequences/{recording}").GroupBy(line => line.Author).SelectMany(own => own.TakeLast(lines))));
+
     /// <summary>Returns lines as the logs of their authors.</summary>
     public static string TextOf(IEnumerable<(string Author, string Text)> lines) => string.Concat(lines
         .GroupBy(line => line.Author, line => line.Text)

@@ -67,6 +67,17 @@ public sealed class LogTailTests
     public void One_late_report_of_the_leader_does_not_make_the_others_silent() => Assert.DoesNotContain(
         "may be down", Of("sequences/consul-late-report-of-leader").State?.Text);
 
+    // The logs of all witnesses end before the flagged node writes again.
+    [Fact]
+    public void An_incident_that_no_later_line_can_confirm_is_dated_by_its_last_sign()
+    {
+        var diagnosis = LogSamples.TailsOf("redis-restart-in-the-minority", 5);
+
+        Assert.Contains(
+            "since 11:40:25 or earlier, last seen at 11:40:31, not known to be over",
+            diagnosis.Incidents.Select(diagnosis.Describe));
+    }
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read(log));
 
     private static IEnumerable<(int Count, ClusterDiagnosis Diagnosis)> TailsOf(string recording)

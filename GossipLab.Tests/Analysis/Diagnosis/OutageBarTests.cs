@@ -131,6 +131,18 @@ public sealed class OutageBarTests
         Assert.Equal("between 03:41:34 and 03:43:04", diagnosis.Log.Times.Between(last.From, last.To));
     }
 
+    // All servers are frozen. s1 is suspected from 01:54:15 on, and listed as failed only as it wakes up.
+    [Fact]
+    public void A_member_is_drawn_as_suspected_until_the_first_verdict()
+    {
+        var diagnosis = Of("consul-freezes-around-a-restart");
+
+        var bars = OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == "s1").ToList();
+
+        Assert.Equal([OutageBarKind.Suspected, OutageBarKind.Failed], bars.Select(bar => bar.Kind));
+        Assert.Equal("01:54:25", diagnosis.Log.Times.Write(bars[1].From));
+    }
+
     private static IEnumerable<string> NamesWith(ClusterDiagnosis diagnosis, OutageBarKind kind) => OutageBar
         .Of(diagnosis).Where(bar => bar.Kind == kind).Select(bar => diagnosis.Log.Members[bar.Member].Name)
         .Distinct().Order(StringComparer.Ordinal);

@@ -111,6 +111,29 @@ public sealed class RepeatedFaultTests
         "Data may be lost: r4 took over at 04:46:44, but had itself been missed from 04:46:24",
         Assert.Single(Of("redis-frozen-replica-takes-over").DataWarnings));
 
+    // s3 is shut down at 01:55:12, started at 01:55:15, killed at 01:55:17 and started at 01:55:37.
+    [Fact]
+    public void A_verdict_seconds_after_a_planned_restart_is_about_the_next_end()
+    {
+        var diagnosis = Of("consul-kill-seconds-after-a-planned-restart");
+
+        var crash = diagnosis.Causes.Single(one => one.Kind == FaultKind.StoppedProcess);
+        Assert.Equal("missed at 01:55:18, until 01:55:37, now over", diagnosis.Describe(crash));
+    }
+
+    // s3 is frozen at 01:52:10, at 01:52:48 until a kill, and at 01:53:59.
+    [Fact]
+    public void A_start_between_two_freezes_does_not_follow_them() => Assert.Contains(
+        Of("consul-freezes-around-a-restart").Causes,
+        one => one.Title.StartsWith("The process of s3 was frozen 2 times or more")
+            && one.Title.EndsWith("Meanwhile s3 was started again at 01:53:15."));
+
+    // s3 is killed at 01:52:32 and started at 01:52:44. Only that new process is frozen.
+    [Fact]
+    public void A_freeze_of_the_new_process_is_no_sign_that_the_old_one_hung() => Assert.DoesNotContain(
+        CopiedAt("consul-freezes-around-a-restart", "01:53:13").Causes.SelectMany(one => one.Against),
+        doubt => doubt.Text.Contains("may have been frozen first"));
+
     private static string NameOf(ClusterDiagnosis diagnosis, LikelyCause incident) =>
         diagnosis.Log.Members[Assert.Single(incident.Members)].Name;
 }

@@ -43,4 +43,15 @@ public sealed class RestartBesideCutTests
     [Fact]
     public void A_primary_that_restarts_in_the_minority_has_no_quorum_for_its_verdicts() => Assert.DoesNotContain(
         Of("valkey-primary-restarts-in-the-minority").Incidents, incident => incident.Title.Contains("n5"));
+
+    // s1 gets no packets from 01:55:47 to 01:56:27. It probes others until it is killed and started at 01:56:02.
+    [Fact]
+    public void A_restart_does_not_explain_a_failure_during_which_the_member_ran()
+    {
+        var diagnosis = Of("consul-restart-behind-an-inbound-block");
+
+        var restart = diagnosis.Causes.Single(one => one.Kind == FaultKind.StoppedProcess);
+        Assert.StartsWith("noticed at 01:56:02", diagnosis.Describe(restart));
+        Assert.Contains(diagnosis.Incidents, one => one.Title.StartsWith("s1 was listed as failed for 33.6 s."));
+    }
 }

@@ -170,9 +170,9 @@ public sealed class SecondFaultTests
     {
         var diagnosis = Of("consul-frozen-on-the-side-with-the-quorum");
 
-        var bar = Assert.Single(OutageBar.Of(diagnosis), one => diagnosis.Log.Members[one.Member].Name == "n3");
+        var bars = OutageBar.Of(diagnosis).Where(one => diagnosis.Log.Members[one.Member].Name == "n3");
 
-        Assert.Equal(OutageBarKind.Failed, bar.Kind);
+        Assert.Equal([OutageBarKind.Suspected, OutageBarKind.Failed], bars.Select(bar => bar.Kind));
         Assert.StartsWith("During the partition, n3 was also missed", Assert.Single(diagnosis.Others).Title);
     }
 
