@@ -68,6 +68,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         absent.AddRange(UnjoinedMembers.Find(facts, absent));
         absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         absent.AddRange(TotalOutages.FindUnstarted(facts, absent));
+        absent.AddRange(Recoveries.FindUnrecovered(facts, absent));
         List<AbsentMember> running = [.. Resets.FindOutside(facts, causes)];
         running.AddRange(Recoveries.FindStillFlagged(facts, absent));
         absent = [.. absent.ExceptBy(running.Select(one => one.Member), one => one.Member), .. running];

@@ -55,13 +55,25 @@ internal static class FrozenProcesses
     public static LikelyCause WithFreezeBeforeCut(LogFacts facts, LikelyCause cut) => !HungBeforeCut(facts, cut) ? cut
         : cut with { Title = $"{cut.Title} When it was first missed, it seems to have hung: the cut began later." };
 
+    /// <summary>Returns whether a frozen server refused at its port of Raft while another still accepted.</summary>
+    /// <remarks>A process that has ended refuses at all its ports, and a firewall at some.</remarks>
+    public static bool IsBehindFirewall(LogFacts facts, LikelyCause freeze, int member)
+    {
+        var accepted = facts.About(member, freeze.From, facts.End)
+            .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At;
+        return RaftPort.RefusalsOf(facts, member)
+            .Any(found => found.At >= freeze.From - Settling && found.At < accepted - Moment
+                && facts.Next(member, LogEventKind.Started, found.At) is null);
+    }
+
     private static Explanation? FindAmong(LogFacts facts, IEnumerable<LogOutage> all)
     {
         var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.
         var left = facts.Accused();
         var freezes = all
             .Where(outage => left.Contains(outage.Member))
-            .Where(outage => outage.Accusers.Count >= minAccusers || (outage.IsWithinSide && IsStated(facts, outage)))
+            .Where(outage => outage.Accusers.Count >= minAccusers
+                || ((outage.IsWithinSide || HasFrozenWitness(facts, outage)) && IsStated(facts, outage)))
             .GroupBy(outage => outage.Member)
             .Where(outages => IsRare([.. outages]) || facts.OutagesOf(outages.Key)
                 .Where(one => one is { IsOpen: false, First.IsSecondPool: false })
@@ -85,6 +97,12 @@ internal static class FrozenProcesses
         return new Explanation(
             Describe(facts, longest), found => Array.Exists(longest, one => IsOf(facts, found, one)));
     }
+
+    // If most members stand still together, one may be left to miss them.
+    private static bool HasFrozenWitness(LogFacts facts, LogOutage outage) => !outage.IsOpen
+        && facts.Within(outage.End - Moment, outage.End + Moment)
+            .Where(found => found.Kind == LogEventKind.Refutation && found.Author != outage.Member)
+            .Any(found => facts.Log.Members[found.Author].FindSilenceBefore(outage.From)?.To >= outage.End - Moment);
 
     // A member that fails again and again within minutes is slow, and silent by chance.
     private static bool IsRare(LogOutage[] outages) => outages.Length <= 2

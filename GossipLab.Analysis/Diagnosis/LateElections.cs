@@ -70,8 +70,15 @@ internal sealed class LateElections
         }
 
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
-            || StaysFailedForAuthor(winner, report) || (term is null && ComesWithReturn(winner, report));
+            || StaysFailedForAuthor(winner, report)
+            || (term is null && (ComesWithReturn(winner, report) || BeginsWithoutLeading(winner, report)));
     }
+
+    // A leader reports the end of its term before it misses a leader.
+    private bool BeginsWithoutLeading(int winner, LogEvent report) => _log.Members[winner].First <= report.At
+        && Misses.Of(winner, report.At, report.At + MaxQuiet).FirstOrNull() is { } miss
+        && !_terms.Of(winner, TimeSpan.MinValue, miss.At + Moment).Any()
+        && !StartsAndStops.Of(winner, TimeSpan.MinValue, miss.At).Any();
 
     // Without the winner's lines, a report is old if it comes as the author finds the winner, and the misses go on.
     private bool ComesWithReturn(int winner, LogEvent report) => Listings.Of(winner, report.At - Ending, report.At)

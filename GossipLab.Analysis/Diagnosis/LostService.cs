@@ -261,7 +261,8 @@ internal static class LostService
             _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
                 + $"meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
-                when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From) => "Start the server "
+                when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
+                && !FrozenProcesses.IsBehindFirewall(facts, cause, ended) => "Start the server "
                 + $"again, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null } when hasServer => "Let the server continue, or "
                 + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",

@@ -300,11 +300,13 @@ internal static class OwnLines
         var accepted = facts.About(member, cause.From, facts.End)
             .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At ?? cause.To;
         var refused = RaftPort.RefusalsOf(facts, member).Where(found => found.At > accepted).ToList();
-        if (refused is not [var first, ..])
+        var isRejected = FrozenProcesses.IsBehindFirewall(facts, cause, member);
+        if (isRejected || refused is not [var first, ..])
         {
             var at = facts.TimeOf(accepted);
             var change = facts.Log.Members[member].HasFile ? "ended" : "ended or woken up";
-            return cause with { Title = $"{cause.Title} That was so at {at}; it may have {change} since." };
+            var firewall = isRejected ? " Its port of Raft had refused connections before, as with a firewall." : "";
+            return cause with { Title = $"{cause.Title} That was so at {at}; it may have {change} since.{firewall}" };
         }
 
         var lines = refused.Where(found => found.Line >= 0).Take(1).Select(found => facts.Log.Texts[found.Line]);

@@ -272,6 +272,25 @@ internal static class RaftPort
                 + $"that timed out, the last from {facts.NameOf(open[^1].Author)} to {facts.AddressOf(open[^1])} at "
                 + $"{facts.TimeOf(open[^1].At)}. That port may be blocked, or a server is down or cut off.";
         }
+        else if (FindUnaccounted(facts, causes) is [var first, .., var last] all && last.At - first.At >= DialTimeout)
+        {
+            yield return "No known cause accounts for connections to the port of Raft that timed out "
+                + $"{facts.Between(first.At, last.At)}, involving {facts.NamesOf(FindEnds(all))}. That points to the "
+                + "network at that time, or to a machine that was away.";
+        }
+    }
+
+    // The last series of them. A later fault of one of their ends does not explain them.
+    private static List<LogEvent>? FindUnaccounted(LogFacts facts, List<LikelyCause> causes)
+    {
+        var open = facts.Log.RaftTimeouts.TakeLast(MaxTimeouts).Where(found => IsListed(facts, found)
+            && !causes.Exists(cause => cause.Members.Any(found.Concerns) && IsNear(found, cause.Period))
+            && !facts.OutagesOf(found.Author).Concat(facts.OutagesOf(found.Subject)).Any(outage => outage.IsFailed
+                && IsNear(found, new IncidentPeriod(outage.From, outage.IsOpen ? null : outage.End))));
+        return LogFacts.Split(open, MaxPauseOfBlock).LastOrDefault();
+
+        static bool IsNear(LogEvent timeout, IncidentPeriod period) =>
+            timeout.At >= period.From - DialTimeout && !(timeout.At > period.Until + MaxPause);
     }
 
     /// <summary>Returns the servers that were removed from the voters, and have returned without a leader.</summary>

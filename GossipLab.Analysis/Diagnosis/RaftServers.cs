@@ -22,7 +22,7 @@ internal static class RaftServers
             ? $"was removed from Raft on request (remove-peer) at {facts.TimeOf(last.At)}, and no known line adds it "
                 + "again. The leader does that within a minute if the server still runs."
             : $"was added to Raft without a vote at {facts.TimeOf(last.At)}, and no known line gives it one. That "
-                + "usually takes up to 30 s."
+                + "needs a leader, and then usually takes up to 30 s."
         select $"{facts.NameOf(last.Subject)} {change} Check that it is a voter before you stop another server.";
 
     /// <summary>Names the servers that run again after their removal, and still miss the leader; or null.</summary>

@@ -98,6 +98,25 @@ internal static class Recoveries
         ];
     }
 
+    /// <summary>Returns the nodes that stay silent after another has cleared the flag of a replica.</summary>
+    /// <remarks>That flag goes as soon as the replica answers. Such a node is down, or it is still cut off.</remarks>
+    public static List<AbsentMember> FindUnrecovered(LogFacts facts, List<AbsentMember> absent)
+    {
+        if (facts.Log.Program.ReportsProbes || facts.Log.IsFiltered)
+        {
+            return [];
+        }
+
+        var clears = facts.Within(facts.End - MaxHold, facts.End - 2 * Moment)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsInferred: false }).TakeLast(MaxOutages)
+            .Where(clear => StaleReplicas.FindPrimary(facts, clear.Subject, clear.At) is not null).ToList();
+        var silent = facts.Authors.Except(absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), facts.End))
+            .Where(member => clears.Exists(clear => facts.Log.Members[member].Last < clear.At - Moment
+                && HoldsFlag(facts, member, clear.Subject)));
+        return [.. silent.Select(member => SilentMembers.Of(facts, member))];
+    }
+
     /// <summary>Returns whether a line follows a verdict that only its author gets, although other nodes run.</summary>
     /// <remarks>A new verdict reaches all nodes at once. A node that wakes up reads messages of any age.</remarks>
     public static bool FollowsOldVerdict(LogFacts facts, LogEvent line)

@@ -153,7 +153,10 @@ internal static class RestartedPrimaries
     {
         var isFormer = run.Exists(found => found.Kind == LogEventKind.Resumed)
             || (IsWithoutCluster(facts, run[0]) && WasCopied(facts, run));
-        if (!isFormer || run.FirstOf(IsServing) is not { } serving)
+
+        // While the cluster is down, a cleared flag shows that it has met others, and is still a primary.
+        var met = run.FirstOf(found => found is { Kind: LogEventKind.Joined, IsInferred: false });
+        if (!isFormer || (run.FirstOf(IsServing) ?? met) is not { } serving)
         {
             return false;
         }

@@ -55,6 +55,12 @@ public sealed class EarlierFaultTests
         @"20:35:20, c1 \([^)]*\) and s1 \([^)]*\) are not reached",
         Of("consul-clients-join-one-half").State?.Headline);
 
+    // s1 reaches only one client from 02:17:33 on, and is killed 45 s later.
+    [Fact]
+    public void A_kill_does_not_account_for_the_timeouts_before_it() => Assert.Contains(
+        Of("consul-leader-is-cut-from-the-servers-then-killed").Notes,
+        note => note.Contains("timed out between 02:17:55 and 02:18:09, involving s1."));
+
     private static LikelyCause FreezeIn(string log) =>
         Of(log).Causes.Single(cause => cause.Kind == FaultKind.FrozenProcess);
 }

@@ -133,4 +133,15 @@ public sealed class FirewallTests
         ],
         Of("consul-two-blocks-of-requests-in-turn").Incidents.Select(one => one.Title.Split('.')[0])
             .Where(title => title.StartsWith("Requests of")));
+
+    // A firewall rejects the port of Raft of s2 from 02:23:57 on. s2 is frozen at 02:24:30, and never ends.
+    [Fact]
+    public void Refusals_that_began_before_a_freeze_do_not_show_its_end()
+    {
+        var freeze = Of("consul-frozen-behind-a-rejected-port").Causes
+            .Single(one => one.Kind == FaultKind.FrozenProcess);
+
+        Assert.Matches("^The process of s2 is frozen or hangs.* as with a firewall.$", freeze.Title);
+        Assert.StartsWith("Let the server continue", freeze.Advice);
+    }
 }

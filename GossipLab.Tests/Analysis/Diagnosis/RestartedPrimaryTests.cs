@@ -67,4 +67,17 @@ public sealed class RestartedPrimaryTests
         var text = Read($"sequences/{Busy}").Replace(Ready, Ready + Ready.Replace("Server initialized", load));
         return Diagnose(text).Notes.Where(note => note.StartsWith("Data "));
     }
+
+    // The primaries n2 and n4 are cut off. n4 is killed, and returns after the repair with 25 of its 204 keys.
+    [Fact]
+    public void A_restart_from_a_snapshot_is_told_before_the_cluster_serves_again() => Assert.Collection(
+        Of("redis-primary-restarts-while-the-cluster-is-down").DataWarnings,
+        warning => Assert.StartsWith("Data may be lost: n4 at 02:23:56 restarted from a snapshot", warning),
+        warning => Assert.StartsWith("The data from before the restart of n4 may still be on n1.", warning));
+
+    // The same, before n4 returns. Only its log still has the flags of three replicas.
+    [Fact]
+    public void A_node_that_stays_silent_after_a_repair_is_named_in_place_of_its_flags() => Assert.Contains(
+        "n4 has written nothing since 02:23:38, and may be down; n3 runs, but is still flagged",
+        CopiedAt("redis-primary-restarts-while-the-cluster-is-down", "02:23:55").State?.Headline);
 }

@@ -98,4 +98,18 @@ public sealed class SingleViewTests
     [Fact]
     public void One_plain_leave_beside_a_forced_one_is_no_shutdown() => Assert.Contains(
         "n1 was taken for failed and removed", Of("consul-removal-is-heard-before-the-verdict").State?.Headline);
+
+    // All three servers are frozen for 20 s, and c2 is frozen already. Only c1 misses them.
+    [Theory]
+    [InlineData("s2")]
+    [InlineData("s3")]
+    public void One_witness_is_enough_for_members_that_wake_up_together(string name) => Assert.Contains(
+        Of("consul-all-servers-freeze-with-one-witness").Causes,
+        one => one.Title.StartsWith($"The process of {name} was frozen"));
+
+    // After a repair, c2 hears of the election of s3 at 02:22:57. There has been no leader since 02:23:28.
+    [Fact]
+    public void A_report_is_late_if_the_log_of_its_winner_begins_without_a_leader() => Assert.DoesNotContain(
+        Of("consul-tails-with-a-late-report-of-an-election").Interruptions,
+        one => one.Text.Contains("learned of a new one by 02:24:22"));
 }
