@@ -123,7 +123,7 @@ internal static class DataLosses
                 + "DBSIZE.";
         }
 
-        foreach (var load in facts.Authors.SelectMany(member => FindCopiesOfUnseen(facts, member)).TakeLast(MaxTold))
+        foreach (var load in FindCopiesOfUnseen(facts).TakeLast(MaxTold))
         {
             yield return $"{facts.NameOf(load.Author)} was replaced as primary, and dropped its keys for a new copy at "
                 + $"{facts.TimeOf(load.At)}. Writes that had not reached its successor are lost. The log of that one "
@@ -138,6 +138,18 @@ internal static class DataLosses
                 + "latest data, both have lost it. Check DBSIZE, and add the log of the primary.";
         }
     }
+
+    /// <summary>Returns the copies with which former primaries follow a successor whose log is missing.</summary>
+    /// <remarks>One that has nothing but what its successor has can usually continue without a copy.</remarks>
+    public static IEnumerable<LogEvent> FindCopiesOfUnseen(LogFacts facts) =>
+        from member in facts.Authors
+        from turn in facts.By(member)
+        where turn.Kind == LogEventKind.Mentioned && StaleReplicas.IsOfPrimary(facts, turn)
+        where facts.Next(member, LogEventKind.Following, turn.At)?.At <= turn.At + StoppedProcesses.Ending
+        from load in facts.By(member, turn.At, facts.End).Where(IsChangeOfData).Take(1)
+        where load.Kind == LogEventKind.LoadedKeys && !FindSources(facts, load).Any()
+        where facts.Next(member, LogEventKind.ReplicationResumed, turn.At)?.At <= load.At
+        select load;
 
     /// <summary>Returns whether a loss comes soon after a start, and no crash in between accounts for it.</summary>
     public static bool MayFollowFrom(LogFacts facts, LogEvent start, TimeSpan soon) => facts.DataWarnings.Exists(loss =>
@@ -186,15 +198,6 @@ internal static class DataLosses
         where !FindSources(facts, load).Any() && !facts.By(member, loss.At - Moment, load.At)
             .Any(found => found.IsFailure || found.Kind == LogEventKind.Mentioned)
         select (loss, load);
-
-    // A former primary that has nothing but what its successor has can usually continue without a copy.
-    private static IEnumerable<LogEvent> FindCopiesOfUnseen(LogFacts facts, int member) =>
-        from turn in facts.By(member)
-        where turn.Kind == LogEventKind.Mentioned && StaleReplicas.IsOfPrimary(facts, turn)
-        where facts.Next(member, LogEventKind.ReplicationResumed, turn.At)?.At <= turn.At + StoppedProcesses.Ending
-        from load in facts.By(member, turn.At, turn.At + MaxReconnect).Where(IsChangeOfData).Take(1)
-        where load.Kind == LogEventKind.LoadedKeys && !FindSources(facts, load).Any()
-        select load;
 
     // A replica that restarts has only what it had saved, until it has copied a primary that ran on.
     private static IEnumerable<LogEvent> FindAfterRestarts(LogFacts facts, int member)

@@ -11,6 +11,9 @@ internal static class InterruptionSearch
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(30);
 
+    // A request waits for a leader for up to 7 s.
+    private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(7.5);
+
     // A server that starts waits for up to 10 s until its first election.
     private static readonly TimeSpan FirstElection = TimeSpan.FromSeconds(15);
 
@@ -22,6 +25,7 @@ internal static class InterruptionSearch
         Interruption.InOrder(FindReported(facts, state)
             .Concat(LastEvidence.FindUnservedShards(facts, state))
             .Concat(LostService.FindUnservedSlots(facts, state))
+            .Concat(ShardDowntimes.Find(facts))
             .Concat(FailedRequests.Find(facts, []).Select(one => one.ToInterruption(facts))));
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>
@@ -105,10 +109,15 @@ internal static class InterruptionSearch
         }
 
         return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap))
-            .Select(gap => gap.IsOngoing && RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
-                ? gap with { IsOngoing = false } : gap)
+            .Select(gap => gap.IsOngoing && MayBeOver(facts, gap) ? gap with { IsOngoing = false } : gap)
             .Select(gap => WithLaterElection(facts, gap));
     }
+
+    // A request from before an election can fail after it.
+    private static bool MayBeOver(LogFacts facts, InterruptionReport gap) =>
+        RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
+        || (gap.First.Kind == LogEventKind.LeaderMissing && gap.Last - gap.LastFound <= MaxHold
+            && facts.End - gap.Last > MaxHold && !facts.Log.Elections.Any(found => found.At > gap.Last));
 
     // A server can name its leader without ever reporting the election.
     private static InterruptionReport WithKnownLeader(LogFacts facts, InterruptionReport gap)

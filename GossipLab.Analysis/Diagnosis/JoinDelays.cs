@@ -35,8 +35,9 @@ internal static class JoinDelays
     public static string? FindDoubt(LogFacts facts) => Find(facts).Find(delay => delay.HasRunningContact) is { } first
         ? $"{facts.NameOf(first.Last.Author)} could not join a contact that had been started before it." : null;
 
+    // The end of a contact is noticed only some seconds after it has begun to refuse.
     private static bool IsExplained(Delay delay, List<LikelyCause> causes) => causes.Exists(cause =>
-        cause.Problems.Contains(delay.Last) || (cause.Period.From <= delay.Last.At
+        cause.Problems.Contains(delay.Last) || (cause.Period.From <= delay.Last.At + StoppedProcesses.Ending
             && !(cause.Period.Until < delay.Attempts[0].At) && cause.Members.Any(delay.Last.Concerns)));
 
     private static string DescribeAttempts(LogFacts facts, Delay delay)

@@ -33,10 +33,12 @@ internal static class LateReturns
             return cause;
         }
 
+        // A single witness can have a fault of its own.
+        var witness = outage.Listers.Count == 1 ? $" by {facts.NameOf(outage.Listers.Single())}" : "";
         return cause with
         {
-            Title = $"{cause.Title} It ran again at {facts.TimeOf(until)}, but stayed {facts.Log.Program.FailedWord} "
-                + $"until {facts.TimeOf(outage.End)}.",
+            Title = $"{cause.Title} It ran again at {facts.TimeOf(until)}, but stayed {facts.Log.Program.FailedWord}"
+                + $"{witness} until {facts.TimeOf(outage.End)}.",
         };
     }
 

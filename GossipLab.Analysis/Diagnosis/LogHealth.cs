@@ -233,6 +233,11 @@ internal static class LogHealth
             return $"{DescribeQuiet(facts)}, but a node may have lost data.";
         }
 
+        if (FindTroubleOfShards(facts) is { } ofShard)
+        {
+            return $"{DescribeQuiet(facts)}, but {ofShard}.";
+        }
+
         if (facts.Log.Side.Of(LogEventKind.AppendFailed).Length > 0)
         {
             return $"{DescribeQuiet(facts)}, but a node could not write its append-only file.";
@@ -270,6 +275,16 @@ internal static class LogHealth
 
         return facts.Log.Listed.Any(row => row.Trouble is not null)
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
+    }
+
+    private static string? FindTroubleOfShards(LogFacts facts)
+    {
+        if (DataLosses.FindCopiesOfUnseen(facts).Any())
+        {
+            return "a primary was replaced, and dropped its keys";
+        }
+
+        return ShardDowntimes.Find(facts).Any() ? "a primary was shut down without a failover" : null;
     }
 
     // A filter can drop the line of a start, and keep the one in which the new process lists itself.

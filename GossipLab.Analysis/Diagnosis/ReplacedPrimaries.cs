@@ -106,15 +106,15 @@ internal static class ReplacedPrimaries
             StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) is { } primary && primary != loss.Author;
     }
 
-    /// <summary>Returns a replaced primary with the fate of its writes; null if its successor has them all.</summary>
+    /// <summary>Returns a replaced primary with the fate of its writes; null if the shard has kept them.</summary>
     /// <remarks>A successor accepts a partial resynchronization only if it has every write of the old one.</remarks>
     public static ReplacedPrimary? FindWrites(LogFacts facts, int primary, LogEvent sign)
     {
         var next = facts.By(primary, sign.At, facts.End)
-            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
+            .FirstOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started or LogEventKind.Promoted);
         var hasKeptAll = next is { Kind: LogEventKind.Synchronized, Line: >= 0 and var line }
             && facts.Log.Program.IsPartialResync?.Invoke(facts.Log.Texts[line]) == true;
-        return hasKeptAll ? null : new ReplacedPrimary(primary, sign, next);
+        return hasKeptAll || next?.Kind == LogEventKind.Promoted ? null : new ReplacedPrimary(primary, sign, next);
     }
 
     private static IEnumerable<ReplacedPrimary[]> Group(IEnumerable<ReplacedPrimary> all)

@@ -379,14 +379,14 @@ internal static class ReplicaCauses
     // A node that is cut off hears from nobody.
     private static bool ReachesOthers(LogFacts facts, LogOutage outage)
     {
-        var own = facts.By(outage.Member, outage.From, facts.End);
+        var own = facts.By(outage.Member, outage.From, facts.End).ToList();
         var hearsOthers = own.TakeWhile(found => found.Kind != LogEventKind.LostMajority)
             .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned or LogEventKind.Joined);
 
         // A node that is cut off would have refused commands by now.
         var writesOn = facts.Log.Members[outage.Member].Last > outage.From + Together;
         return hearsOthers
-            || (writesOn && !own.Any() && !MajorityLosses.WasUnavailable(facts.By(outage.Member), facts.End));
+            || (writesOn && own.Count == 0 && !MajorityLosses.WasUnavailable(facts.By(outage.Member), facts.End));
     }
 
     // The last second does not count: then all nodes may have ended together.

@@ -147,4 +147,10 @@ public sealed class CoincidenceTests
     public void A_replica_can_have_to_wait_after_an_election_that_it_has_won() => Assert.EndsWith(
         "it had to wait after its attempt in an earlier failover.",
         Of("redis-primary-fails-after-a-failback").Causes.Single(one => one.Title.StartsWith("n5 did not")).Title);
+
+    // All servers are killed a second before c2 starts.
+    [Fact]
+    public void A_join_that_fails_as_its_contacts_end_is_no_fault_of_its_own() => Assert.DoesNotContain(
+        Of("consul-client-starts-as-all-servers-end").Incidents,
+        one => one.Title.Contains("could not join"));
 }

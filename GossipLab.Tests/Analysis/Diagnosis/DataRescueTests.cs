@@ -41,4 +41,9 @@ public sealed class DataRescueTests
         Assert.StartsWith("Data may be lost", warnings[0]);
         Assert.Contains("may still be on a replica that is away or not connected", warnings[1]);
     }
+
+    // n1 is replaced behind a cut, is kept from copying its successor, and takes the shard back with all its keys.
+    [Fact]
+    public void A_primary_that_has_taken_its_shard_back_needs_no_rescue() =>
+        Assert.Empty(Of("valkey-cut-primary-is-rescued").DataWarnings);
 }

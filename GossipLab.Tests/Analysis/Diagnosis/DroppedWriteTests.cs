@@ -145,4 +145,14 @@ public sealed class DroppedWriteTests
     public void A_primary_behind_a_cut_gets_its_warning_from_a_verdict_that_others_repeat() => Assert.Contains(
         Of("redis-cut-primary-without-the-log-of-the-verdict").DataWarnings,
         warning => warning.Contains("n1, a primary, was cut off"));
+
+    // n1 takes 100 keys behind a cut link, and its replica is forced to take over. The link works again 11 s later.
+    [Fact]
+    public void A_primary_that_drops_its_keys_for_an_unseen_successor_is_not_healthy()
+    {
+        var diagnosis = Of("valkey-primaries-after-a-forced-failover");
+
+        Assert.NotEqual(DiagnosisVerdict.Healthy, diagnosis.Verdict);
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("n1 was replaced as primary, and dropped its keys"));
+    }
 }

@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -49,4 +50,14 @@ public sealed class ShutdownEffectTests
     [Fact]
     public void The_list_of_restarts_has_those_of_planned_work_too() => Assert.Contains(
         Of("redis-four-planned-restarts").Notes, note => note.Contains("or a leave: n4 at 17:30:45, n5"));
+
+    // The primary n1 gets SIGTERM, and is started 22 s later, just before it would have been flagged.
+    [Fact]
+    public void A_shutdown_of_a_primary_is_an_outage_even_if_nobody_flags_it()
+    {
+        var diagnosis = Of("valkey-primary-is-back-before-its-flag");
+
+        Assert.NotEqual(DiagnosisVerdict.Healthy, diagnosis.Verdict);
+        Assert.StartsWith("The primary n1 was shut down for 22.3 s", Assert.Single(diagnosis.Interruptions).Text);
+    }
 }

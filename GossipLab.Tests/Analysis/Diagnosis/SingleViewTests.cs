@@ -112,4 +112,15 @@ public sealed class SingleViewTests
     public void A_report_is_late_if_the_log_of_its_winner_begins_without_a_leader() => Assert.DoesNotContain(
         Of("consul-tails-with-a-late-report-of-an-election").Interruptions,
         one => one.Text.Contains("learned of a new one by 02:24:22"));
+
+    // s3 leads from 02:42:27 on. A request through s1 still fails 5 s later, and is its last sign.
+    [Fact]
+    public void One_miss_just_after_an_election_is_not_still_going_on() => Assert.DoesNotContain(
+        Of("consul-tails-with-a-miss-just-after-an-election").Interruptions, one => one.IsOngoing);
+
+    // s1 is frozen while s2 returns. The logs of the other witnesses are missing.
+    [Fact]
+    public void A_late_return_names_its_only_witness() => Assert.Contains(
+        "stayed listed as failed by s1 until 02:45:33",
+        string.Join(' ', Of("consul-frozen-witness-hears-of-a-return-late").Causes.Select(one => one.Title)));
 }
