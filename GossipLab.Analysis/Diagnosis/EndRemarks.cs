@@ -6,6 +6,9 @@ internal static class EndRemarks
     private const string SharedStart =
         "They were missed only when the majority was lost, and may have failed at different times.";
 
+    // A replica tries its primary every second.
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(1.5);
+
     /// <summary>Returns a probe that the port of a member accepted after its last refusal; null without one.</summary>
     public static LogEvent? FindReopening(LogFacts facts, LogOutage outage)
     {
@@ -78,6 +81,13 @@ internal static class EndRemarks
         {
             yield return $"It was missed before its port refused at {facts.TimeOf(refusal.At)}, and may have hung "
                 + "first.";
+        }
+
+        if (ends is [{ Kind: EndKind.Stopped, IsRefusing: true } refusing]
+            && RefusingPrimaries.FindRefusals(facts, refusing.Member) is [var first, ..]
+            && first.At - facts.Log.Members[first.Author].First <= MaxRetry)
+        {
+            yield return "Its refusals began before these lines. If a firewall causes them, it may only hang.";
         }
 
         if (ends is [{ Kind: EndKind.Stopped } early]

@@ -45,7 +45,7 @@ internal static class EndedLogs
             facts.OutagesOf(lister).Any(other => other.IsOpen && other.From <= outage.From));
         return outage is { IsOpen: true, IsListening: false } && member.HasFile && last <= outage.From + ending
             && !((last > outage.From || isHearsay || isEmpty) && facts.End - last < Ending)
-            && !outage.First.IsSecondPool
+            && !outage.First.IsSecondPool && !MayWaitAlone(facts, outage.Member, last)
             && (outage.IsWithinSide || (IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)))
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue)
                 .Any(found => IsOfOwnFault(facts, found, outage.From))
@@ -55,6 +55,10 @@ internal static class EndedLogs
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
     }
+
+    // A process that starts behind a cut probes nobody, and writes only at each attempt to join.
+    private static bool MayWaitAlone(LogFacts facts, int member, TimeSpan last) => facts.Log.Program.ReportsProbes
+        && facts.End - last <= MaxQuietInCut && Reservations.HasStartedAlone(facts, member, TimeSpan.MinValue);
 
     // Logs that were copied soon after a partition began all end there. And a member that misses those who already
     // miss it runs behind a cut, where a freeze looks like an end.

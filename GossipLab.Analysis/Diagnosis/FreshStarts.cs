@@ -36,7 +36,10 @@ internal sealed class FreshStarts
     public static bool HasJustJoined(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
         && outage.IsOpen && facts.Log.Members[outage.Member].Last < outage.From
         && facts.About(outage.Member, outage.From - StoppedProcesses.Ending, outage.From)
-            .Any(found => found.Kind == LogEventKind.Joined && found.Author != outage.Member);
+            .Where(found => found.Kind == LogEventKind.Joined)
+            .Concat(facts.Log.Updates.Where(found => found.Subject == outage.Member && found.At <= outage.From
+                && found.At >= outage.From - StoppedProcesses.Ending))
+            .Any(found => found.Author != outage.Member);
 
     /// <summary>Returns whether a further start follows the verdict on a member, which is then about its end.</summary>
     public static bool HasEndedAgain(LogFacts facts, LogOutage outage) => outage is { IsListed: true, IsOpen: false }

@@ -113,9 +113,11 @@ internal static class InterruptionSearch
             .Select(gap => WithLaterElection(facts, gap));
     }
 
-    // A request from before an election can fail after it.
+    // A registration needs a leader. A request from before an election can fail after it.
     private static bool MayBeOver(LogFacts facts, InterruptionReport gap) =>
         RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
+        || facts.Log.Registrations.Any(found =>
+            found.Kind == LogEventKind.Registered && found.Author == gap.First.Author && found.At > gap.Last)
         || (gap.First.Kind == LogEventKind.LeaderMissing && gap.Last - gap.LastFound <= MaxHold
             && facts.End - gap.Last > MaxHold && !facts.Log.Elections.Any(found => found.At > gap.Last));
 

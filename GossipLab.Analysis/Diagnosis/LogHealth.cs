@@ -223,29 +223,9 @@ internal static class LogHealth
             return "A client knew no server. Check the servers, and its contacts.";
         }
 
-        if (DataLosses.Find(facts).Any())
+        if (FindTroubleOfData(facts) is { } ofData)
         {
-            return $"{DescribeQuiet(facts)}, but a node has replaced its data by an empty copy.";
-        }
-
-        if (facts.DataWarnings.Count > 0)
-        {
-            return $"{DescribeQuiet(facts)}, but a node may have lost data.";
-        }
-
-        if (FindTroubleOfShards(facts) is { } ofShard)
-        {
-            return $"{DescribeQuiet(facts)}, but {ofShard}.";
-        }
-
-        if (facts.Log.Side.Of(LogEventKind.AppendFailed).Length > 0)
-        {
-            return $"{DescribeQuiet(facts)}, but a node could not write its append-only file.";
-        }
-
-        if (FailedHandovers.FindLastTimeout(facts) is { } timeout)
-        {
-            return $"{DescribeQuiet(facts)}, but a requested failover timed out at {facts.TimeOf(timeout.At)}.";
+            return $"{DescribeQuiet(facts)}, but {ofData}.";
         }
 
         if (UnreachedVoters.FindOthers(facts, []).Any())
@@ -277,14 +257,36 @@ internal static class LogHealth
             ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
     }
 
-    private static string? FindTroubleOfShards(LogFacts facts)
+    // Returns a part of a sentence.
+    private static string? FindTroubleOfData(LogFacts facts)
     {
+        if (DataLosses.Find(facts).Any())
+        {
+            return "a node has replaced its data by an empty copy";
+        }
+
+        if (facts.DataWarnings.Count > 0)
+        {
+            return "a node may have lost data";
+        }
+
         if (DataLosses.FindCopiesOfUnseen(facts).Any())
         {
             return "a primary was replaced, and dropped its keys";
         }
 
-        return ShardDowntimes.Find(facts).Any() ? "a primary was shut down without a failover" : null;
+        if (facts.Log.Side.Of(LogEventKind.AppendFailed).Length > 0)
+        {
+            return "a node could not write its append-only file";
+        }
+
+        if (FailedHandovers.FindLastTimeout(facts) is { } timeout)
+        {
+            return $"a requested failover timed out at {facts.TimeOf(timeout.At)}";
+        }
+
+        var isUnreplaced = ShardDowntimes.Find(facts).Any() || FailedHandovers.DescribeLags(facts).Any();
+        return isUnreplaced ? "a primary was shut down without a failover" : null;
     }
 
     // A filter can drop the line of a start, and keep the one in which the new process lists itself.

@@ -151,7 +151,8 @@ internal static class Reservations
             .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At;
     }
 
-    private static bool HasStartedAlone(LogFacts facts, int member, TimeSpan from) =>
+    /// <summary>Returns whether a member has started since a time, and has met nobody.</summary>
+    public static bool HasStartedAlone(LogFacts facts, int member, TimeSpan from) =>
         facts.By(member, from, facts.End).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started } start
         && !facts.By(member, start.At - Moment, facts.End)
             .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Subject != member);

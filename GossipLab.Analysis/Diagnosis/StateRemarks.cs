@@ -98,6 +98,7 @@ internal static class StateRemarks
         .. StaleReplicas.DescribeSuccessions(facts, state),
         .. LoneLeaders.FindCautions(facts, causes),
         .. FailedHandovers.DescribeTimeouts(facts),
+        .. StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts),
         .. DuplicateIds.Describe(facts),
         .. DataLosses.DescribeRollback(facts),
         .. RestartedPrimaries.DescribeStandalone(facts),

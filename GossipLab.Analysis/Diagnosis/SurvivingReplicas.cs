@@ -37,8 +37,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         var candidates = Enumerable.Range(0, facts.MemberCount)
             .Where(member => member != start.Author && HasKeptData(facts, member, start)).ToList();
         var known = candidates.FindAll(member => Follows(member) == true && (copy is null || IsAway(member)));
-        var mayExist = copy is null
-            && candidates.Exists(member => Follows(member) is null && (IsAway(member) || IsWaiting(member)));
+        var mayExist = copy is null && (MayHaveUnseenReplica(facts, start)
+            || candidates.Exists(member => Follows(member) is null && (IsAway(member) || IsWaiting(member))));
         var isPrimary = facts.Next(start.Author, LogEventKind.Following, start.At) is null;
         return isPrimary && (known.Count > 0 || mayExist) ? new SurvivingReplicas(start, known) : null;
 
@@ -48,6 +48,16 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         bool IsWaiting(int member) => facts.Next(member, LogEventKind.Following, start.At) is not null;
 
         bool? Follows(int member) => IsReplicaOf(facts, member, start);
+    }
+
+    // The log of its replica can be missing, or too short to name it.
+    private static bool MayHaveUnseenReplica(LogFacts facts, LogEvent start)
+    {
+        var before = facts.By(start.Author, TimeSpan.MinValue, start.At).ToList();
+        var mayHaveReplica = before.Exists(one => one.Kind is LogEventKind.ReplicaConnected or LogEventKind.Promoted)
+            || !before.Exists(found => found.Kind == LogEventKind.Identified);
+        return mayHaveReplica && !facts.Authors.Where(member => member != start.Author)
+            .Any(member => IsReplicaOf(facts, member, start) == true || WasJustEmptied(facts, member, start));
     }
 
     // In a crash loop, a replica has already copied the empty primary after the start before.

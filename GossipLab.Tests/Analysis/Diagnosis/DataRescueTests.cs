@@ -46,4 +46,20 @@ public sealed class DataRescueTests
     [Fact]
     public void A_primary_that_has_taken_its_shard_back_needs_no_rescue() =>
         Assert.Empty(Of("valkey-cut-primary-is-rescued").DataWarnings);
+
+    // n1 restarts empty. Its replica n5 is cut off with all keys, and its log is missing.
+    [Fact]
+    public void Data_is_not_called_lost_without_the_log_of_the_replica() => Assert.StartsWith(
+        "Data may be lost", Of("redis-empty-restart-without-the-log-of-the-replica").DataWarnings[0]);
+
+    // A firewall rejects the replica of n1, which takes 50 writes and is then frozen.
+    [Fact]
+    public void Refusals_from_before_the_logs_do_not_rule_out_a_hang() => Assert.EndsWith(
+        "it may only hang.", Assert.Single(Of("redis-tails-of-a-freeze-behind-a-firewall").Causes).Title);
+
+    // n1 takes 50 writes behind a cut link, and is shut down. No failover has followed yet.
+    [Fact]
+    public void A_shutdown_with_a_lagging_replica_is_told_before_the_failover() => Assert.StartsWith(
+        "The primary n1 ended at 02:59:55 with writes that its replica lacks.",
+        Assert.Single(Of("valkey-primary-shuts-down-ahead-of-its-replica").Cautions));
 }

@@ -97,4 +97,9 @@ public sealed class LaterEvidenceTests
 
         Assert.Contains("for an unknown time", Assert.Single(diagnosis.Incidents).Title);
     }
+
+    // c2 misses the leader a second before an election, and writes "Synced node info" 21 s later.
+    [Fact]
+    public void A_registration_ends_the_miss_of_a_leader() => Assert.DoesNotContain(
+        Of("consul-clients-register-after-a-wipe").Interruptions, one => one.IsOngoing);
 }

@@ -134,6 +134,16 @@ public sealed class RepeatedFaultTests
         CopiedAt("consul-freezes-around-a-restart", "01:53:13").Causes.SelectMany(one => one.Against),
         doubt => doubt.Text.Contains("may have been frozen first"));
 
+    // s3 is killed and started at once, and frozen 3 s later.
+    [Fact]
+    public void A_freeze_seconds_after_a_restart_is_no_hang_before_it()
+    {
+        var titles = Of("consul-freeze-seconds-after-a-restart").Causes.Select(one => one.Title).ToList();
+
+        Assert.Contains(titles, title => title.StartsWith("The process of s3 is frozen or hangs."));
+        Assert.DoesNotContain(titles, title => title.Contains("after a hang"));
+    }
+
     private static string NameOf(ClusterDiagnosis diagnosis, LikelyCause incident) =>
         diagnosis.Log.Members[Assert.Single(incident.Members)].Name;
 }

@@ -123,4 +123,9 @@ public sealed class SingleViewTests
     public void A_late_return_names_its_only_witness() => Assert.Contains(
         "stayed listed as failed by s1 until 02:45:33",
         string.Join(' ', Of("consul-frozen-witness-hears-of-a-return-late").Causes.Select(one => one.Title)));
+
+    // s2 and c2 are each cut off. c2 is restarted, and then writes only every 10 s.
+    [Fact]
+    public void A_process_that_starts_behind_a_cut_is_not_down_for_its_silence() => Assert.DoesNotContain(
+        Of("consul-client-restarts-behind-a-cut").State!.Absent, one => one.Kind == Absence.Down);
 }
