@@ -311,6 +311,7 @@ public sealed record ClusterDiagnosis
         causes.AddRange(BlockedBusPorts.Find(facts, causes));
         causes.AddRange(LoopbackAddresses.Find(facts));
         causes.AddRange(FindLocalFaults(facts));
+        causes.AddRange(ShardDowntimes.FindIncidents(facts, causes));
     }
 
     // These causes follow from the state at the end, and change it. Returns that state.

@@ -32,7 +32,7 @@ internal static class EndGroups
             return together;
         }
 
-        var turns = ends.TakeWhile((end, place) => end.Restart is not null && !WasMissedBefore(facts, end)
+        var turns = ends.TakeWhile((end, place) => IsBack(end) && !WasMissedBefore(facts, end)
             && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(facts, ends[..(place + 1)])
             && !((end.Until - end.Start - (ends[0].Until - ends[0].Start))?.Duration() > MaxDifference)).ToList();
         return turns.Count >= ManyMembers ? turns : together;
@@ -54,6 +54,10 @@ internal static class EndGroups
         return firsts.Count > 1 && (back is not { } at || firsts.Exists(end => end.From > at
             && (end is not { Outage: null, Shutdown: null } || facts.By(end.Member, at, end.From - Moment).Any())));
     }
+
+    /// <summary>Returns the names of the members in the order of their ends, as a list in a sentence.</summary>
+    public static string NameInOrder(LogFacts facts, List<ProcessEnd> ends) =>
+        LogFacts.List([.. ends.OrderBy(end => end.Start).Select(end => end.Member).Distinct().Select(facts.NameOf)]);
 
     private static List<ProcessEnd> Distinct(List<ProcessEnd> ends) =>
         [.. ends.DistinctBy(end => (end.Member, end.Restart?.At ?? end.From))];
@@ -94,6 +98,9 @@ internal static class EndGroups
     // It wrote well after the other one was missed.
     private static bool RanOn(LogFacts facts, ProcessEnd one, ProcessEnd other) =>
         one.Restart is { } start && facts.By(one.Member, other.From + Moment, start.At - Moment).Any();
+
+    private static bool IsBack(ProcessEnd end) =>
+        end is { Restart: not null, Outage: not { IsListed: true, IsOpen: true } };
 
     private static bool IsQuick(ProcessEnd end) => end.Restart?.At - end.From <= Moment;
 

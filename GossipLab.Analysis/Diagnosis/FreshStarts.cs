@@ -31,15 +31,19 @@ internal sealed class FreshStarts
         _signs = new EventIndex(log with { Events = [.. signs.OrderBy(found => found.At)] }, found => found.Subject);
     }
 
-    /// <summary>Returns whether others had just met a member when it failed for good, without a further line.</summary>
-    /// <remarks>The process that had started has then ended too, as in a crash loop.</remarks>
+    /// <summary>Returns whether others had just met a member when it failed, so that this is a new fault.</summary>
+    /// <remarks>A process that runs refutes a suspicion that was meant for the one before it.</remarks>
     public static bool HasJustJoined(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
-        && outage.IsOpen && facts.Log.Members[outage.Member].Last < outage.From
+        && (outage.IsOpen ? facts.Log.Members[outage.Member].Last < outage.From : IsUnrefuted(outage))
         && facts.About(outage.Member, outage.From - StoppedProcesses.Ending, outage.From)
             .Where(found => found.Kind == LogEventKind.Joined)
             .Concat(facts.Log.Updates.Where(found => found.Subject == outage.Member && found.At <= outage.From
                 && found.At >= outage.From - StoppedProcesses.Ending))
             .Any(found => found.Author != outage.Member);
+
+    /// <summary>Returns whether a member left a suspicion unanswered until the verdict, and returned later.</summary>
+    public static bool IsUnrefuted(LogOutage outage) => outage is { IsOpen: false, First.Kind: LogEventKind.Suspicion }
+        && outage.FirstFailure?.At - outage.From > MaxProbe;
 
     /// <summary>Returns whether a further start follows the verdict on a member, which is then about its end.</summary>
     public static bool HasEndedAgain(LogFacts facts, LogOutage outage) => outage is { IsListed: true, IsOpen: false }

@@ -194,6 +194,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>For a partition: which side has most servers, or else most members.</summary>
     internal PartitionSide Majority { get; init; }
 
+    /// <summary>For a partition: whether its one member was cut off from all others.</summary>
+    internal bool IsAlone { get; init; }
+
     /// <summary>For a partition: the members whose side no line tells.</summary>
     internal IReadOnlyList<int> Unplaced { get; init; } = [];
 

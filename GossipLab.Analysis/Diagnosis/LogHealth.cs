@@ -285,8 +285,7 @@ internal static class LogHealth
             return $"a requested failover timed out at {facts.TimeOf(timeout.At)}";
         }
 
-        var isUnreplaced = ShardDowntimes.Find(facts).Any() || FailedHandovers.DescribeLags(facts).Any();
-        return isUnreplaced ? "a primary was shut down without a failover" : null;
+        return FailedHandovers.FindLastingLags(facts).Any() ? "a primary was shut down without a failover" : null;
     }
 
     // A filter can drop the line of a start, and keep the one in which the new process lists itself.

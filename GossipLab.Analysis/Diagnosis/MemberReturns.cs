@@ -16,7 +16,10 @@ internal static class MemberReturns
 
         var missing = cause.Outages.Where(outage => outage.IsOpen).Select(outage => outage.Member);
         var back = cause.Members.Except(missing).ToHashSet();
-        return [.. cause.Outages.Where(outage => outage.IsFailed && back.Contains(outage.Member))];
+        return [.. cause.Outages.Where(outage => back.Contains(outage.Member) && (outage.IsFailed || IsOfEnd(outage)))];
+
+        // An excerpt can lack the verdict on a process that had ended.
+        bool IsOfEnd(LogOutage outage) => cause.Downtimes.Count > 0 && outage.ReturnedAt is not null;
     }
 
     /// <summary>Takes the members that are back out of an incident that seems to last.</summary>

@@ -235,13 +235,19 @@ internal static class PartitionSides
             && !larger.Any(own => pairs.Contains((own, member))));
     }
 
-    /// <summary>Returns the sentences that name the sides.</summary>
-    public static string Describe(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
+    /// <summary>Returns whether the smaller side is one member, and no other can be with it.</summary>
+    public static bool IsAlone(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
     {
         // A failed member without a log can run on either side.
         var unseen = facts.AllOutages.Where(outage => outage.IsOpen && !facts.Log.Members[outage.Member].HasFile)
             .Select(outage => outage.Member).Except(smaller).Except(larger);
-        if (smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0 && !unseen.Any())
+        return smaller.Length == 1 && unknown.Length == 0 && companions.Length == 0 && !unseen.Any();
+    }
+
+    /// <summary>Returns the sentences that name the sides.</summary>
+    public static string Describe(LogFacts facts, int[] smaller, int[] larger, int[] companions, int[] unknown)
+    {
+        if (IsAlone(facts, smaller, larger, companions, unknown))
         {
             return DescribeAlone(facts, smaller[0]);
         }
@@ -283,17 +289,15 @@ internal static class PartitionSides
     /// <summary>Takes back that a member was alone if another was cut off too, and neither missed the other.</summary>
     public static LikelyCause WithSharedSide(LogFacts facts, List<LikelyCause> causes, LikelyCause cut)
     {
-        if (cut.Members is not [var member] || !IsAlone(cut) || !facts.Log.Program.ReportsProbes
-            || causes.Find(other => IsAlone(other) && other.Members[0] != member && AreClose(other)) is not { } twin)
+        if (cut is not { IsAlone: true, Members: [var member] } || !facts.Log.Program.ReportsProbes
+            || causes.Find(other => other.IsAlone && other.Members[0] != member && AreClose(other)) is not { } twin)
         {
             return cut;
         }
 
         var shared = $"{facts.NameOf(member)} was cut off, perhaps together with {facts.NamesOf(twin.Members)}.";
-        return cut with { Title = shared + cut.Title[DescribeAlone(facts, member).Length..] };
-
-        bool IsAlone(LikelyCause one) => one is { Kind: FaultKind.Partition, Members: [var only] }
-            && one.Title.StartsWith(DescribeAlone(facts, only), StringComparison.Ordinal);
+        var title = cut.Title.Replace(DescribeAlone(facts, member), shared, StringComparison.Ordinal);
+        return cut with { Title = title, IsAlone = false };
 
         bool AreClose(LikelyCause other)
         {

@@ -456,6 +456,7 @@ internal static class Partitions
         return new LikelyCause(FaultKind.Partition, smaller)
         {
             Title = PartitionSides.Describe(facts, smaller, larger, companions, unknown),
+            IsAlone = PartitionSides.IsAlone(facts, smaller, larger, companions, unknown),
             Unplaced = unknown,
             Advice = Advice,
             Majority = PartitionSides.FindMajority(facts, smaller, larger, unknown),

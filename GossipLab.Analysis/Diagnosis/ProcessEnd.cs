@@ -38,6 +38,9 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
 
     public bool IsListedAsFailed => Outage is { IsFailed: true };
 
+    // The process that was replaced had accepted connections, and sent no answer.
+    public bool HasHung => Outage is { IsListening: true, IsFailed: true } && From < Restart?.At;
+
     public TimeSpan Start => Shutdown?.At ?? EndedAt ?? From;
 
     public TimeSpan? Until => Restart?.At ?? (Outage is { IsOpen: false, ReturnedAt: { } back } ? back : null);

@@ -30,6 +30,7 @@ internal static class ReplacedPrimaries
             .Select(won => FindRival(facts, won)).OfType<ReplacedPrimary>();
         return Group(rivals).Select(same => Warn(same, DescribeRivals(facts, same)))
             .Concat(Group(FindCutOff(facts)).Select(same => Warn(same, DescribeCutOff(facts, same))))
+            .Concat(DescribeForced(facts).TakeLast(MaxTold))
             .Concat(DescribeDropped(facts));
     }
 
@@ -55,6 +56,29 @@ internal static class ReplacedPrimaries
         facts.Next(request.Author, LogEventKind.ReplicaConnected, request.At) is null
             && !DataLosses.Find(facts).Any(load => load.Author == request.Author && load.At < request.At)
             ? " Until it rejoins, an old primary may still have them." : "";
+
+    // A primary that follows its successor at once was running, and took writes without its replica.
+    private static IEnumerable<DataWarning> DescribeForced(LogFacts facts) =>
+        from request in facts.Log.Events
+        where request is { Kind: LogEventKind.FailoverRequested, IsForced: true }
+        from won in facts.By(request.Author, request.At, request.At + MaxRetry)
+        where won.Kind == LogEventKind.Promoted && !IsReplicating(facts, request) && FindRival(facts, won) is null
+        from turn in facts.Within(won.At - Moment / 10, won.At + Moment).Where(one => IsDemotion(facts, one)).Take(1)
+        where (StaleReplicas.FindPrimary(facts, won.Author, request.At) ?? turn.Author) == turn.Author
+        let replaced = FindWrites(facts, turn.Author, won)
+        where replaced is not null
+        select Warn([replaced], $"{facts.NameOf(won.Author)} was forced to take over at {facts.TimeOf(won.At)} while "
+            + $"it was not replicating. If {facts.NameOf(replaced.Node)} took writes without it, "
+            + DescribeWrites(facts, replaced));
+
+    private static bool IsDemotion(LogFacts facts, LogEvent turn) => turn.Kind == LogEventKind.Following
+        && facts.By(turn.Author, TimeSpan.MinValue, turn.At - Moment).LastOrNull() is { } before
+        && StaleReplicas.IsOfPrimary(facts, before);
+
+    private static bool IsReplicating(LogFacts facts, LogEvent line) => facts
+        .By(line.Author, TimeSpan.MinValue, line.At)
+        .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost or LogEventKind.Started)
+        is null or { Kind: LogEventKind.Synchronized };
 
     // This also shows the writes that a frozen primary acknowledges when it wakes up.
     private static IEnumerable<DataWarning> DescribeDropped(LogFacts facts)

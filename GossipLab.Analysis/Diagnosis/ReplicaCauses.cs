@@ -120,7 +120,7 @@ internal static class ReplicaCauses
             (LogEventKind.ElectionLost, _) => "it got too few votes, until it had been without a connection to its "
                 + "primary for too long to try again",
             _ when LastCopies.IsBeforeFirstCopy(facts, own[0]) => "it had not replicated since its own start",
-            _ => "it had been without a connection to its primary for too long",
+            _ => "it had been without a connection to its primary for too long, or had never had one",
         };
         var end = facts.Next(member, LogEventKind.Available, own[^1].At)
             ?? facts.By(member, own[^1].At, facts.End).FirstOf(IsEndOfLinkFault);

@@ -163,9 +163,18 @@ internal static class RestartedPrimaries
 
         var turn = run.FirstOf(found => found.Kind == LogEventKind.Following)?.At;
         return run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } copy
-            ? !(turn <= copy.At + Settling)
+            ? !(turn <= copy.At + Settling) && !IsReplacedBeforeCopy(facts, copy)
             : (turn is null || IsDrained(facts, serving, turn.Value)) && !MayBeReplaced(facts, serving);
     }
+
+    // A copy begins seconds after the request. If the primary fails before, its replica takes over with the old keys.
+    private static bool IsReplacedBeforeCopy(LogFacts facts, LogEvent request) => facts
+        .Within(request.At, request.At + ProblemPeriod.Pause).Where(found => found.Kind == LogEventKind.Promoted)
+        .Where(won => won.Author != request.Author && facts.Log.Members[won.Author].First <= request.At + Greeting)
+        .Where(won => StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == request.Author)
+        .Any(won => !facts.By(won.Author, request.At - Greeting, won.At).Any(found => found.Kind
+            is LogEventKind.Synchronized or LogEventKind.LoadedNothing or LogEventKind.LoadedKeys
+            or LogEventKind.Started));
 
     // A primary also becomes a replica when it gives away its last slot.
     private static bool IsDrained(LogFacts facts, LogEvent serving, TimeSpan turn) => turn - serving.At > MaxCopy

@@ -13,18 +13,51 @@ internal static class ShardDowntimes
     private static readonly TimeSpan MinDowntime = TimeSpan.FromSeconds(3);
 
     /// <summary>Returns the last of those times.</summary>
-    public static IEnumerable<Interruption> Find(LogFacts facts) => (
+    public static IEnumerable<Interruption> Find(LogFacts facts) =>
+        from downtime in FindDowntimes(facts)
+        let stop = downtime.Stop.At
+        let start = downtime.Start.At
+        select new Interruption([downtime.Start.Author], stop, start, IsOngoing: false)
+        {
+            Text = $"The slots of {facts.AuthorOf(downtime.Start)} took no requests for "
+                + $"{LogFacts.Duration(start - stop)}, from {facts.TimeOf(stop)} to {facts.TimeOf(start)}: it was "
+                + "shut down, and no replica took over.",
+        };
+
+    /// <summary>Returns an incident for each of those shutdowns that none of the causes is about.</summary>
+    public static List<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> causes) =>
+    [
+        .. from downtime in FindDowntimes(facts)
+        where !causes.Exists(cause => IsAbout(cause, downtime.Stop, downtime.Start))
+        select Describe(facts, downtime.Stop, downtime.Start),
+    ];
+
+    private static bool IsAbout(LikelyCause cause, LogEvent stop, LogEvent start) =>
+        cause.Members.Contains(stop.Author) && cause.Period.From <= start.At && !(cause.Period.Until < stop.At);
+
+    private static LikelyCause Describe(LogFacts facts, LogEvent stop, LogEvent start)
+    {
+        var begin = OwnLines.BeginOf(facts, stop);
+        return new LikelyCause(FaultKind.Shutdown, [stop.Author])
+        {
+            Title = $"The primary {facts.AuthorOf(start)} was shut down without a failover, and restarted.",
+            Advice = "Before you stop a primary, run CLUSTER FAILOVER on its replica.",
+            IsStated = true,
+            From = begin.At,
+            To = start.At,
+            Period = new IncidentPeriod(begin.At, start.At),
+            Downtimes = [(stop.Author, begin.At, start.At)],
+            For = [facts.Cite("The shutdown was requested.", found => found == begin)],
+        };
+    }
+
+    private static IEnumerable<(LogEvent Stop, LogEvent Start)> FindDowntimes(LogFacts facts) => (
         from start in facts.Restarts.TakeLast(MaxStarts)
         let shutdown = facts.Starts.ShutdownBefore(start)
         where shutdown is not null && !facts.Log.IsFiltered
         let stop = shutdown.GetValueOrDefault()
         where start.At - stop.At >= MinDowntime && IsUnreported(facts, stop, start)
-        select new Interruption([start.Author], stop.At, start.At, IsOngoing: false)
-        {
-            Text = $"The primary {facts.AuthorOf(start)} was shut down for {LogFacts.Duration(start.At - stop.At)}, "
-                + $"from {facts.TimeOf(stop.At)} to {facts.TimeOf(start.At)}, and no replica took over. Requests to "
-                + "its slots failed meanwhile. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
-        }).TakeLast(MaxTold);
+        select (stop, start)).TakeLast(MaxTold);
 
     // A primary that was replaced turns into a replica as soon as it is back.
     private static bool IsUnreported(LogFacts facts, LogEvent stop, LogEvent start) =>

@@ -182,14 +182,15 @@ internal static class StoppedProcesses
             return MassRestarts.Describe(facts, ends, members, verb);
         }
 
-        var order = together.Length == 1 && EndGroups.ShowOrder(facts, ends) ? " one after the other" : "";
+        var isInTurn = together.Length == 1 && EndGroups.ShowOrder(facts, ends);
+        var who = isInTurn ? EndGroups.NameInOrder(facts, ends) : facts.NamesOf(members);
+        var order = isInTurn ? " one after the other" : "";
         var failed = Array.FindAll(members, one => ends.Exists(end => end.Member == one && end.IsListedAsFailed));
         var rest = ends[0].Kind switch
         {
             EndKind.StoppedOrHung => "; these logs cannot tell which.",
             EndKind.Restarted when ends.Exists(end => facts.Starts.MayHideShutdown(end.Restart)) => $". {LateLog}",
-            EndKind.Restarted when members.Length == 1
-                && ends.Exists(end => end.Outage is { IsListening: true, IsFailed: true }) =>
+            EndKind.Restarted when members.Length == 1 && ends.Exists(end => end.HasHung) =>
                 " after a hang, with no shutdown in the logs: a crash or a kill.",
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
             EndKind.Stopped when ends.Exists(end => end.IsUnheard) => ", if these are the logs of all nodes.",
@@ -205,7 +206,7 @@ internal static class StoppedProcesses
         };
         return new LikelyCause(kind, members)
         {
-            Title = $"{facts.NamesOf(members)} {verb}{order}{rest}",
+            Title = $"{who} {verb}{order}{rest}",
             Advice = kind switch
             {
                 FaultKind.StoppedOrHung => "Look whether the process still exists. If it does, it hangs or its machine "
@@ -269,7 +270,7 @@ internal static class StoppedProcesses
 
             var until = outage.ReturnedAt is null ? TimeSpan.MaxValue : outage.End;
             var since = outage.From - (facts.Log.Members[outage.Member].IsRenamed ? notice : Ending);
-            if (outage.IsOpen && (IsExact(facts, outage.Member) || FreshStarts.HasJustJoined(facts, outage)))
+            if ((outage.IsOpen && IsExact(facts, outage.Member)) || FreshStarts.HasJustJoined(facts, outage))
             {
                 since = outage.From;
             }
@@ -375,7 +376,7 @@ internal static class StoppedProcesses
     private static TimeSpan BeforeNextOutage(LogFacts facts, LogEvent start, TimeSpan latest) => facts.AllOutages
         .Where(outage => outage.Member == start.Author && outage.From > start.At + Moment && outage.From <= latest
             && (IsExact(facts, start.Author) || FreshStarts.HasJustJoined(facts, outage)
-                || FreshStarts.HasEndedAgain(facts, outage)))
+                || FreshStarts.HasEndedAgain(facts, outage) || FreshStarts.IsUnrefuted(outage)))
         .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)

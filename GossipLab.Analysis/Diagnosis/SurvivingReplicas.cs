@@ -36,7 +36,7 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         var copy = facts.Next(start.Author, LogEventKind.ReplicaConnected, start.At);
         var candidates = Enumerable.Range(0, facts.MemberCount)
             .Where(member => member != start.Author && HasKeptData(facts, member, start)).ToList();
-        var known = candidates.FindAll(member => Follows(member) == true && (copy is null || IsAway(member)));
+        var known = candidates.FindAll(member => Follows(member) ?? HasAsked(member));
         var mayExist = copy is null && (MayHaveUnseenReplica(facts, start)
             || candidates.Exists(member => Follows(member) is null && (IsAway(member) || IsWaiting(member))));
         var isPrimary = facts.Next(start.Author, LogEventKind.Following, start.At) is null;
@@ -46,6 +46,10 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
 
         // It has asked a primary for a copy, and has not got one.
         bool IsWaiting(int member) => facts.Next(member, LogEventKind.Following, start.At) is not null;
+
+        // The copy begins seconds after the request, and never if the primary fails again before.
+        bool HasAsked(int member) => facts.Log.Side.Of(LogEventKind.PrimaryReplied)
+            .Any(reply => reply.Author == member && (reply.At - copy?.At)?.Duration() <= Moment);
 
         bool? Follows(int member) => IsReplicaOf(facts, member, start);
     }

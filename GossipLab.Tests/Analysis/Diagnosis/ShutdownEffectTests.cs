@@ -45,7 +45,7 @@ public sealed class ShutdownEffectTests
     [Fact]
     public void A_rolling_restart_that_costs_the_majority_gets_no_all_clear() => Assert.Contains(
         "a server can return without its vote",
-        Of("consul-rolling-restart-is-too-fast").Causes.Single(one => one.Title.StartsWith("s1, s2 and s3")).Advice);
+        Of("consul-rolling-restart-is-too-fast").Causes.Single(one => one.Title.StartsWith("s2, s3 and s1")).Advice);
 
     [Fact]
     public void The_list_of_restarts_has_those_of_planned_work_too() => Assert.Contains(
@@ -57,7 +57,8 @@ public sealed class ShutdownEffectTests
     {
         var diagnosis = Of("valkey-primary-is-back-before-its-flag");
 
-        Assert.NotEqual(DiagnosisVerdict.Healthy, diagnosis.Verdict);
-        Assert.StartsWith("The primary n1 was shut down for 22.3 s", Assert.Single(diagnosis.Interruptions).Text);
+        Assert.Equal(DiagnosisVerdict.Explained, diagnosis.Verdict);
+        Assert.Equal(FaultKind.Shutdown, Assert.Single(diagnosis.Causes).Kind);
+        Assert.StartsWith("The slots of n1 took no requests for 22.3 s", Assert.Single(diagnosis.Interruptions).Text);
     }
 }

@@ -1,0 +1,57 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What happens to a new process is not told of the old one. Consul 1.7.3 and Valkey 9.1.0.</summary>
+public sealed class FaultAfterRestartTests
+{
+    // c3 is killed, started at 04:55:38, and frozen from 04:55:41 to 04:56:16.
+    [Fact]
+    public void A_freeze_seconds_after_a_restart_is_no_hang_before_it()
+    {
+        var diagnosis = Of("consul-client-freezes-after-its-restart");
+
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.Contains("after a hang"));
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("The process of c3 was frozen"));
+    }
+
+    // All three servers are killed, and s1 is started again. The tails lack the verdict on it.
+    [Fact]
+    public void An_end_does_not_last_for_a_member_that_is_back()
+    {
+        var diagnosis = Of("consul-tails-with-one-of-three-servers-back");
+
+        var affected = diagnosis.Causes.SelectMany(one => one.Affected);
+        Assert.Equal(["s2", "s3"], affected.Select(member => diagnosis.Log.Members[member].Name).Order());
+    }
+
+    // c3, s1 and c2 are killed a minute apart. When c2 starts, no server runs.
+    [Fact]
+    public void A_member_that_has_not_rejoined_is_no_part_of_a_rolling_restart() => Assert.DoesNotContain(
+        Of("consul-three-separate-kills").Incidents, one => one.Title.Contains("one after the other"));
+
+    [Fact]
+    public void Members_that_restart_in_turn_are_named_in_that_order() => Assert.Contains(
+        Of("consul-rolling-restart-is-too-fast").Causes, one => one.Title.StartsWith("s2, s3 and s1 were shut down"));
+
+    // n1 restarts empty, and freezes in the 5 s before the copy for n5 begins. No acknowledged write was lost.
+    [Fact]
+    public void A_replica_that_takes_over_before_its_copy_has_kept_the_keys() =>
+        Assert.Empty(Of("valkey-empty-primary-freezes-before-the-copy").DataWarnings);
+
+    [Fact]
+    public void Data_is_not_lost_while_the_replica_waits_for_its_copy()
+    {
+        var warnings = CopiedAt("valkey-empty-primary-freezes-before-the-copy", "04:56:20").DataWarnings;
+
+        Assert.DoesNotContain(warnings, text => text.StartsWith("Data is lost"));
+        Assert.Contains(warnings, text => text.Contains("may still be on n5"));
+    }
+
+    // n1 restarts empty and takes 147 writes. Its replica n5 is kept from connecting, and then forced to take over.
+    [Fact]
+    public void A_forced_failover_drops_what_a_running_primary_took_alone() => Assert.Contains(
+        Of("valkey-forced-failover-replaces-a-running-primary").DataWarnings,
+        text => text.Contains("n5 was forced to take over at 04:56:41 while it was not replicating"));
+}
