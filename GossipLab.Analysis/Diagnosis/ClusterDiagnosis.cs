@@ -350,6 +350,7 @@ public sealed record ClusterDiagnosis
     private static void AddUnnamed(LogFacts facts, List<LikelyCause> causes, EndState state, List<LikelyCause> others)
     {
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
+        others.AddRange(HiddenShutdowns.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));

@@ -39,6 +39,23 @@ internal static class HiddenShutdowns
         ];
     }
 
+    /// <summary>Returns an incident for each member that is shut down at the end, if all of its own are over.</summary>
+    public static List<LikelyCause> FindUnnamed(LogFacts facts, EndState state, List<LikelyCause> incidents)
+    {
+        var named = incidents.Where(one => one.Period.Status != IncidentStatus.Over).SelectMany(one => one.Members);
+        var stops = state.Absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
+            .Intersect(incidents.SelectMany(one => one.Members)).Except(named)
+            .Select(member => OwnLines.FindFinalShutdown(facts, member)).OfType<LogEvent>();
+        return
+        [
+            .. stops.Take(MaxIncidents).Select(stop => Describe(facts, stop) with
+            {
+                Title = $"{facts.NameOf(stop.Author)} was shut down, and has not come back.",
+                Advice = "Start it again, unless it is meant to be gone.",
+            }),
+        ];
+    }
+
     private static LikelyCause Describe(LogFacts facts, LogEvent stop)
     {
         var begin = OwnLines.BeginOf(facts, stop);

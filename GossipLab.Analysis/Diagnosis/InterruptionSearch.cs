@@ -87,6 +87,11 @@ internal static class InterruptionSearch
         TimeSpan? elected = null;
         foreach (var found in own)
         {
+            if (gaps.Count > 0 && WithKnownLeader(facts, gaps[^1]) is var known && known.Until < found.At - SameEnd)
+            {
+                gaps[^1] = known;
+            }
+
             var isOpen = gaps is [.., { Until: null } last] && found.At - last.Last <= MaxPause;
             if (found.IsElection || found.Kind == LogEventKind.ServerFound)
             {
@@ -220,7 +225,7 @@ internal static class InterruptionSearch
         var start = $"{facts.NamesOf(all.Members)} found no leader {when}{part}";
         var end = all switch
         {
-            { Until: { } until } => $", then learned of a new one by {facts.TimeOf(until)}.",
+            { Until: { } until } => $", then found one by {facts.TimeOf(until)}.",
             { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } later => $". {facts.NameOf(later.Author)} knew a new one at "

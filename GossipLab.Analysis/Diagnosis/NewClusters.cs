@@ -49,9 +49,16 @@ internal static class NewClusters
 
     private static bool HadLostServers(LogFacts facts, LogEvent formed) =>
         facts.Log.Rejoins.Any(found => found.At < formed.At && facts.Servers.Contains(found.Author))
-        || facts.Log.Side.Of(LogEventKind.ServerRemoved).Any(found => found.At < formed.At)
-        || facts.Within(TimeSpan.MinValue, formed.At)
-            .Any(found => IsOfAbsence(found) && facts.Servers.Contains(found.Subject));
+        || facts.Log.Side.Of(LogEventKind.ServerRemoved).Where(found => found.At < formed.At)
+            .Concat(facts.Within(TimeSpan.MinValue, formed.At)
+                .Where(found => IsOfAbsence(found) && facts.Servers.Contains(found.Subject)))
+            .Any(found => !IsOfWaitingServers(facts, found));
+
+    // A server can also freeze while the new processes wait for each other.
+    private static bool IsOfWaitingServers(LogFacts facts, LogEvent absence) => facts.Servers.Count > 0
+        && facts.Servers.TrueForAll(server =>
+            facts.By(server).LastOf(found => found.Kind == LogEventKind.Started) is { } start
+            && start.At < absence.At && !facts.Restarts.Contains(start));
 
     private static bool IsOfAbsence(LogEvent found) => found.IsFailure || found.Kind == LogEventKind.Left;
 }

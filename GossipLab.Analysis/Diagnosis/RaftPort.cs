@@ -224,8 +224,8 @@ internal static class RaftPort
             Returned = freed,
             Title = $"Connections to the port of Raft timed out between {between}.{target}{before}{after}",
             Advice = "Open the port in the quoted lines for TCP, in both directions: in firewalls, security groups and "
-                + "network policies. A server that is cut off there cannot vote, and requests to it fail, so stop no "
-                + "other server meanwhile.",
+                + "network policies. A whole link that is cut can look the same, so check the route too. A server that "
+                + "is cut off there cannot vote, and requests to it fail, so stop no other server meanwhile.",
             IsStated = true,
             From = from,
             To = last.At,

@@ -8,8 +8,12 @@ internal static class RefusalSearch
     private const string OwnView = "That is the view of this node alone. It misses several others, so it may be the "
         + "one that is cut off: ask another node with CLUSTER INFO.";
 
+    private const string MayBeLate = "The majority was missed just before. If that was a cut, the other nodes can have "
+        + "refused commands for much longer: only their logs tell.";
+
     private const int MinWitnesses = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns these times, in any order.</summary>
     /// <param name="facts">The log.</param>
@@ -241,7 +245,10 @@ internal static class RefusalSearch
         var all = Summarize(same);
         var isOfOldVerdict = same is [var only] && Recoveries.FollowsOldVerdict(facts, only.First);
         var isWhole = IsWide(facts, same) && !isOfOldVerdict && !MajorityLosses.HaveMostServed(facts, all);
-        var whole = isWhole ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
+        var mayBeLate = isWhole && IsCertain(same) && facts.Authors.Count <= MinWitnesses
+            && same.TrueForAll(report => HadJustLostMajority(facts, report));
+        var whole = isWhole && !mayBeLate ? $"The cluster was unavailable{ConditionOf(same)}: " : "";
+        var others = mayBeLate ? $" {MayBeLate}" : "";
 
         // A primary that is flagged because of old suspicions has served all the time.
         var mayBeHealthy = isOfOldVerdict || facts.AllOutages.Any(outage =>
@@ -251,8 +258,14 @@ internal static class RefusalSearch
             : RefusalPeriods.DescribeRefusedReplicas(facts, all.From);
 
         // A node can also freeze while it refuses commands, and without a majority no line shows that.
-        return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(facts, same)}{before}.";
+        return $"{whole}{facts.NamesOf(all.Members)} could not serve commands {DescribeTime(facts, same)}{before}."
+            + others;
     }
+
+    // A node that was cut off has missed the verdict of the others, and reaches its own only a timeout later.
+    private static bool HadJustLostMajority(LogFacts facts, InterruptionReport refusal) =>
+        RefusalsOf(facts, refusal.First.Author).LastOrDefault(one => one.Last < refusal.First.At) is { } before
+        && before.First.Kind == LogEventKind.LostMajority && refusal.First.At - before.Last <= MaxDetection;
 
     // One duration stands for several nodes only if they began together and ended together.
     private static string DescribeTime(LogFacts facts, List<InterruptionReport> ended)

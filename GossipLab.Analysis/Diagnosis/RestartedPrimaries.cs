@@ -229,6 +229,10 @@ internal static class RestartedPrimaries
     private static bool BeginsLog(LogFacts facts, LogEvent start) =>
         start.At - facts.Log.Members[start.Author].First < Greeting;
 
+    // A replica that has restarted needs a whole copy in any case, but then has no keys of its own to fall back on.
+    private static bool HasLogOfPrimary(LogFacts facts, LogEvent request) => facts
+        .Within(request.At - Greeting, request.At + Greeting).Any(found => found.Kind == LogEventKind.ReplicaConnected);
+
     // After an orderly restart of its primary, or a short block, a replica continues where it was.
     private static IEnumerable<LogEvent> FindCopiesAfterRefusals(LogFacts facts, int member)
     {
@@ -249,6 +253,7 @@ internal static class RestartedPrimaries
                     refusal = found;
                     break;
                 case LogEventKind.ReplicationResumed:
+                case LogEventKind.ReplicationBegun when !HasLogOfPrimary(facts, found):
                     hasResumed = true;
                     break;
                 case LogEventKind.LoadedKeys when hasResumed && found.At - refusal?.At <= MaxCopy:

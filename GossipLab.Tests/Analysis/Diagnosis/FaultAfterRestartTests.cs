@@ -54,4 +54,15 @@ public sealed class FaultAfterRestartTests
     public void A_forced_failover_drops_what_a_running_primary_took_alone() => Assert.Contains(
         Of("valkey-forced-failover-replaces-a-running-primary").DataWarnings,
         text => text.Contains("n5 was forced to take over at 04:56:41 while it was not replicating"));
+
+    // n1 has just restarted when its primary n5 is killed, and comes back empty. The log of n5 is missing.
+    [Fact]
+    public void A_replica_without_keys_that_copies_a_restarted_primary_gets_a_warning() => Assert.StartsWith(
+        "Data may be lost: n1 at 05:23:15 had to copy all data from a primary that had just refused connections",
+        Assert.Single(Of("valkey-new-replica-copies-an-unseen-restart").DataWarnings));
+
+    // s2 freezes 3 s after its first start, before s3 is there.
+    [Fact]
+    public void A_server_that_is_missed_before_the_first_election_has_lost_no_data() =>
+        Assert.Empty(Of("consul-server-freezes-before-the-first-election").DataWarnings);
 }

@@ -13,8 +13,9 @@ public sealed class SequenceOfFaultsTests
     {
         var incidents = Of(log).Incidents;
 
-        Assert.StartsWith(title, incidents[^1].Title);
-        Assert.DoesNotContain(incidents, one => one.Kind == FaultKind.Shutdown);
+        var freeze = Assert.Single(incidents, one => one.Title.StartsWith(title));
+        var shutdowns = incidents.Where(one => one.Kind == FaultKind.Shutdown);
+        Assert.All(shutdowns, one => Assert.True(one.Period.From >= freeze.Period.Until - TimeSpan.FromSeconds(1)));
     }
 
     [Theory]
@@ -102,7 +103,7 @@ public sealed class SequenceOfFaultsTests
 
     [Fact]
     public void One_election_ends_one_interruption() => Assert.StartsWith(
-        "c1 and c5 found no leader at times between 09:12:41 and 09:13:03, then learned",
+        "c1 and c5 found no leader at times between 09:12:41 and 09:13:03, then found one",
         Assert.Single(Of("consul-no-leader").Interruptions).Text);
 
     [Fact]

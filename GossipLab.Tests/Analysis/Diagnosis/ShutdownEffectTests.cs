@@ -61,4 +61,10 @@ public sealed class ShutdownEffectTests
         Assert.Equal(FaultKind.Shutdown, Assert.Single(diagnosis.Causes).Kind);
         Assert.StartsWith("The slots of n1 took no requests for 22.3 s", Assert.Single(diagnosis.Interruptions).Text);
     }
+
+    // r2 is killed and restarted. Later it is shut down, and the logs end before anybody flags it.
+    [Fact]
+    public void A_member_that_is_shut_down_at_the_end_has_an_incident_that_lasts() => Assert.Equal(
+        "r2 was shut down, and has not come back.",
+        Assert.Single(Of("valkey-shutdown-after-a-restart").Incidents, one => one.Period.Until is null).Title);
 }

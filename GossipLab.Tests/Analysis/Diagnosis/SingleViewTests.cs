@@ -111,7 +111,7 @@ public sealed class SingleViewTests
     [Fact]
     public void A_report_is_late_if_the_log_of_its_winner_begins_without_a_leader() => Assert.DoesNotContain(
         Of("consul-tails-with-a-late-report-of-an-election").Interruptions,
-        one => one.Text.Contains("learned of a new one by 02:24:22"));
+        one => one.Text.Contains("found one by 02:24:22"));
 
     // s3 leads from 02:42:27 on. A request through s1 still fails 5 s later, and is its last sign.
     [Fact]
@@ -128,4 +128,20 @@ public sealed class SingleViewTests
     [Fact]
     public void A_process_that_starts_behind_a_cut_is_not_down_for_its_silence() => Assert.DoesNotContain(
         Of("consul-client-restarts-behind-a-cut").State!.Absent, one => one.Kind == Absence.Down);
+
+    // s1 wakes up at 05:21:23 and follows its leader within 65 ms. That one ends at 05:21:43.
+    [Fact]
+    public void A_leader_that_a_server_names_divides_its_times_without_one() => Assert.StartsWith(
+        "s1 found no leader at times between 05:21:52 and 05:22:15",
+        Assert.Single(Of("consul-one-log-misses-the-leader-twice").Interruptions, one => one.IsOngoing).Text);
+
+    // n1 and n5 are cut off, and n1 is killed. The other four refuse commands for 27 s.
+    [Fact]
+    public void A_node_that_was_cut_off_does_not_time_the_outage_of_the_cluster()
+    {
+        var last = Of("valkey-only-logs-of-the-side-that-was-cut-off").Interruptions[^1].Text;
+
+        Assert.StartsWith("n5 could not serve commands for less than 0.1 s", last);
+        Assert.EndsWith("for much longer: only their logs tell.", last);
+    }
 }
