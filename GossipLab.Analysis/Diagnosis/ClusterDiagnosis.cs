@@ -368,6 +368,7 @@ public sealed record ClusterDiagnosis
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
         .. MutualSuspicions.Describe(facts, incidents),
+        .. MissedMembers.DescribeSecondFault(facts, incidents),
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),

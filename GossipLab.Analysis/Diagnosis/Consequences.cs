@@ -88,7 +88,8 @@ internal static class Consequences
 
     /// <summary>Returns the sentence for the result of <see cref="FindEmptied"/>.</summary>
     public static string LossOf(LogFacts facts, LogEvent emptied) =>
-        $"The replica {facts.NameOf(emptied.Author)} then flushed its data and loaded 0 keys.";
+        $"The replica {facts.NameOf(emptied.Author)} flushed its data and loaded 0 keys at "
+        + $"{facts.TimeOf(emptied.At)}.";
 
     // The verdict comes a timeout after the failure, and much later if there was no majority.
     private static string DescribeFailover(LogFacts facts, LogEvent won, TimeSpan flagged)

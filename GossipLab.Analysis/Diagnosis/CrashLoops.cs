@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds processes that start again and again without a shutdown, also if nobody misses them.</summary>
 internal static class CrashLoops
 {
+    private const string HangAdvice =
+        "Look first whether the process exists. If it does, let it continue or restart it, and stop no other member.";
+
     private const int MinCrashes = 2;
     private const int ManyMembers = 3;
     private const int ProbesToNotice = 10;
@@ -38,13 +41,14 @@ internal static class CrashLoops
         var isOver = !outages.Exists(outage => outage.IsOpen) && facts.End - last.At > (last.At - first.At) / 2;
         var what = crashes.Count > MinCrashes ? "it crashes or is killed again and again"
             : "it crashed or was killed twice";
+        var hang = outages.Exists(outage => outage.IsOpen) ? FindHang(facts, last) : null;
         return new Explanation(new LikelyCause(FaultKind.CrashLoop, [member])
         {
             Title = $"{facts.NameOf(member)} started {crashes.Count} times without a shutdown"
                 + (isTooFast ? ", too fast for a failover." : $": {what}.")
-                + earlier
+                + earlier + DescribeHangs(facts, outages, hang)
                 + (emptied is { } loss ? $" {Consequences.LossOf(facts, loss)}" : ""),
-            Advice = StoppedProcesses.Advice,
+            Advice = hang is null ? StoppedProcesses.Advice : $"{HangAdvice} {StoppedProcesses.Advice}",
             IsStated = true,
             Period = new IncidentPeriod(from, isOver ? last.At : null)
             {
@@ -65,6 +69,19 @@ internal static class CrashLoops
     /// <summary>Returns whether an incident is such a loop, and its process says that the disk is the reason.</summary>
     public static bool IsOfDisk(LogFacts facts, LikelyCause cause) =>
         cause.Kind == FaultKind.CrashLoop && CannotWrite(facts, cause.Members[0], cause.From, cause.To);
+
+    // A process that accepts connections has not ended again.
+    private static LogEvent? FindHang(LogFacts facts, LogEvent start) => facts.About(start.Author, start.At, facts.End)
+        .LastOf(found => found.Kind is LogEventKind.ConnectionSilent or LogEventKind.ConnectionRefused)
+        is { Kind: LogEventKind.ConnectionSilent } silent ? silent : null;
+
+    private static string DescribeHangs(LogFacts facts, List<LogOutage> outages, LogEvent? last)
+    {
+        var hang = outages.FindLast(outage => outage is { IsListening: true, IsFailed: true, IsOpen: false });
+        var before = hang is null ? "" : $" It hung at {facts.TimeOf(hang.From)}, and may have been killed for that.";
+        return last is not { } silent ? before : $"{before} Its last process was frozen or hung at "
+            + $"{facts.TimeOf(silent.At)}; it may have ended since.";
+    }
 
     private static bool CannotWrite(LogFacts facts, int member, TimeSpan from, TimeSpan to) =>
         facts.By(member, from, to).Any(found => found.Kind == LogEventKind.WriteFailed);

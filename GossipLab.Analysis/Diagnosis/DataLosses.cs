@@ -77,14 +77,23 @@ internal static class DataLosses
     /// <summary>Returns the sentence for the headline if there is a warning about lost data; otherwise null.</summary>
     public static string? Summarize(LogFacts facts)
     {
-        if (facts.DataWarnings.Max(warning => (TimeSpan?)warning.At) is not { } last)
+        if (facts.DataWarnings.Count == 0)
         {
             return null;
         }
 
-        return FindUnplannedTakeover(facts) is { } won && won.At > last + MaxReconnect
-            ? $"Data may have been lost at {facts.TimeOf(last)}, and in the failover at {facts.TimeOf(won.At)}."
-            : $"Data may have been lost, last at {facts.TimeOf(last)}.";
+        // One loss leaves several signs within seconds.
+        var told = facts.DataWarnings.SelectMany(warning => warning.Times).ToList();
+        var copies = FindCopiesOfUnseen(facts).Select(load => load.At)
+            .Where(copy => !told.Exists(at => at <= copy && copy - at <= ProblemPeriod.Pause));
+        var signs = told.Concat(copies).Order().ToList();
+        var losses = signs.Where((at, place) => place == signs.Count - 1 || signs[place + 1] - at > MaxReconnect)
+            .Select(facts.TimeOf).ToList();
+        var times = losses.Count > MaxTold
+            ? $"at several times from {losses[0]} on, also at {losses[^1]}" : $"at {LogFacts.List(losses)}";
+        var failover = FindUnplannedTakeover(facts) is { } won && won.At > signs[^1] + MaxReconnect
+            ? $", and in the failover at {facts.TimeOf(won.At)}" : "";
+        return $"Data may have been lost {times}{failover}.";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>

@@ -7,7 +7,8 @@ internal sealed record DataWarning(TimeSpan At, string Text)
 {
     /// <summary>Creates a warning about at least one line.</summary>
     public DataWarning(List<LogEvent> lines, string text)
-        : this(lines.Max(line => line.At), text)
-    {
-    }
+        : this(lines.Max(line => line.At), text) => Times = lines.ConvertAll(line => line.At);
+
+    /// <summary>The times of all lines that it is about.</summary>
+    public IReadOnlyList<TimeSpan> Times { get; } = [At];
 }

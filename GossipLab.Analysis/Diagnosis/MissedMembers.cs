@@ -277,15 +277,33 @@ internal static class MissedMembers
         && (found.At - outage.From).Duration() is var distance && distance > ZoneStep / 2 && distance.TotalHours < 27
         && (distance - Math.Round(distance / ZoneStep) * ZoneStep).Duration() < 2 * Together);
 
+    /// <summary>Tells of the last lost majority that returned without the only member that an incident names.</summary>
+    public static IEnumerable<string> DescribeSecondFault(LogFacts facts, List<LikelyCause> incidents) => (
+        from incident in incidents
+        where incident.Members.Count == 1
+        from outage in incident.Outages
+        let served = FindServiceWithout(facts, outage)
+        where served is not null && !facts.Within(outage.From, served.Value.At).Any(found => found.IsForced)
+        let until = served.GetValueOrDefault().At
+        where !incidents.Exists(other => other.Members.Any(member => member != outage.Member)
+            && other.Period.From <= until && !(other.Period.Until < outage.From))
+        orderby outage.From
+        select $"The majority that was lost at {facts.TimeOf(outage.From)} was back without "
+            + $"{facts.NameOf(outage.Member)}. So another primary was missing too, for which there is no incident: "
+            + "look for a cut of the network or a second pause at that time.").TakeLast(1);
+
+    private static LogEvent? FindServiceWithout(LogFacts facts, LogOutage outage) =>
+        outage.First.Kind == LogEventKind.Unheard
+        && facts.Next(outage.First.Author, LogEventKind.Available, outage.From) is { } served
+        && (served.At < outage.End - Together / 4 || (served.At < outage.End - Moment / 2
+            && facts.Within(outage.From, served.At).Any(found => found.IsForced))) ? served : null;
+
     private static LogEvidence Verdict(LogFacts facts, LogOutage outage)
     {
         var what = outage.First.Kind == LogEventKind.Unheard ? "Other nodes were without a majority"
             : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
         var end = outage.IsOpen ? "and no known line ends that" : HeldFlags.DescribeDuration(facts, outage);
-        if (outage.First.Kind == LogEventKind.Unheard
-            && facts.Next(outage.First.Author, LogEventKind.Available, outage.From) is { } served
-            && (served.At < outage.End - Together / 4 || (served.At < outage.End - Moment / 2
-                && facts.Within(outage.From, served.At).Any(found => found.IsForced))))
+        if (FindServiceWithout(facts, outage) is { } served)
         {
             end = $"and had it again by {facts.TimeOf(served.At)}, without {facts.NameOf(outage.Member)}";
         }

@@ -123,8 +123,10 @@ internal static class ReplacedPrimaries
             && !(facts.Next(found.Author, LogEventKind.PrimaryRefused, loss.At)?.At < found.At)));
         return near.Exists(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.Failed
                 && found.Subject == loss.Author)
-            && near.Exists(found => found.Kind == LogEventKind.Promoted && found.Author != loss.Author
-                && !IsOfOtherShard(found));
+            && near.Exists(found => IsTakeover(found) || UnseenPromotions.IsVoteForUnseenWinner(facts, found));
+
+        bool IsTakeover(LogEvent won) =>
+            won.Kind == LogEventKind.Promoted && won.Author != loss.Author && !IsOfOtherShard(won);
 
         bool IsOfOtherShard(LogEvent won) =>
             StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) is { } primary && primary != loss.Author;
@@ -173,12 +175,22 @@ internal static class ReplacedPrimaries
                 + $"in that time, {DescribeWrites(facts, again)}";
         }
 
+        if (same is [var restarted] && FindRestartBefore(facts, restarted.Sign) is { } start)
+        {
+            return $"{names}, a primary, was cut off, and a replica took over. It had restarted at "
+                + $"{facts.TimeOf(start.At)}, so earlier writes that it had neither saved nor replicated are gone. If "
+                + $"it has other writes that did not reach the replica, {DescribeWrites(facts, restarted)}";
+        }
+
         return same is [var only]
             ? $"{names}, a primary, was cut off before it began to refuse commands {When(facts, same)}, and a replica "
                 + $"took over. If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
             : $"the primaries {names} were cut off before they began to refuse commands {When(facts, same)}, and a "
                 + $"failover followed. If they took writes that did not reach their replicas, {Rescue}";
     }
+
+    private static LogEvent? FindRestartBefore(LogFacts facts, LogEvent loss) =>
+        facts.By(loss.Author, loss.At - MaxDetection, loss.At).LastOf(facts.Restarts.Contains);
 
     // A primary that starts takes all nodes for reachable until its first timeout.
     private static LogEvent? FindServiceAfterRestart(LogFacts facts, LogEvent loss)

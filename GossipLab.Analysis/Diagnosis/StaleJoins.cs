@@ -13,6 +13,7 @@ internal static class StaleJoins
     /// <summary>Returns the log without those joins.</summary>
     public static ClusterLog Remove(ClusterLog log)
     {
+        var starts = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.Started);
         if (!log.Events.Any(found => found.Kind == LogEventKind.Joined && (IsSilent(found) || IsUncovered(found))))
         {
             return log;
@@ -29,7 +30,11 @@ internal static class StaleJoins
 
         static bool IsRefusal(LogEvent found) => found.Kind == LogEventKind.ConnectionRefused;
 
-        bool IsSilent(LogEvent join) => !(join.At - log.Members[join.Subject].Last <= MaxSkew);
+        bool IsSilent(LogEvent join) => !(join.At - log.Members[join.Subject].Last <= MaxSkew) || IsDown(join);
+
+        // The next line of the member is that of a new process.
+        bool IsDown(LogEvent join) => log.Members[join.Subject].FindSilenceBefore(join.At - MaxSkew) is { } silence
+            && silence.To - join.At > MaxSkew && starts.Of(join.Subject, silence.To, silence.To + Waking).Any();
 
         bool IsUncovered(LogEvent join) => log.Members[join.Subject].First - join.At > MaxSkew;
 

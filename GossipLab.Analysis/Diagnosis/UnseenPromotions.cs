@@ -49,6 +49,14 @@ internal static class UnseenPromotions
             winners.TryGetValue(index, out var at) ? member with { Last = at } : member;
     }
 
+    /// <summary>Returns whether a line is a vote for a replica without a log, which has then won.</summary>
+    public static bool IsVoteForUnseenWinner(LogFacts facts, LogEvent vote) =>
+        vote is { Kind: LogEventKind.Mentioned, Line: >= 0 } && !facts.Log.Members[vote.Subject].HasLog
+        && facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[vote.Line]) == true
+        && facts.By(vote.Author, vote.At, vote.At + Election)
+            .FirstOf(found => found.Kind is LogEventKind.Available or LogEventKind.Joined)
+            is { Kind: LogEventKind.Available };
+
     /// <summary>Returns a note for each of these promotions.</summary>
     public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Events
         .Where(found => found is { Kind: LogEventKind.Promoted, IsInferred: true }).Take(MaxTold)

@@ -65,4 +65,31 @@ public sealed class FaultAfterRestartTests
     [Fact]
     public void A_server_that_is_missed_before_the_first_election_has_lost_no_data() =>
         Assert.Empty(Of("consul-server-freezes-before-the-first-election").DataWarnings);
+
+    // s2 is killed three times, the last time while it is frozen. The new process freezes at once.
+    [Fact]
+    public void A_crash_loop_says_that_its_last_process_hangs()
+    {
+        var loop = Assert.Single(Of("consul-freezes-after-three-kills").Causes, one => one.Kind == FaultKind.CrashLoop);
+
+        Assert.Contains("It hung at 05:50:10", loop.Title);
+        Assert.Contains("Its last process was frozen or hung at 05:50:41", loop.Title);
+        Assert.StartsWith("Look first whether the process exists", loop.Advice);
+    }
+
+    // s3 is dead from 05:48:05 to 05:49:33. At 05:48:50, two servers wake up and spread their old lists.
+    [Fact]
+    public void An_old_list_does_not_divide_the_time_before_a_restart()
+    {
+        var diagnosis = Of("consul-old-list-arrives-before-a-restart");
+
+        var last = diagnosis.Incidents.Last(one => one.Title.StartsWith("s3 "));
+        Assert.Equal("missed at 05:48:06, until 05:49:33, now over", diagnosis.Describe(last));
+    }
+
+    // n2 takes 8 writes behind a cut, is killed, and starts empty.
+    [Fact]
+    public void A_primary_that_restarts_behind_a_cut_cannot_save_its_earlier_writes() => Assert.Contains(
+        "It had restarted at 05:54:06, so earlier writes that it had neither saved nor replicated are gone",
+        Assert.Single(Of("redis-primary-restarts-empty-behind-a-cut").DataWarnings));
 }

@@ -144,4 +144,20 @@ public sealed class SingleViewTests
         Assert.StartsWith("n5 could not serve commands for less than 0.1 s", last);
         Assert.EndsWith("for much longer: only their logs tell.", last);
     }
+
+    // n1 restarts empty. Later n3 takes 18 writes behind a cut, and its replica, whose log is missing, replaces it.
+    [Fact]
+    public void The_votes_show_that_a_primary_behind_a_cut_was_replaced()
+    {
+        var diagnosis = Of("redis-only-votes-show-a-failover-behind-a-cut");
+
+        Assert.EndsWith("Data may have been lost at 05:43:00 and 05:44:29.", diagnosis.State?.Headline);
+        Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n3, a primary, was cut off"));
+    }
+
+    // n1 is frozen, and n2 is cut off for a part of that time.
+    [Fact]
+    public void A_majority_that_returns_without_the_missing_primary_shows_a_second_fault() => Assert.Contains(
+        Of("valkey-cut-beside-a-frozen-primary-has-no-verdict").Notes,
+        note => note.StartsWith("The majority that was lost at 05:50:22 was back without n1. So another primary"));
 }
