@@ -87,10 +87,9 @@ internal static class DataLosses
         var copies = FindCopiesOfUnseen(facts).Select(load => load.At)
             .Where(copy => !told.Exists(at => at <= copy && copy - at <= ProblemPeriod.Pause));
         var signs = told.Concat(copies).Order().ToList();
-        var losses = signs.Where((at, place) => place == signs.Count - 1 || signs[place + 1] - at > MaxReconnect)
-            .Select(facts.TimeOf).ToList();
-        var times = losses.Count > MaxTold
-            ? $"at several times from {losses[0]} on, also at {losses[^1]}" : $"at {LogFacts.List(losses)}";
+        var firsts = signs.Where((at, place) => place == 0 || at - signs[place - 1] > MaxReconnect).ToList();
+        var times = firsts.Count is 1 or > MaxTold
+            ? facts.Between(signs[0], signs[^1]) : $"at about {LogFacts.List(firsts.ConvertAll(facts.TimeOf))}";
         var failover = FindUnplannedTakeover(facts) is { } won && won.At > signs[^1] + MaxReconnect
             ? $", and in the failover at {facts.TimeOf(won.At)}" : "";
         return $"Data may have been lost {times}{failover}.";
@@ -176,10 +175,10 @@ internal static class DataLosses
         IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
 
     /// <summary>Returns whether no replica or file seems to have kept what some starts or copies lack.</summary>
-    public static bool IsFinal(LogFacts facts, List<LogEvent> lines) => !facts.Survivors.Select(shard => shard.Start)
-        .Concat(IgnoredFiles.FindStarts(facts))
-        .Any(start => lines.Contains(start) || lines.SelectMany(line => FindSources(facts, line))
-            .Any(served => served.Author == start.Author && served.At >= start.At));
+    public static bool IsFinal(LogFacts facts, List<LogEvent> lines) => !NewIdentities.FindWithKeys(facts).Any()
+        && !facts.Survivors.Select(shard => shard.Start).Concat(IgnoredFiles.FindStarts(facts))
+            .Any(start => lines.Contains(start) || lines.SelectMany(line => FindSources(facts, line))
+                .Any(served => served.Author == start.Author && served.At >= start.At));
 
     /// <summary>Returns the authors of some lines with their times, as a list in a sentence.</summary>
     public static string ListWithTimes(LogFacts facts, List<LogEvent> lines) =>

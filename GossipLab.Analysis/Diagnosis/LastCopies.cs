@@ -56,6 +56,12 @@ internal static class LastCopies
             yield return warning;
         }
 
+        if (facts.DataWarnings.Count > 0 && NewIdentities.FindWithKeys(facts).ToList() is [_, ..] keepers)
+        {
+            yield return $"{facts.NamesOf(keepers)} loaded keys under a new id, which can be the last copy of those "
+                + "that a shard has lost. CLUSTER REPLICATE drops them: first run SAVE there, and copy that file.";
+        }
+
         int[] empty = [.. NewIdentities.FindUnreplaced(facts).Except(gone)];
         int[] down =
         [

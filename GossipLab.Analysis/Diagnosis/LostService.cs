@@ -147,8 +147,8 @@ internal static class LostService
     // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.
     private static List<LikelyCause> WithRepair(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var ends = causes.FindAll(cause =>
-            cause.Period.Until is null && Consistency.IsEnd(cause) && !WasSurvived(facts, cause, state));
+        var ends = causes.FindAll(cause => cause.Period.Until is null && Consistency.IsEnd(cause)
+            && !WasSurvived(facts, cause, state) && !NeedsNoStart(facts, cause, state));
         if (ends.Count == 0 || !state.MayLackMembers)
         {
             return causes;
@@ -193,6 +193,11 @@ internal static class LostService
         return verdicts.Count > 0 && verdicts.TrueForAll(outage => outage.First.Kind != LogEventKind.Unheard
             && (refusal - outage.To > Recoveries.Spreading || HeldFlags.HaveSlotsMoved(facts, outage)));
     }
+
+    // A primary that was replaced has no slots, and a node under a new id already runs.
+    private static bool NeedsNoStart(LogFacts facts, LikelyCause end, EndState state) =>
+        state.Absent.Where(one => end.Members.Contains(one.Member)).ToList() is [_, ..] absent
+        && absent.TrueForAll(one => one.Kind == Absence.NotRejoined || StaleReplicas.HasSuccessor(facts, one));
 
     // Only a majority reaches a verdict.
     private static bool HasTakenOverMajority(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)

@@ -94,21 +94,38 @@ internal static class MemberCauses
             _ => $"it {@is} of another data center than {facts.NamesOf(others)}",
         };
         var exclusion = Exclusion.Of(facts, member, own);
-        var crash = exclusion.DescribeCrash(facts);
+        var former = kind == LogEventKind.SameId ? FindFormerName(facts, member, named, own[0].At) : null;
+        var who = former is { } old
+            ? $"The agent at the address of {facts.NameOf(old)}, which started as {facts.NameOf(member)},"
+            : facts.NameOf(member);
+        var crash = former is null ? exclusion.DescribeCrash(facts) : "";
         return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
         {
-            Title = $"{facts.NameOf(member)} is rejected: {Reason("has", "runs", "is")}.{crash}",
-            Advice = kind == LogEventKind.SameId
-                ? "Give it an id of its own: delete the file node-id in its data folder, and in the image that it was "
-                    + "copied from."
-                : "Give it the data center of the cluster, or the contacts of its own data center.",
+            Title = $"{who} is rejected: {Reason("has", "runs", "is")}.{crash}",
+            Advice = kind switch
+            {
+                _ when former is not null => "If its new name is a mistake, start it under the old one. Otherwise "
+                    + "delete the file node-id in its data folder. Another agent with the new name needs no change.",
+                LogEventKind.SameId => "Give it an id of its own: delete the file node-id in its data folder, and in "
+                    + "the image that it was copied from.",
+                _ => "Give it the data center of the cluster, or the contacts of its own data center.",
+            },
             IsStated = true,
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
         }, exclusion.Contains)
         {
-            Recurrence = new(Recovery.Join,
-                $"{facts.NameOf(member)} was rejected: {Reason("had", "ran", "was")}.{crash}"),
+            Recurrence = new(Recovery.Join, $"{who} was rejected: {Reason("had", "ran", "was")}.{crash}"),
         };
+    }
+
+    // A process with the id and the address of a member that has ended is that member under a new name.
+    private static int? FindFormerName(LogFacts facts, int member, int[] holders, TimeSpan at)
+    {
+        var ended = holders.Where(holder => holder != member && !(facts.Log.Members[holder].Last > at)
+            && (facts.OutagesOf(holder).Any() || facts.HasLeft(holder)));
+        return ended.Where(holder => HostsOf(holder).Intersect(HostsOf(member)).Any()).Cast<int?>().FirstOrDefault();
+
+        IEnumerable<string> HostsOf(int one) => facts.Log.Members[one].Addresses.Select(LogAddress.Host);
     }
 
     /// <summary>Finds an instance that stays in the ring. For a moment that is normal during a restart.</summary>

@@ -30,6 +30,10 @@ internal static class MergedClusters
             {
                 failedAt[place] = found.Subject;
             }
+            else if (failedAt.GetValueOrDefault(place, -1) == found.Subject && !found.IsForced)
+            {
+                failedAt.Remove(place); // It is back or has left, so nobody tries its address.
+            }
             else if (found.Kind == LogEventKind.Joined && isNew)
             {
                 firstJoins.Add(found);
@@ -49,8 +53,11 @@ internal static class MergedClusters
             && (found.At - join.At).Duration() <= Moment);
         var isReconnect = facts.About(failed, join.At - Moment, join.At + Moment)
             .Any(found => found.Kind == LogEventKind.Reconnecting);
-        if (joins.Count < 2 || !(isReconnect || joins.Exists(found =>
-            facts.By(found.Subject, TimeSpan.MinValue, join.At - MinAge).Any(FailedJoins.IsCompany))))
+        var wereElsewhere = joins.Exists(found =>
+            facts.By(found.Subject, TimeSpan.MinValue, join.At - MinAge).Any(FailedJoins.IsCompany));
+        var areNew = joins.TrueForAll(found =>
+            facts.By(found.Subject, join.At - MinAge, join.At + Moment).Any(one => one.Kind == LogEventKind.Started));
+        if (joins.Count < 2 || areNew || !(isReconnect || wereElsewhere))
         {
             return null;
         }

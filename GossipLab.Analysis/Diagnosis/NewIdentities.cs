@@ -7,7 +7,8 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class NewIdentities
 {
     private const string Advice = "Add the node to the cluster again unless CLUSTER NODES lists its new id, make it a "
-        + "replica if it was one or was replaced (CLUSTER REPLICATE), and remove its old id.";
+        + "replica if it was one or was replaced (CLUSTER REPLICATE), and remove its old id. A replica drops its keys, "
+        + "so copy its files before that if DBSIZE shows any.";
 
     // Seen with Redis 8.8.0: a replica copies whatever answers at the address of its primary.
     private const string Rescue = "If it was a primary and no replica has taken over, stop it first: its replica would "
@@ -31,6 +32,15 @@ internal static class NewIdentities
     /// <summary>Returns the nodes that are outside the cluster, and whose old id may still have slots.</summary>
     public static IEnumerable<int> FindUnreplaced(LogFacts facts) => FindStarts(facts)
         .Where(start => FindJoin(facts, start) is null && MayOwnSlots(facts, start)).Select(start => start.Author);
+
+    /// <summary>Returns the nodes that have loaded keys under a new id, and have followed no primary since.</summary>
+    public static IEnumerable<int> FindWithKeys(LogFacts facts) => (
+        from start in FindStarts(facts)
+        where facts.Next(start.Author, LogEventKind.Following, start.At) is null
+        where facts.By(start.Author, start.At, facts.End)
+            .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys)
+            is { Kind: LogEventKind.LoadedKeys }
+        select start.Author).Distinct();
 
     /// <summary>Returns what follows for former members whose old id is not flagged; null if there are none.</summary>
     public static string? Describe(LogFacts facts)

@@ -139,10 +139,12 @@ internal static class RestartedPrimaries
             .TakeWhile(found => found == start || found.Kind != LogEventKind.Started),
     ];
 
+    // The first start of a crash loop loses the old keys, and the last one those that were written since.
     private static List<LogEvent> LastOfEach(IEnumerable<List<LogEvent>> runs) =>
     [
         .. runs.Select(run => run[0]).GroupBy(start => start.Author)
-            .SelectMany(own => LogFacts.Split(own, ProblemPeriod.Pause).TakeLast(MaxTold)).Select(loop => loop[^1]),
+            .SelectMany(own => LogFacts.Split(own, ProblemPeriod.Pause).TakeLast(MaxTold))
+            .SelectMany(loop => new[] { loop[0], loop[^1] }.Distinct()),
     ];
 
     private static bool IsServing(LogEvent found) =>

@@ -113,7 +113,8 @@ internal static class TotalOutages
             or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost);
 
     private static bool WasMissedBefore(LogFacts facts, LogEvent start, TimeSpan time) => facts.OutagesOf(start.Author)
-        .Any(outage => outage.IsFailed && outage.From < time - Starting && (outage.IsOpen || outage.End >= time));
+        .Where(outage => outage.IsFailed && outage.From < time - Starting && (outage.IsOpen || outage.End >= time))
+        .Any(outage => !(facts.Next(start.Author, LogEventKind.Available, outage.To)?.At < time - Starting));
 
     /// <summary>Says that all trouble came with a shutdown and start of all members; null if it did not.</summary>
     public static string? DescribePlanned(LogFacts facts)

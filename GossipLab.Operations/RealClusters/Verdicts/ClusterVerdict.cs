@@ -322,7 +322,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         return zones.ToList() is [{ } zone] && only.Zone is { } own && own != zone
             ? $"{doubted}. It announces {own} as its datacenter or zone, and they {zone}. If that is a mistake, they "
                 + "may reject it for that; otherwise it seems to be cut off."
-            : $"{doubted}, so it seems to be the one that is cut off, or that they reject: see its log.";
+            : $"{doubted}, so it seems to be the one that is cut off, or that they reject: see its log. "
+                + "If all members lose packets, that can be chance.";
     }
 
     // Beside members that are missed, the outage that one of them reports would read as its own.

@@ -63,4 +63,9 @@ public sealed class DataRescueTests
     public void A_shutdown_with_a_lagging_replica_is_told_before_the_failover() => Assert.StartsWith(
         "The primary n1 ended at 02:59:55 with writes that its replica lacks.",
         Assert.Single(Of("valkey-primary-shuts-down-ahead-of-its-replica").Cautions));
+
+    // The link between n2 and n3 is cut, and n1 is killed. Its replica n5 has just won when the logs end.
+    [Fact]
+    public void A_primary_that_was_replaced_needs_no_takeover() => Assert.DoesNotContain(
+        "TAKEOVER", Assert.Single(Of("redis-replica-wins-beside-a-cut-link").Causes).Advice);
 }

@@ -92,4 +92,15 @@ public sealed class FaultAfterRestartTests
     public void A_primary_that_restarts_behind_a_cut_cannot_save_its_earlier_writes() => Assert.Contains(
         "It had restarted at 05:54:06, so earlier writes that it had neither saved nor replicated are gone",
         Assert.Single(Of("redis-primary-restarts-empty-behind-a-cut").DataWarnings));
+
+    // n5 restarts empty at 06:08:18, and is still flagged when all six are killed.
+    [Fact]
+    public void A_primary_that_serves_under_its_old_flag_ends_together_with_the_others()
+    {
+        var diagnosis = Of("redis-replica-with-a-new-id-has-the-last-copy");
+
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("6 members were down at the same time"));
+        Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n5 at 06:08:18 and n5 at 06:08:34"));
+        Assert.EndsWith("Data may have been lost between 06:08:18 and 06:08:40.", diagnosis.State?.Headline);
+    }
 }

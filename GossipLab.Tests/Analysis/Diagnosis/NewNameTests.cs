@@ -1,0 +1,39 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Members that start again under another name or id. Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class NewNameTests
+{
+    // c4 and c6 are shut down, and started as web4 and web6 at their old addresses.
+    [Fact]
+    public void Members_that_are_renamed_together_are_no_second_cluster() => Assert.DoesNotContain(
+        Of("consul-two-clients-are-renamed").Incidents, one => one.Kind == FaultKind.MergedClusters);
+
+    // c5 is killed, and started with "-node c4" while the real c4 runs.
+    [Fact]
+    public void An_agent_that_starts_under_a_used_name_is_named_by_its_address()
+    {
+        var causes = Of("consul-client-starts-under-the-name-of-another").Causes;
+
+        var rejection = Assert.Single(causes, one => one.Kind == FaultKind.Rejected);
+        Assert.StartsWith("The agent at the address of c5, which started as c4, is rejected", rejection.Title);
+        Assert.StartsWith("If its new name is a mistake", rejection.Advice);
+    }
+
+    // The replica n1 loses nodes.conf, and keeps 100 keys. Its primary n5 restarts empty twice, last with all others.
+    [Fact]
+    public void A_node_with_a_new_id_can_have_the_last_copy_of_a_shard()
+    {
+        var diagnosis = Of("redis-replica-with-a-new-id-has-the-last-copy");
+
+        Assert.Contains(diagnosis.Cautions, text => text.StartsWith("n1 loaded keys under a new id"));
+        Assert.All(diagnosis.DataWarnings, text => Assert.StartsWith("Data may be lost", text));
+    }
+
+    [Fact]
+    public void A_node_with_a_new_id_need_not_be_started() => Assert.DoesNotContain(
+        CopiedAt("redis-replica-with-a-new-id-has-the-last-copy", "06:08:41").Incidents,
+        one => one.Advice.Contains("those that are down"));
+}
