@@ -89,9 +89,7 @@ public sealed record ClusterDiagnosis
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>What no line can prove about the input; null unless several logs were compared.</summary>
-    public string? Premise => State is null || Log.Members.Count(member => member.HasFile) < 2 ? null
-        : "Unless it says otherwise, this answer assumes logs of one cluster, copied at the same time, and clocks that "
-            + "agree within 2 s.";
+    public string? Premise { get; init; }
 
     /// <summary>Those of the notes that tell what the obvious repair would miss or destroy.</summary>
     public IReadOnlyList<string> Cautions { get; init; } = [];
@@ -174,6 +172,7 @@ public sealed record ClusterDiagnosis
             Cautions = cautions,
             DataWarnings = dataWarnings,
             Coverage = LogCoverage.Describe(facts),
+            Premise = UnconfirmedLogs.Describe(log),
             State = state,
             Interruptions = interruptions,
             TimesWithoutLeader = [.. LeaderVacancy.FindProved(facts, state)],

@@ -5,6 +5,7 @@ internal static class DataLosses
 {
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxRequest = TimeSpan.FromSeconds(5); // Then Redis gives up a manual failover.
     private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns the times at which nodes loaded no keys, where lines suggest a loss.</summary>
@@ -67,8 +68,10 @@ internal static class DataLosses
         List<string> notes = [.. DescribeCopies(facts)];
         if (FindUnplannedTakeover(facts) is { } won && !IsWarnedOf(facts, won.At))
         {
+            var condition = MayLackRequest(facts, won)
+                ? ", unless somebody asked for that failover before its log begins" : "";
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
-                + $"{facts.TimeOf(won.At)} are lost. No known line tells whether there were any.");
+                + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any.");
         }
 
         return notes;
@@ -103,6 +106,10 @@ internal static class DataLosses
     private static LogEvent? FindUnplannedTakeover(LogFacts facts) => facts.Log.Events.LastOf(won =>
         won.Kind == LogEventKind.Promoted && !facts.By(won.Author, won.At - MaxReconnect, won.At)
             .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false }));
+
+    private static bool MayLackRequest(LogFacts facts, LogEvent won) =>
+        LogCoverage.BeginsAfter(facts.Log.Members[won.Author], won.At - MaxRequest)
+        && !facts.Within(won.At - MaxReconnect, won.At).Any(found => found.IsFailure || found.IsForced);
 
     // A node that becomes a replica gets its keys from another.
     private static IEnumerable<DataWarning> DescribeTruncated(LogFacts facts) =>

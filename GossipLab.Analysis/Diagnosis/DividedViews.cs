@@ -57,14 +57,15 @@ internal static class DividedViews
 
         var early = facts.About(absent.Member, missed, absent.Since.At - Ending)
             .Where(found => found is { IsSecondPool: false, Author: >= 0 }).ToList();
-        int[] accusers =
-        [
-            .. early.Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion)
-                .Select(found => found.Author).Distinct().Order(),
-        ];
+        var firsts = early.Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion)
+            .DistinctBy(found => found.Author);
+
+        // Those that begin to miss it much later have reached it until then.
+        var side = LogFacts.Split(firsts, FailuresWithinSides.LongAfter).FirstOrDefault([]);
+        int[] accusers = [.. side.Select(found => found.Author).Order()];
         var others = facts.Authors.Except(accusers).Except([absent.Member]).Select(other => facts.Log.Members[other]);
         var isDivided = early.FirstOf(found => found.IsFailure) is { } verdict
-            && absent.Since.At - verdict.At > Spreading && 2 * accusers.Length < facts.Sizes.At(missed)
+            && absent.Since.At - verdict.At > Spreading && 2 * accusers.Length <= facts.Sizes.At(missed)
             && others.Any(other => other.First <= missed - Spreading && other.Last >= absent.Since.At);
         return isDivided ? accusers : [];
     }

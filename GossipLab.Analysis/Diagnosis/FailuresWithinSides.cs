@@ -6,11 +6,15 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal sealed class FailuresWithinSides
 {
+    /// <summary>Some member of a side probes each other one within this time.</summary>
+    public static readonly TimeSpan LongAfter = TimeSpan.FromSeconds(25);
+
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // The larger side of a cut lists all members of the other as failed within this time.
     private static readonly TimeSpan SameCut = TimeSpan.FromSeconds(8);
 
+    private readonly Dictionary<int, int> _neighbors = []; // For some of them, a member of their side.
     private readonly Dictionary<int, TimeSpan> _lastAccusations = [];
     private readonly HashSet<int> _members = [];
 
@@ -37,6 +41,14 @@ internal sealed class FailuresWithinSides
             }
         }
 
+        foreach (var member in _members.Where(member => !log.Members[member].HasFile))
+        {
+            if (FindNeighbor(side, suspicions, member) is { } neighbor)
+            {
+                _neighbors[member] = neighbor;
+            }
+        }
+
         LostApart = FindLostApart(log, side, suspicions, failures);
         _members.UnionWith(LostApart);
     }
@@ -52,6 +64,32 @@ internal sealed class FailuresWithinSides
 
     /// <summary>Returns whether a line is about such a member after its last sign of life.</summary>
     public bool Covers(LogEvent found) => _members.Contains(found.Subject) && IsAfterLastAccusation(found);
+
+    /// <summary>Returns two sides. The larger also gets those without a log that it had reached for long.</summary>
+    /// <remarks>Without them it can seem to be the smaller one. On the smaller, they keep their own incident.</remarks>
+    public (int[] Side, int[] Others) WithEnded(LogFacts facts, int[] side, int[] others)
+    {
+        var wholeSide = WithEnded(side);
+        var wholeOthers = WithEnded(others);
+        return PartitionSides.IsSmaller(facts, wholeSide, wholeOthers) ? (side, wholeOthers) : (wholeSide, others);
+
+        int[] WithEnded(int[] own) =>
+            [.. own.Union(_neighbors.Where(one => own.Contains(one.Value)).Select(one => one.Key)).Order()];
+    }
+
+    // One side misses it from the start of the cut on. The other would have missed it much sooner if it had been gone.
+    private static int? FindNeighbor(HashSet<int> side, List<LogEvent> suspicions, int member)
+    {
+        var firsts = suspicions.Where(found => found.Subject == member)
+            .DistinctBy(found => side.Contains(found.Author)).ToList();
+        if (firsts is not [var across, var within] || within.At - across.At <= LongAfter)
+        {
+            return null;
+        }
+
+        var cut = suspicions.First(found => side.Contains(found.Author) == side.Contains(within.Author)).At;
+        return (across.At - cut).Duration() <= SameCut ? within.Author : null;
+    }
 
     private int[] FindLostApart(ClusterLog log, HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> failures)
     {

@@ -9,7 +9,8 @@ internal static class LostService
 
     private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
         + "them again, first a primary that has its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE "
-        + "on a replica that has the keys (DBSIZE): it can lack the last writes, and the primary then drops them.";
+        + "on a replica that has the keys (DBSIZE): it can lack the last writes, and the primary then drops them. "
+        + "If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
 
     private const int MaxListed = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);

@@ -65,11 +65,20 @@ internal static class NewAddresses
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> told) => facts.UnconfirmedAddresses
         .Where(change => !told.Exists(one =>
             one is { Kind: not FaultKind.Unknown, Period.Until: null } && one.Members.Contains(change.Subject)))
+        .Where(change => !HasFailedLater(facts, change))
         .Take(MaxTold)
         .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}"
             + (IsCleared(facts, change) ? ". The others reach its cluster bus; no known line shows whether clients "
                 + "can connect." : ", and no known line shows that it is reached there. Check that the other nodes can "
                 + "connect to it."));
+
+    // At a wrong address, it would have been flagged sooner.
+    private static bool HasFailedLater(LogFacts facts, LogEvent change)
+    {
+        var news = facts.About(change.Subject, change.At, facts.End);
+        return news.FirstOf(found => found.IsFailure) is { } flag && flag.At - change.At > MaxUntilFlag
+            && news.Any(found => found is { Kind: LogEventKind.Joined, IsInferred: false } && found.At < flag.At);
+    }
 
     // A flag is cleared only after an answer from the announced address.
     private static bool IsCleared(LogFacts facts, LogEvent change) => facts.About(change.Subject, change.At, facts.End)

@@ -387,7 +387,7 @@ internal static class OpenQuestions
         }
 
         return Count(about, LogEventKind.ConnectionTimeout) > 0
-            ? "Its machine did not answer: it was down or cut off, or the address is wrong. "
+            ? "Its machine did not answer: it was down, it or its accusers were cut off, or the address is wrong. "
             : "";
     }
 

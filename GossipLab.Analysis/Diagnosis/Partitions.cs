@@ -431,6 +431,7 @@ internal static class Partitions
             side = [.. side.Union(joined).Order()];
         }
 
+        (side, others) = gone.WithEnded(facts, side, others);
         int[] idle = side.Length == others.Length ? [.. PartitionSides.FindBystanders(facts, lost, problems)] : [];
         var isSmaller = PartitionSides.IsSmaller(facts, [.. side.Except(idle)], [.. others.Except(idle)]);
         var (smaller, larger) = isSmaller

@@ -166,7 +166,18 @@ internal static class RestartedPrimaries
         var turn = run.FirstOf(found => found.Kind == LogEventKind.Following)?.At;
         return run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } copy
             ? !(turn <= copy.At + Settling) && !IsReplacedBeforeCopy(facts, copy)
-            : (turn is null || IsDrained(facts, serving, turn.Value)) && !MayBeReplaced(facts, serving);
+            : (turn is null || IsDrained(facts, serving, turn.Value)) && !MayBeReplaced(facts, serving)
+                && !WasReplacedBefore(facts, run[0]);
+    }
+
+    // A primary that starts behind a cut does not learn of the failover, however long ago that was.
+    private static bool WasReplacedBefore(LogFacts facts, LogEvent start)
+    {
+        var role = facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found =>
+            found.Kind is LogEventKind.Promoted or LogEventKind.Following or LogEventKind.ReplicaConnected);
+        return facts.Within(role?.At ?? TimeSpan.MinValue, start.At).Any(won => won.Kind == LogEventKind.Promoted
+            && won.Author != start.Author
+            && StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == start.Author);
     }
 
     // A copy begins seconds after the request. If the primary fails before, its replica takes over with the old keys.

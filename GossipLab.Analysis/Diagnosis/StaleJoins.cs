@@ -22,6 +22,7 @@ internal static class StaleJoins
         var refutations = new EventIndex(log, _ => 0, found => found.Kind == LogEventKind.Refutation);
         var accusations = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Suspicion);
         var refusals = new EventIndex(log, found => found.Subject, IsRefusal);
+        var verdicts = new EventIndex(log, found => found.Subject, found => found.IsFailure && !found.IsSecondPool);
         var joinsBy = new EventIndex(log, found => found.Author, IsJoin);
         var joinsOf = new EventIndex(log, found => found.Subject, IsJoin);
         return log with { Events = log.Events.Where(found => !IsStale(found)).ToArray() };
@@ -49,7 +50,8 @@ internal static class StaleJoins
             var isRefuted = refutations.Of(0, found.At - Waking, found.At + Waking).Any();
             if (IsUncovered(found))
             {
-                return (isRefuted || ComesWithOther(found)) && IsRefusedAtOnce(found);
+                return ((isRefuted || ComesWithOther(found)) && IsRefusedAtOnce(found))
+                    || (ComesWithOther(found) && FailsAtOnce(found));
             }
 
             return log.Members[found.Subject].HasLog
@@ -62,6 +64,10 @@ internal static class StaleJoins
             var first = joinsOf.Of(join.Subject, join.At - Waking, join.At).FirstOrDefault(join).At;
             return refusals.Of(join.Subject, first, first + Waking).Any();
         }
+
+        // The first probe after the join fails, and so do all until the verdict.
+        bool FailsAtOnce(LogEvent join) => accusations.Of(join.Subject, join.At, join.At + Waking).Any()
+            && verdicts.Of(join.Subject, join.At, join.At + MaxSkew).Any(found => found.Author == join.Author);
 
         // The one that wakes up is listed in the same exchange.
         bool ComesWithOther(LogEvent join) => joinsBy.Of(join.Author, join.At - OneExchange, join.At + OneExchange)

@@ -95,7 +95,8 @@ internal static class StreamCauses
 
     private static bool IsSuspected(LogFacts facts, LogEvent failure) => facts
         .About(failure.Subject, failure.At - Near, failure.At + Near)
-        .Any(found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
+        .Any(found => (!found.IsSecondPool || (failure.IsSecondPool && found.Author == failure.Author))
+            && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
 
     private static Explanation Describe(LogFacts facts, List<LogEvent> failures, string pastTitle, LikelyCause cause)
     {

@@ -64,7 +64,7 @@ public sealed class BlindWitnessTests
 
         var withFiveLogs = Diagnose(TextOf(lines.Where(line => line.Author != "n2")));
 
-        Assert.Contains("n3 has written nothing since 22:36:20, and may be down", withFiveLogs.State?.Text);
+        Assert.Contains("n3 wrote nothing after 22:36:20, and may have ended", withFiveLogs.State?.Text);
         Assert.Contains("n3 wrote nothing after 22:36:20, and may have ended", Diagnose(TextOf(lines)).State?.Text);
     }
 

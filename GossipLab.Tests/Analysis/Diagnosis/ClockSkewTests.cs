@@ -87,6 +87,23 @@ public sealed class ClockSkewTests
         Assert.Null(Diagnose(PartsOf($"sequences/{Consul}")[0]).Premise);
     }
 
+    [Fact]
+    public void Logs_that_report_the_same_changes_need_no_further_reservation() =>
+        Assert.EndsWith("agree within 2 s.", Of(Redis).Premise);
+
+    // The shift is not noticed, and redis-1 gets the state "listed as failed" in place of "down".
+    [Fact]
+    public void A_log_that_has_no_moment_in_common_with_the_others_is_named()
+    {
+        var diagnosis = Shifted("redis-two-takeovers", (author, _) => author == "redis-1" ? 26 : 0);
+
+        Assert.Contains("That is not confirmed for redis-1, which reports no change", diagnosis.Premise);
+    }
+
+    [Fact]
+    public void Tails_without_a_common_moment_confirm_no_clock() => Assert.Contains(
+        "That is not confirmed: no two logs", Of("valkey-tails-of-two-killed-primaries").Premise);
+
     // n4 and then n3 are killed three times, every 15 s. All clocks agree.
     [Fact]
     public void Two_crash_loops_with_the_same_intervals_are_no_change_of_a_clock()

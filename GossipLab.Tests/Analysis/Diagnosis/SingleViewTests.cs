@@ -160,4 +160,14 @@ public sealed class SingleViewTests
     public void A_majority_that_returns_without_the_missing_primary_shows_a_second_fault() => Assert.Contains(
         Of("valkey-cut-beside-a-frozen-primary-has-no-verdict").Notes,
         note => note.StartsWith("The majority that was lost at 05:50:22 was back without n1. So another primary"));
+
+    // Redis 8.8.0. CLUSTER FAILOVER is run on n4, whose last 12 lines begin just after the request.
+    [Fact]
+    public void A_tail_that_begins_within_a_failover_does_not_tell_whether_it_was_requested()
+    {
+        const string Recording = "redis-one-requested-failover";
+
+        Assert.DoesNotContain(Of(Recording).Notes, note => note.Contains("Writes that had not reached"));
+        Assert.Contains(TailsOf(Recording, 12).Notes, note => note.Contains("unless somebody asked for that failover"));
+    }
 }
