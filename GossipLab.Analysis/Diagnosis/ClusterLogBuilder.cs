@@ -267,7 +267,7 @@ internal sealed class ClusterLogBuilder
             UntimedEvents = _untimed,
         };
         log = LateStarts.DateBack(log);
-        log = OwnLines.WithoutAbortedShutdowns(log);
+        log = OwnLines.WithoutAbortedShutdowns(OwnLines.WithoutFailedStarts(log));
         log = OwnLines.WithExitsAsStops(log);
         log = KeyMismatches.TieSenders(ReusedAddresses.Resolve(log));
         log = SideEvents.SetApart(LoopbackAddresses.Mark(log));
@@ -276,7 +276,7 @@ internal sealed class ClusterLogBuilder
         log = UnseenPromotions.Infer(log);
         log = ReplacedConnections.Remove(log);
         log = LoadFailures.WithoutTheirStarts(log);
-        log = StaleJoins.Remove(BlockedStarts.SetApart(OwnLines.WithoutFailedStarts(log)));
+        log = StaleJoins.Remove(BlockedStarts.SetApart(log));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
 

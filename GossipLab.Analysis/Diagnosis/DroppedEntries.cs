@@ -18,8 +18,8 @@ internal static class DroppedEntries
         let bound = drop.Number == byte.MaxValue ? "at least " : ""
         select new DataWarning(drop.At, $"Data may be lost: {facts.NameOf(drop.Author)} dropped {bound}{drop.Number} "
             + $"entries of its Raft log at {facts.TimeOf(drop.At)}, after a restart of {facts.NamesOf(restarted)}. "
-            + "That is harmless if they were never acknowledged, but not if a restart was with old data. Check the "
-            + "latest keys.")).TakeLast(1);
+            + "That is harmless if they were never acknowledged, but not if a restart was with old data or none. "
+            + "Check the latest keys.")).TakeLast(1);
 
     // The other servers that have restarted since the author last knew a leader.
     private static int[] FindRestarted(LogFacts facts, LogEvent drop)

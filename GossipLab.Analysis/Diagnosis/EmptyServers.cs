@@ -68,7 +68,7 @@ internal static class EmptyServers
             .FirstOf(found => found.Kind == LogEventKind.LeadershipAcquired && found.At > start.At)?.At)
         .SelectMany(same => DescribeLoss(facts, [.. same.Reverse().DistinctBy(start => start.Author)])).TakeLast(1);
 
-    /// <summary>Warns if a server that had been away was elected with the vote of one without a state.</summary>
+    /// <summary>Warns if a server that may lack writes was elected with the vote of one without a state.</summary>
     /// <remarks>A voter refuses a candidate that lacks its entries, but this one has none.</remarks>
     public static IEnumerable<DataWarning> DescribeStaleLeader(LogFacts facts) => (
         from start in facts.Restarts.TakeLast(MaxStarts)
@@ -76,11 +76,36 @@ internal static class EmptyServers
         let won = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > start.At)
         let led = facts.Log.Elections.LastOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At < start.At)
         where won is { } next && next.Author != start.Author && next.Author != led?.Author
-            && HasMissedEntries(facts, next.Author, start) && !WasReplaced(facts, start, next.At)
-        let election = won.GetValueOrDefault()
-        select new DataWarning(election.At, $"Data may be lost: {facts.NameOf(election.Author)} had been away, and was "
-            + $"elected at {facts.TimeOf(election.At)}, when {facts.NameOf(start.Author)} was back without the state "
-            + "of Raft and could vote for it. Writes from its absence are then gone. Check the keys.")).TakeLast(1);
+            && !WasReplaced(facts, start, next.At)
+        let warning = DescribeStaleLeader(facts, start, won.GetValueOrDefault())
+        where warning is not null
+        select warning).TakeLast(1);
+
+    // A write is acknowledged when two of three servers have it, and the winner need not be one of them.
+    private static DataWarning? DescribeStaleLeader(LogFacts facts, LogEvent start, LogEvent election)
+    {
+        var winner = facts.NameOf(election.Author);
+        var emptied = facts.NameOf(start.Author);
+        int[] away = [.. facts.Servers.Except([start.Author, election.Author]).Where(IsSilent)];
+        var rescue = away is [var third] && facts.Log.Members[third].Last < election.At
+            ? $"Copy the data folder of {facts.NameOf(third)} before it runs again: it then drops them."
+            : "Check the keys.";
+        if (HasMissedEntries(facts, election.Author, start))
+        {
+            return new DataWarning(election.At, $"Data may be lost: {winner} had been away, and was elected at "
+                + $"{facts.TimeOf(election.At)}, when {emptied} was back without the state of Raft and could vote for "
+                + $"it. Writes from its absence are then gone. {rescue}");
+        }
+
+        return away.Length == 0 ? null : new DataWarning(election.At, $"Data may be lost: {winner} was elected at "
+            + $"{facts.TimeOf(election.At)} while {facts.NamesOf(away)} was away, so with the vote of {emptied}, which "
+            + $"was back without the state of Raft. Writes that had not reached {winner} are then gone. {rescue}");
+
+        // The new leader is refused by it, or misses it.
+        bool IsSilent(int server) => facts.Log.Members[server].HasLog
+            && facts.Log.Members[server].FindSilenceStart(election.At + StartDuration) < start.At
+            && facts.OutagesOf(server).Any(outage => outage.IsFailed && outage.Contains(election.At + StartDuration));
+    }
 
     // It was missed while the server that has lost its state still ran, and was not back well before that loss.
     private static bool HasMissedEntries(LogFacts facts, int server, LogEvent start) => facts.OutagesOf(server).Any(

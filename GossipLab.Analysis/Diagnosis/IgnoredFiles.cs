@@ -32,9 +32,9 @@ internal static class IgnoredFiles
         && Has(facts, start, LogEventKind.Saved, stop.At, start.At)
         && !Has(facts, start, LogEventKind.AppendFileWritten, stop.At, start.At);
 
-    /// <summary>Returns the restarts after which the keys can still be in an append-only file.</summary>
-    public static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
-        RestartedPrimaries.FindLatest(facts).Where(start => IgnoresAppendFile(facts, start));
+    /// <summary>Returns the restarts after which the keys can still be in a file.</summary>
+    public static IEnumerable<LogEvent> FindStarts(LogFacts facts) => RestartedPrimaries.FindLatest(facts)
+        .Where(start => IgnoresAppendFile(facts, start) || IgnoresSnapshot(facts, start));
 
     private static bool IgnoresSnapshot(LogFacts facts, LogEvent start) =>
         Has(facts, start, LogEventKind.AppendFileCreated, start.At, start.At + StoppedProcesses.Ending)

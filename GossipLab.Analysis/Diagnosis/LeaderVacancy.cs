@@ -90,7 +90,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         foreach (var silence in RaftServers.FindCommonSilences(facts))
         {
-            yield return silence;
+            yield return silence with { Until = FindLaterProof(facts, silence) ?? silence.Until };
         }
 
         if (state.HasLostQuorum)
@@ -224,6 +224,13 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return $"The cluster had no leader for at least {LogFacts.Duration(election.At - From)}{condition}: {end}, and "
             + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
     }
+
+    // The first server that is back finds the end of the leader only seconds later. That one has been silent since.
+    private static TimeSpan? FindLaterProof(LogFacts facts, IncidentPeriod silence) => facts.Vacancies
+        .Where(one => one.From > silence.Until)
+        .Where(one => facts.Log.Members[one.Leader].FindSilenceStart(one.From - Moment) <= silence.From + Moment)
+        .Where(one => !facts.Log.Elections.Any(line => line.IsElection && line.At > silence.From && line.At < one.From))
+        .Min(one => (TimeSpan?)one.From);
 
     // Unless the loss of the quorum is certain, a majority whose logs end can run behind a cut.
     private static bool MayLeadElsewhere(LogFacts facts, EndState state) => facts.Servers.Count

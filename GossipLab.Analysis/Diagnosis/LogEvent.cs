@@ -38,6 +38,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a refusal for slots without an owner. Others can still know an owner.</summary>
     internal bool IsForSlots { get; init; }
 
+    /// <summary>Whether the line is a refusal because a node that is still flagged turns out to have slots.</summary>
+    internal bool IsForOldFlag { get; init; }
+
     /// <summary>
     /// Whether it is a return that the author has not reported, and only the subject's log shows, a failover that only
     /// the voters show, or a shutdown of which the log has only the last line.
@@ -69,15 +72,6 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
 
     /// <summary>Returns whether a member is the author or the subject.</summary>
     internal bool Concerns(int member) => Author == member || Subject == member;
-}
-
-/// <summary>A time in which a member wrote nothing to its log.</summary>
-/// <param name="From">Time of the last line before it.</param>
-/// <param name="To">Time of the first line after it.</param>
-public readonly record struct LogSilence(TimeSpan From, TimeSpan To)
-{
-    /// <summary>Duration of the silence.</summary>
-    public TimeSpan Duration => To - From;
 }
 
 /// <summary>What a line of a log reports about the cluster.</summary>

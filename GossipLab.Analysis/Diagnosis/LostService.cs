@@ -273,7 +273,8 @@ internal static class LostService
             { Kind: FaultKind.FrozenProcess, Period.Until: null } when hasServer => "Let the server continue, or "
                 + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
-            { Period.Until: null, Members: [var only] } when isLost && hasServer && WasVoterRemoved(facts, only) =>
+            { Period.Until: null, Members: [var only] }
+                when isLost && hasServer && FindRemoval(facts, only) is not null =>
                 "A leader has removed it from the voters, so its start alone does not restore the majority. Bring back "
                     + "the other servers first, or repair their network if they run. Then start it.",
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
@@ -321,15 +322,26 @@ internal static class LostService
             + $"Add the present log of each server that runs.{own}";
     }
 
-    private static bool WasElectedWithout(LogFacts facts, List<LikelyCause> ends) =>
-        RaftServers.HaveMajority(facts, ends.SelectMany(end => end.Members))
-        && facts.Log.Elections.LastOrNull() is { IsElection: true } election
-        && election.At - ends.SelectMany(end => end.Outages).Max(one => (TimeSpan?)one.From) > StoppedProcesses.Ending;
+    private static bool WasElectedWithout(LogFacts facts, List<LikelyCause> ends)
+    {
+        var down = ends.SelectMany(end => end.Members).ToList();
+        if (!RaftServers.HaveMajority(facts, down) || facts.Log.Elections.LastOrNull() is not { IsElection: true } won)
+        {
+            return false;
+        }
 
-    private static bool WasVoterRemoved(LogFacts facts, int server) => facts.OutagesOf(server)
+        // Those that a leader had removed before did not count in that election.
+        var voters = facts.Servers.Where(server => !(FindRemoval(facts, server) < won.At)).ToList();
+        var lastEnd = ends.SelectMany(end => end.Outages).Max(outage => (TimeSpan?)outage.From);
+        return 2 * voters.Count(down.Contains) >= voters.Count && won.At - lastEnd > StoppedProcesses.Ending;
+    }
+
+    // Returns when a leader last took it out of the voters; null if no line shows that.
+    private static TimeSpan? FindRemoval(LogFacts facts, int server) => facts.OutagesOf(server)
         .Select(outage => Removals.FindForced(facts, outage)).OfType<LogEvent>()
-        .Any(leave => facts.Log.Side.Of(LogEventKind.VoterRemoved)
-            .Any(change => (change.At - leave.At).Duration() <= StoppedProcesses.Ending));
+        .Where(leave => facts.Log.Side.Of(LogEventKind.VoterRemoved)
+            .Any(change => (change.At - leave.At).Duration() <= StoppedProcesses.Ending))
+        .Max(leave => (TimeSpan?)leave.At);
 
     /// <summary>Returns whether a primary was flagged, and neither a failover nor a refusal follows.</summary>
     /// <remarks>A vote for a replica mentions it. The election that it has won itself is no sequel.</remarks>

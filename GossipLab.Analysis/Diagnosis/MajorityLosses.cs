@@ -136,6 +136,7 @@ internal static class MajorityLosses
     private static LogEvent[] Classify(ClusterLog log)
     {
         var forSlots = UnassignedSlots.FindRefusals(log);
+        var forFlags = FindRefusalsForOldFlags(log);
         var lastFailure = new TimeSpan?[log.Members.Count];
         LogEvent[] events = [.. log.Events];
         foreach (ref var found in events.AsSpan())
@@ -143,6 +144,10 @@ internal static class MajorityLosses
             if (found.IsFailure)
             {
                 lastFailure[found.Author] = found.At;
+            }
+            else if (found.Kind == LogEventKind.Unavailable && forFlags.Contains(found))
+            {
+                found = found with { IsForOldFlag = true };
             }
             else if (found.Kind == LogEventKind.Unavailable && forSlots.Contains(found))
             {
@@ -155,6 +160,30 @@ internal static class MajorityLosses
         }
 
         return events;
+    }
+
+    // A replica that has taken over behind a cut is still flagged when the others learn that it has slots.
+    private static HashSet<LogEvent> FindRefusalsForOldFlags(ClusterLog log)
+    {
+        var takeovers = log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true })
+            .TakeLast(MaxStarts).ToList();
+        if (takeovers.Count == 0)
+        {
+            return [];
+        }
+
+        var events = EventIndex.AsArray(log.Events);
+        var written = new EventIndex(log, found => found.Author);
+        var mentions = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Mentioned);
+        return
+        [
+            .. from won in takeovers
+               from turn in mentions.Of(won.Author, won.At, TimeSpan.MaxValue).Take(1)
+               from refusal in EventIndex.Within(events, turn.At - Moment, turn.At + Moment)
+               where refusal.Kind == LogEventKind.Unavailable
+               where ListsAsFailed(written.Of(refusal.Author, TimeSpan.MinValue, refusal.At), won.Author)
+               select refusal,
+        ];
     }
 
     // Nobody clears the flag of an old id. A second verdict of the same process is therefore about the new one.

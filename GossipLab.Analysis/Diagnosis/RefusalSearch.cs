@@ -148,8 +148,8 @@ internal static class RefusalSearch
             .Any(found => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed));
 
     // A node that has just learned of a failure refuses commands for a reason that holds for all.
-    private static bool IsForAll(InterruptionReport report) =>
-        report is { First: { Kind: LogEventKind.Unavailable, IsForSlots: false }, IsCutOff: false };
+    private static bool IsForAll(InterruptionReport report) => !report.IsCutOff
+        && report.First is { Kind: LogEventKind.Unavailable, IsForSlots: false, IsForOldFlag: false };
 
     // Nodes that are declared failed meanwhile are on the side without the majority.
     private static bool IsWide(LogFacts facts, List<InterruptionReport> same)

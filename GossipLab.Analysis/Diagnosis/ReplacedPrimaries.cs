@@ -42,13 +42,18 @@ internal static class ReplacedPrimaries
             .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true });
         if (!isForced || StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
             || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At) && !outage.Listers.Contains(won.Author))
-            || !facts.OutagesOf(won.Author).Any(own => own.Contains(won.At) && own.Listers.Contains(primary))
+            || !facts.OutagesOf(won.Author).Any(own => own.Listers.Contains(primary) && WasApart(own))
             || facts.By(won.Author, won.At - MaxRetry, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused))
         {
             return null;
         }
 
         return FindWrites(facts, primary, won);
+
+        // The verdict can come after the takeover. A primary that had heard of that would have become a replica.
+        bool WasApart(LogOutage own) => own.Contains(won.At) || (own.From > won.At && own.From - won.At <= MaxDetection
+            && !facts.By(primary, won.At - Moment, own.From)
+                .Any(found => found.Kind is LogEventKind.Following or LogEventKind.Started));
     }
 
     /// <summary>Returns a further sentence on a forced failover if no node has copied its winner; or empty.</summary>

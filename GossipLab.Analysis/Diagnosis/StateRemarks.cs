@@ -61,8 +61,8 @@ internal static class StateRemarks
             amended = amended.With(quorum);
         }
 
-        var urgent = quorum is null
-            ? FindUrgent(facts, causes, others, state) : DescribeWitnesses(facts, causes, state);
+        var urgent = quorum is null ? FindUrgent(facts, causes, others, state)
+            : DescribeWitnesses(facts, causes, state).Append(DataLosses.Summarize(facts)).OfType<string>();
         amended = urgent.Aggregate(amended, (told, next) => told.WithHeadline(next));
         if (LogCoverage.DescribeLoneLog(facts) is { } lone)
         {

@@ -58,11 +58,24 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
     private static bool MayHaveUnseenReplica(LogFacts facts, LogEvent start)
     {
         var before = facts.By(start.Author, TimeSpan.MinValue, start.At).ToList();
-        var mayHaveReplica = before.Exists(one => one.Kind is LogEventKind.ReplicaConnected or LogEventKind.Promoted)
+        var connections = before.FindAll(one => one.Kind == LogEventKind.ReplicaConnected);
+
+        // One synchronization has several lines, and not all have the address.
+        var requests = connections.Exists(one => one.Address >= 0)
+            ? connections.FindAll(one => one.Address >= 0) : connections;
+        var mayHaveReplica = before.Exists(one => one.Kind == LogEventKind.Promoted)
+            || requests.Exists(request => !HasChangedShard(facts, request))
             || !before.Exists(found => found.Kind == LogEventKind.Identified);
         return mayHaveReplica && !facts.Authors.Where(member => member != start.Author)
             .Any(member => IsReplicaOf(facts, member, start) == true || WasJustEmptied(facts, member, start));
     }
+
+    // The replica that connected then has since copied another primary.
+    private static bool HasChangedShard(LogFacts facts, LogEvent request) => request.Address >= 0
+        && facts.NodeAt(facts.AddressOf(request)) is { } replica
+        && facts.By(replica).LastOf(found => found.Kind == LogEventKind.Synchronized) is { } copy
+        && copy.At > request.At && StaleReplicas.FindPrimary(facts, replica, copy.At) is { } primary
+        && primary != request.Author && StaleReplicas.FindPrimary(facts, replica, facts.End) == primary;
 
     // In a crash loop, a replica has already copied the empty primary after the start before.
     private static bool WasJustEmptied(LogFacts facts, int member, LogEvent start) => facts.Restarts

@@ -54,4 +54,65 @@ public sealed class EarlierEventTests
     public void Connections_that_fail_together_with_the_pings_of_their_pool_are_no_block_of_TCP() =>
         Assert.DoesNotContain(
             Of("consul-tails-of-a-cut-with-lines-of-the-wan-pool").Causes, one => one.Kind == FaultKind.BlockedTcp);
+
+    // n4 is cut off at 09:33:42, and takes over 3 s later. The others flag it only at 09:33:59.
+    [Fact]
+    public void A_takeover_behind_a_cut_can_lose_writes_although_nobody_has_missed_the_replica_yet() => Assert.Contains(
+        "the shard may have had two primaries", Assert.Single(Of("redis-takeover-seconds-after-a-cut").DataWarnings));
+
+    // Only n4 is cut off. After the repair the others refuse commands until they clear its flag.
+    [Theory]
+    [InlineData("redis-takeover-seconds-after-a-cut")]
+    [InlineData("redis-takeover-of-a-flagged-replica-then-repair")]
+    public void A_node_that_learns_of_the_slots_of_a_flagged_one_has_not_stood_still(string recording) =>
+        Assert.DoesNotContain(Of(recording).Incidents, one => one.Kind == FaultKind.FrozenProcess);
+
+    // n4 goes from n3 to n1 at 09:33:42. n3 is killed 25 s later, and starts without its files.
+    [Fact]
+    public void A_replica_that_has_changed_its_shard_is_no_hope_for_the_keys_of_the_old_one() => Assert.StartsWith(
+        "Data is lost", Assert.Single(Of("redis-replica-changes-shard-then-old-primary-is-emptied").DataWarnings));
+
+    // n3 waits 10 s for its frozen replica. A second process finds the port in use meanwhile.
+    [Fact]
+    public void A_start_that_fails_does_not_end_the_shutdown_before_it()
+    {
+        var diagnosis = Of("redis-start-fails-during-a-slow-shutdown");
+
+        Assert.Contains("n3 (since 09:33:47)", diagnosis.State?.Headline);
+        Assert.Contains("Meanwhile n3 failed to start at 09:33:49.", diagnosis.Summary);
+    }
+
+    // The leader n1 and n2 are killed together. n2 starts without its Raft log, and n3 is elected.
+    [Fact]
+    public void Writes_can_be_only_on_the_old_leader_if_the_other_server_that_had_them_was_emptied()
+    {
+        var warning = Assert.Single(Of("consul-emptied-server-votes-while-the-leader-is-down").DataWarnings);
+
+        Assert.Contains("n3 was elected at 09:33:54 while n1 was away, so with the vote of n2", warning);
+        Assert.Contains("Copy the data folder of n1 before it runs again", warning);
+    }
+
+    // The leaders are killed 40 s apart, and each new one removes the one before from the voters.
+    [Fact]
+    public void An_election_among_the_remaining_voters_is_no_sign_of_a_recovery_by_hand() => Assert.DoesNotContain(
+        Of("consul-three-leaders-of-five-killed-in-turn").Incidents, one => one.Advice.Contains("peers.json"));
+
+    // All are killed at 09:33:31. n2 starts at 09:34:06, and first finds no leader 6 s later. n3 starts at 09:34:41.
+    [Fact]
+    public void A_time_without_a_leader_goes_on_while_the_first_server_that_is_back_is_silent()
+    {
+        var times = Of("consul-all-servers-killed-and-two-return-in-turn").TimesWithoutLeader
+            .OrderBy(time => time.From).ToList();
+
+        Assert.Equal(2, times.Count);
+        Assert.Equal(times[1].From, times[0].Until);
+    }
+
+    [Fact]
+    public void A_lost_quorum_does_not_push_an_earlier_loss_of_data_out_of_the_headline() => Assert.Contains(
+        "Data may have been lost at 13:49:31.", Of("consul-server-replaced-then-quorum-lost").State?.Headline);
+
+    [Fact]
+    public void Keys_that_are_still_in_a_snapshot_are_not_called_lost() => Assert.DoesNotContain(
+        Of("valkey-restarts-with-appendonly-turned-on").DataWarnings, warning => warning.StartsWith("Data is lost"));
 }
