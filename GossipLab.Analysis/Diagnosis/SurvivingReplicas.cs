@@ -9,6 +9,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Reconnect = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Shortly = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns them for each primary that may have some.</summary>
@@ -113,6 +114,24 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             return true;
         }
 
-        return facts.NodeAt(facts.AddressOf(request)) is null ? null : false;
+        var address = facts.AddressOf(request);
+        var own = FindAddress(facts, start);
+        return facts.NodeAt(address) is not null || (own is not null && own != address) ? false : null;
+    }
+
+    // If no other node has restarted, a replica that finds its primary empty just then tells the address.
+    private static string? FindAddress(LogFacts facts, LogEvent start)
+    {
+        if (facts.Restarts.Any(one => one.Author != start.Author && (one.At - start.At).Duration() <= Shortly))
+        {
+            return null;
+        }
+
+        var addresses = facts.Authors
+            .Where(member => facts.Next(member, LogEventKind.LoadedNothing, start.At)?.At - start.At <= Reconnect)
+            .Select(member => facts.By(member, start.At - Shortly, start.At)
+                .LastOf(found => found is { Kind: LogEventKind.Following, Address: >= 0 }))
+            .OfType<LogEvent>().Select(facts.AddressOf).Distinct().ToList();
+        return addresses is [var only] ? only : null;
     }
 }

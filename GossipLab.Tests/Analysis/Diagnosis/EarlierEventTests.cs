@@ -72,6 +72,11 @@ public sealed class EarlierEventTests
     public void A_replica_that_has_changed_its_shard_is_no_hope_for_the_keys_of_the_old_one() => Assert.StartsWith(
         "Data is lost", Assert.Single(Of("redis-replica-changes-shard-then-old-primary-is-emptied").DataWarnings));
 
+    // r6 copies the empty r2 after each start. r5 has another primary, which it loses in its last lines.
+    [Fact]
+    public void A_replica_of_another_address_is_no_hope_for_the_keys_of_an_emptied_shard() => Assert.DoesNotContain(
+        Diagnose(Read("incidents/redis-crash-loop")).DataWarnings, warning => warning.Contains("may still be on"));
+
     // n3 waits 10 s for its frozen replica. A second process finds the port in use meanwhile.
     [Fact]
     public void A_start_that_fails_does_not_end_the_shutdown_before_it()
