@@ -33,6 +33,13 @@ internal static class CrashLoops
             && outage.End >= first.At - notice && outage.From <= last.At + notice
             && !StoppedProcesses.IsUnrelated(facts, outage, first)
             && !facts.Starts.RanDuring(outage, first)).ToList();
+
+        // A verdict that outlasts a later return is that of another side of a cut.
+        if (outages is [.., { IsOpen: false, ReturnedAt: not null }])
+        {
+            outages.RemoveAll(outage => outage.IsOpen);
+        }
+
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
         var isTooFast = outages.Count == 0 && facts.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
             && found.At >= first.At - notice && found.At <= last.At

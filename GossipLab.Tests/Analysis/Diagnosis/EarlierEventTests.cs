@@ -77,6 +77,16 @@ public sealed class EarlierEventTests
     public void A_replica_of_another_address_is_no_hope_for_the_keys_of_an_emptied_shard() => Assert.DoesNotContain(
         Diagnose(Read("incidents/redis-crash-loop")).DataWarnings, warning => warning.Contains("may still be on"));
 
+    // n1 is cut off for good, and misses n5 from 09:41:45 on. n5 is killed three times, and runs since 09:42:51.
+    [Fact]
+    public void A_crash_loop_is_over_although_a_member_behind_a_cut_still_lists_the_process_as_failed()
+    {
+        var diagnosis = Of("consul-crash-loop-after-two-cuts");
+
+        var loop = Assert.Single(diagnosis.Incidents, one => one.Kind == FaultKind.CrashLoop);
+        Assert.EndsWith("until 09:42:51, now over", diagnosis.Describe(loop));
+    }
+
     // n3 waits 10 s for its frozen replica. A second process finds the port in use meanwhile.
     [Fact]
     public void A_start_that_fails_does_not_end_the_shutdown_before_it()
