@@ -74,6 +74,7 @@ internal static class DataLosses
                 + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any.");
         }
 
+        notes.AddRange(UnseenPromotions.DescribeWithoutLog(facts));
         return notes;
     }
 
@@ -307,6 +308,7 @@ internal static class DataLosses
             .Any(found => found.Kind == LogEventKind.Joined && found.Author != load.Author);
         return !(wasPrimary || followsReturn)
             || FindSources(facts, load).Any(served => HasStartedEmpty(facts, served))
+            || IsFromEmptyRestart(facts, load)
             || before.Exists(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.PrimaryLost
                 or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable);
     }

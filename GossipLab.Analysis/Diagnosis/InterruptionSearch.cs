@@ -85,6 +85,9 @@ internal static class InterruptionSearch
     {
         var gaps = new List<InterruptionReport>();
         TimeSpan? elected = null;
+
+        // A client reports each server that it finds, so it has had none between two such lines.
+        var lastFound = own.LastOf(found => found.Kind == LogEventKind.ServerFound)?.At;
         foreach (var found in own)
         {
             if (gaps.Count > 0 && WithKnownLeader(facts, gaps[^1]) is var known && known.Until < found.At - SameEnd)
@@ -92,7 +95,8 @@ internal static class InterruptionSearch
                 gaps[^1] = known;
             }
 
-            var isOpen = gaps is [.., { Until: null } last] && found.At - last.Last <= MaxPause;
+            var isOpen = gaps is [.., { Until: null } last]
+                && (found.At - last.Last <= MaxPause || (elected is not null && found.At <= lastFound));
             if (found.IsElection || found.Kind == LogEventKind.ServerFound)
             {
                 elected = found.At;

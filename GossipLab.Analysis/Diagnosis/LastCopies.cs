@@ -43,6 +43,15 @@ internal static class LastCopies
                 + "instead: its memory can have more. Force a failover only if both are lost.";
         }
 
+        var apart = running.Where(member => HasStartedEmpty(facts, member) && HasCutOffPrimary(facts, state, member))
+            .Except(refused[true]).ToList();
+        if (apart.Count > 0)
+        {
+            yield return $"No known line shows that {facts.NamesOf(apart)} got keys after starting. Do not promote "
+                + "such a replica: its primary may have the only copy of the shard, and would drop it when it is "
+                + "reached again. Repair the network, and run SAVE on the primary.";
+        }
+
         // Without the logs of the primaries, no incident has this advice.
         if (refused.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null) && state.MayLackMembers
             && !facts.AllOutages.Any(outage => outage.IsOpen))
@@ -104,6 +113,10 @@ internal static class LastCopies
     private static LogEvent? FindOriginOfKeys(LogFacts facts, int member) => facts.By(member).LastOf(found => found.Kind
         is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized
         or LogEventKind.ReplicaConnected);
+
+    private static bool HasCutOffPrimary(LogFacts facts, EndState state, int replica) =>
+        StaleReplicas.FindPrimary(facts, replica, facts.End) is { } primary && state.Absent.Any(one =>
+            one.Member == primary && one.Kind == Absence.Unreached && !StaleReplicas.HasSuccessor(facts, one));
 
     // Unlike the state at the end, this needs no address, which a log with only warnings lacks.
     private static bool IsStillRefused(LogFacts facts, int member)

@@ -37,7 +37,15 @@ internal static class LastingFailures
             .Select(one => facts.OutagesOf(one.Member)
                 .LastOrDefault(outage => IsLasting(facts, outage) || FindFutileStart(facts, outage) is not null))
             .OfType<LogOutage>();
-        return [.. unnamed.Take(MaxIncidents).Select(outage => Describe(facts, outage, StartOf(outage)))];
+
+        // Beside other incidents, one that failed before the logs begin would seem to matter less.
+        var earlier =
+            from one in state.Absent
+            where incidents.Count > 0 && one.Kind == Absence.FailedEarlier && !named.Contains(one.Member)
+            where IsSilentAndSought(facts, one)
+            select DescribeEarlier(facts, one);
+        var lasting = unnamed.Select(outage => Describe(facts, outage, StartOf(outage)));
+        return [.. lasting.Concat(earlier).Take(MaxIncidents)];
 
         // The other side of a cut can have missed it while it still ran.
         TimeSpan StartOf(LogOutage outage) => state.Absent.First(one => one.Member == outage.Member)
@@ -77,15 +85,52 @@ internal static class LastingFailures
         && loss.At - start.At <= MajorityLosses.Together + Ending
         && facts.Next(start.Author, LogEventKind.Available, loss.At) is null ? loss : null;
 
+    // An agent that is among its own contacts counts that as a success, also behind a cut. Seen with Consul 1.7.3.
+    private static LogEvent? FindJoinOfItself(LogFacts facts, LogEvent start) =>
+        facts.By(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
+            ? null : facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At);
+
     private static string DescribeFutile(LogFacts facts, LogEvent start)
     {
         var text = $", and no known line ends that, although it was started again at {facts.TimeOf(start.At)}.";
+        if (FindJoinOfItself(facts, start) is { } join)
+        {
+            return $"{text} It joined only itself at {facts.TimeOf(join.At)}, and then tries its contacts no more.";
+        }
+
         return FindLossAfter(facts, start) is not { } loss ? text
             : $"{text} It missed the majority at {facts.TimeOf(loss.At)}, as a node does that is cut off.";
     }
 
     private static bool IsStillWriting(LogFacts facts, int member) =>
         facts.End - facts.Log.Members[member].Last <= Ending;
+
+    // One that runs behind a cut tries to reconnect too. A single member that tries can be the one that is cut off.
+    private static bool IsSilentAndSought(LogFacts facts, AbsentMember absent) =>
+        !(facts.Log.Members[absent.Member].Last > absent.Since.At - Witnesses.Reconnection)
+        && facts.About(absent.Member, absent.Since.At, facts.End)
+            .Where(found => found is { Kind: LogEventKind.Reconnecting, IsSecondPool: false })
+            .DistinctBy(found => found.Author).Count() > 1;
+
+    private static LikelyCause DescribeEarlier(LogFacts facts, AbsentMember absent)
+    {
+        var name = facts.NameOf(absent.Member);
+        var silence = facts.Log.Members[absent.Member].Last is { } last
+            ? $" Its log ends at {facts.TimeOf(last)}." : "";
+        return new LikelyCause(FaultKind.Unknown, [absent.Member])
+        {
+            Title = $"{name} is still listed as failed, for a reason that these logs do not show.{silence}",
+            Advice = $"Look whether the process of {name} runs, and then whether the others reach it.",
+            From = absent.Since.At,
+            To = absent.Since.At,
+            Period = new IncidentPeriod(absent.Since.At, Until: null) { Basis = absent.Since.Basis },
+            For =
+            [
+                facts.Cite("Others try to reconnect to it.", found => found.Subject == absent.Member
+                    && found.Kind == LogEventKind.Reconnecting && found.At >= absent.Since.At),
+            ],
+        };
+    }
 
     private static LikelyCause Describe(LogFacts facts, LogOutage outage, TimeSpan from)
     {
@@ -102,12 +147,14 @@ internal static class LastingFailures
             _ => "The logs do not tell whether it still runs.",
         };
         var byWhom = DividedViews.ByWhom(facts, [outage]);
-        var rest = FindFutileStart(facts, outage) is { } start
-            ? DescribeFutile(facts, start) : $", and has not come back.{silence} {fate}";
+        var futile = FindFutileStart(facts, outage);
+        var rest = futile is { } start ? DescribeFutile(facts, start) : $", and has not come back.{silence} {fate}";
+        var rejoin = futile is { } own && FindJoinOfItself(facts, own) is not null
+            ? " If they do, tell it to join another member, or restart it." : "";
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = $"{name} was {what}{byWhom}{rest}",
-            Advice = $"Look whether the process of {name} runs, and then whether the others reach it.",
+            Advice = $"Look whether the process of {name} runs, and then whether the others reach it.{rejoin}",
             From = from,
             To = outage.To,
             Period = new IncidentPeriod(from, Until: null),

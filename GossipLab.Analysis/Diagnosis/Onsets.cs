@@ -78,6 +78,7 @@ internal static class Onsets
 
         var basis = cause switch
         {
+            { Kind: FaultKind.Unknown, Period.Basis: TimeBasis.Open } => TimeBasis.Open,
             _ when IsStatedAt(facts, cause, from) => TimeBasis.Exact,
             _ when IsClosedAt(facts, cause, from) || EndsTotalOutage(facts, cause, from) => TimeBasis.Latest,
             _ when MayFollowOtherFault(facts, cause, from) => TimeBasis.Missed,

@@ -356,12 +356,13 @@ internal static class Recoveries
             && (facts.End - at <= Spreading || facts.End - outage.From <= MaxHold || wasCutOff);
     }
 
-    // It has started again, or has just got an answer from another node.
+    // It has started again, or has got an answer: just now, or from a node that flags it.
     private static TimeSpan? FindSignOfLife(LogFacts facts, LogOutage outage)
     {
         var last = facts.By(outage.Member, outage.To, facts.End).LastOf(found => found.Kind
             is LogEventKind.Resumed or LogEventKind.LostMajority or LogEventKind.Stopped || found.IsCrash
-            || (found is { Kind: LogEventKind.Joined, IsInferred: false } && facts.End - found.At <= Spreading));
+            || (found is { Kind: LogEventKind.Joined, IsInferred: false }
+                && (facts.End - found.At <= Spreading || outage.Listers.Contains(found.Subject))));
         return last switch
         {
             { Kind: LogEventKind.Joined } join => join.At,

@@ -27,6 +27,11 @@ internal static class TakeoverSplits
             return DescribeOneSide(facts);
         }
 
+        if (FindTakeovers(facts, facts.Within(cut.From, facts.End)).All(won => HasYielded(facts, won)))
+        {
+            return null;
+        }
+
         return cut.Outages.Select(outage => outage.Member).Except(cut.Members).Any(member => MayServe(facts, member))
             ? "Two sides flag each other after a takeover, so both may take writes (split brain)."
             : "Two sides flag each other after a takeover, so some slots have two primaries.";
@@ -44,6 +49,11 @@ internal static class TakeoverSplits
                 + "and copy its files.");
         }
     }
+
+    // Flags stay for a while after the former primary has become a replica.
+    private static bool HasYielded(LogFacts facts, LogEvent won) =>
+        StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is { } primary
+        && facts.Next(primary, LogEventKind.Following, won.At) is not null;
 
     private static string? DescribeOneSide(LogFacts facts) => FindAcrossCut(facts) is [.., var won]
         ? $"{facts.NameOf(won.Author)} took over without votes: if the flagged nodes run behind a cut, both sides may "

@@ -57,6 +57,15 @@ internal static class UnseenPromotions
             .FirstOf(found => found.Kind is LogEventKind.Available or LogEventKind.Joined)
             is { Kind: LogEventKind.Available };
 
+    /// <summary>Tells of the last victory of a replica without a log, unless a warning is about it.</summary>
+    public static IEnumerable<string> DescribeWithoutLog(LogFacts facts) =>
+        from vote in facts.Log.Events.Where(found => IsVoteForUnseenWinner(facts, found)).TakeLast(1)
+        where !DataLosses.IsWarnedOf(facts, vote.At) && !DataLosses.FindCopiesOfUnseen(facts).Any()
+        let near = facts.Within(vote.At - MaxSkew, vote.At + MaxSkew)
+        where near.Any(found => found.IsFailure) && !near.Any(found => found.Kind == LogEventKind.Promoted)
+        select $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, which only the votes "
+            + "of others show. Writes that had not reached it are lost. Add its log.";
+
     /// <summary>Returns a note for each of these promotions.</summary>
     public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Events
         .Where(found => found is { Kind: LogEventKind.Promoted, IsInferred: true }).Take(MaxTold)

@@ -11,8 +11,8 @@ internal static class Witnesses
     private static readonly TimeSpan UsualNodeTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(3);
 
-    // Serf tries a failed member 30 s after its last attempt, which takes up to 10 s.
-    private static readonly TimeSpan Reconnection = TimeSpan.FromSeconds(40);
+    /// <summary>Serf tries a failed member 30 s after its last attempt, which takes up to 10 s.</summary>
+    public static readonly TimeSpan Reconnection = TimeSpan.FromSeconds(40);
 
     /// <summary>Returns the absences with the time for which they hold, and with later signs of life.</summary>
     public static List<AbsentMember> Date(LogFacts facts, List<AbsentMember> absent) =>

@@ -72,8 +72,8 @@ internal static class SerfLog
             "Most members know this name at another address, so this agent shuts down. Give it another name, or "
             + "let the old one leave first."),
         new(Source, "Failed to re-join any previously known node", Harmless,
-            "No member of the last run answered. That is normal if all restarted with new addresses; the "
-            + "configured contacts are tried next."),
+            "No member of the last run answered. That is normal if all restarted with new addresses. The agent "
+            + "then depends on its configured contacts, and stays alone if it has reached none but itself."),
         new(Source, "Shutdown without a Leave", Harmless,
             "The agent ends without telling the others, so they will list it as failed. Servers of Consul do that "
             + "by default."),

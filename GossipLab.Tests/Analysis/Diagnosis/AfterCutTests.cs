@@ -1,0 +1,68 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What a cut of the network leaves behind. From Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class AfterCutTests
+{
+    // n5 and n6 take over behind a cut. It is repaired at 09:56:03, and n1 and n2 become their replicas at once.
+    private const string RepairedSplit = "redis-seconds-after-the-repair-of-a-split-brain";
+
+    // n1 is cut off with 13 keys. Its replica n5 starts empty at 09:56:14, and is forced to take over at 09:56:30.
+    private const string EmptySuccessor = "redis-empty-replica-is-forced-during-a-cut";
+
+    [Theory]
+    [InlineData("09:56:02", true)]
+    [InlineData("09:57:00", false)]
+    public void Slots_have_two_primaries_only_until_the_former_ones_become_replicas(string time, bool haveTwo) =>
+        Assert.Equal(haveTwo, CopiedAt(RepairedSplit, time).State?.Headline.Contains("Two sides flag each other"));
+
+    [Fact]
+    public void A_primary_that_has_got_an_answer_from_those_that_flag_it_is_back()
+    {
+        var diagnosis = Of(RepairedSplit);
+
+        Assert.Contains("n6 (noticed at 09:55:50) run, but are still flagged", diagnosis.State?.Headline);
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.Contains("has not come back"));
+    }
+
+    [Fact]
+    public void An_empty_replica_must_not_be_promoted_while_its_primary_is_cut_off() => Assert.Contains(
+        "Do not promote such a replica", Assert.Single(CopiedAt(EmptySuccessor, "09:56:29").Cautions));
+
+    [Fact]
+    public void A_primary_that_copies_such_a_successor_has_lost_its_keys() => Assert.Contains(
+        Of(EmptySuccessor).DataWarnings, warning => warning.Contains("n1 at 09:56:42 dropped all keys"));
+
+    // n1 is killed, and 20 writes have not reached its replica, whose log is missing.
+    [Fact]
+    public void A_failover_to_a_replica_without_a_log_is_told_with_its_risk() => Assert.Contains(
+        Of("redis-successor-without-a-log-and-an-empty-restart").Notes,
+        note => note.StartsWith("The replica 311335eb took over at 09:47:53") && note.Contains("are lost"));
+
+    // n2 is killed, removed, and started behind a cut. It is among its own contacts, and stays out after the repair.
+    [Fact]
+    public void An_agent_that_has_joined_only_itself_must_be_told_to_join_again()
+    {
+        var incidents = Of("consul-removed-server-joins-only-itself").Incidents;
+
+        var incident = Assert.Single(incidents, one => one.Title.Contains("It joined only itself at 09:53:36"));
+        Assert.Contains("tell it to join another member", incident.Advice);
+    }
+
+    // n5 is killed during a cut that is repaired later. Its last lines accuse two members that are well.
+    [Fact]
+    public void A_member_that_failed_before_the_tails_has_the_only_incident_that_goes_on()
+    {
+        var diagnosis = Of("consul-tails-of-a-client-that-died-in-a-cut");
+
+        var incident = Assert.Single(diagnosis.Incidents, one => diagnosis.Describe(one).Contains("still going on"));
+        Assert.StartsWith("n5 is still listed as failed", incident.Title);
+        Assert.StartsWith("since 09:49:04 or earlier", diagnosis.Describe(incident));
+    }
+
+    // n4 and n5 are cut off from all servers until 09:53:12. n4 is restarted at 09:52:31.
+    [Fact]
+    public void A_client_has_no_server_until_it_reports_one_also_across_a_restart() => Assert.Contains(
+        "found one at 09:53:12", Assert.Single(Of("consul-client-restarts-while-it-has-no-server").Interruptions).Text);
+}
