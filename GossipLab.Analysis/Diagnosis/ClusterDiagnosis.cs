@@ -244,6 +244,7 @@ public sealed record ClusterDiagnosis
         dated = UnprovedEnds.Amend(facts, PartitionSides.WithoutUnplaced(dated), state);
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
+        dated = Reservations.WithKeptSetting(facts, dated);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));

@@ -336,6 +336,22 @@ internal static class LostService
         return 2 * voters.Count(down.Contains) >= voters.Count && won.At - lastEnd > StoppedProcesses.Ending;
     }
 
+    /// <summary>Says why a quorum can exist although most servers are down; null if that is not the case.</summary>
+    public static string? DescribeSmallerQuorum(LogFacts facts, EndState state)
+    {
+        var missing = state.Absent.Select(one => one.Member).Intersect(facts.Servers).ToList();
+        var removed = missing.FindAll(server => FindRemoval(facts, server) is not null);
+        var rest = facts.Servers.Except(missing).ToList();
+        if (!facts.AreAllServersKnown || !RaftServers.HaveMajority(facts, missing)
+            || rest.Count <= missing.Count - removed.Count || facts.Vacancies.Exists(one => one.Election is null))
+        {
+            return null;
+        }
+
+        return $"A leader has removed {facts.NamesOf(removed)} from the voters, so {facts.NamesOf(rest)} can still "
+            + "have a quorum: try a write before you recover anything.";
+    }
+
     // Returns when a leader last took it out of the voters; null if no line shows that.
     private static TimeSpan? FindRemoval(LogFacts facts, int server) => facts.OutagesOf(server)
         .Select(outage => Removals.FindForced(facts, outage)).OfType<LogEvent>()

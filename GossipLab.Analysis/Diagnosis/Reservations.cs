@@ -35,6 +35,14 @@ internal static class Reservations
         };
     }
 
+    /// <summary>Says of a broken replication that it has ended without a repair, if its replica took over.</summary>
+    public static LikelyCause WithKeptSetting(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.ReplicationBroken, Members: [var member], Period.Until: { } until }
+        && facts.By(member, until, until).Any(found => found.Kind == LogEventKind.Promoted)
+        && facts.Next(member, LogEventKind.Synchronized, until) is null
+            ? cause with { Title = $"{cause.Title} That ended only because it took over: the cause can remain." }
+            : cause;
+
     /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>
     public static LikelyCause WithConditionalAdvice(LikelyCause incident)
     {

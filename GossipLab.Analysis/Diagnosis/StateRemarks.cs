@@ -207,6 +207,7 @@ internal static class StateRemarks
             .Concat(DescribeWitnesses(facts, causes, state))
             .Append(SlowScripts.DescribeLasting(facts, causes))
             .Append(StalledFollowers.Describe(facts, state))
+            .Append(LostService.DescribeSmallerQuorum(facts, state))
             .Append(RaftServers.DescribeOutsiders(facts, state)).OfType<string>()
             .Concat(Resets.DescribeIdle(facts, state)).Concat(Recoveries.DescribeUncleared(facts, state)))
         {

@@ -112,6 +112,16 @@ public sealed class EarlierEventTests
     public void An_election_among_the_remaining_voters_is_no_sign_of_a_recovery_by_hand() => Assert.DoesNotContain(
         Of("consul-three-leaders-of-five-killed-in-turn").Incidents, one => one.Advice.Contains("peers.json"));
 
+    [Fact]
+    public void The_headline_tells_why_two_of_five_servers_can_have_a_quorum() => Assert.Contains(
+        "removed n1, n2 and n5 from the voters, so n3 and n4 can still have a quorum",
+        Of("consul-three-leaders-of-five-killed-in-turn").State?.Headline);
+
+    [Fact]
+    public void A_takeover_ends_a_broken_replication_but_does_not_repair_the_password() => Assert.Contains(
+        Of("redis-turned-away-replica-takes-over").Incidents,
+        one => one.Title.EndsWith("That ended only because it took over: the cause can remain."));
+
     // All are killed at 09:33:31. n2 starts at 09:34:06, and first finds no leader 6 s later. n3 starts at 09:34:41.
     [Fact]
     public void A_time_without_a_leader_goes_on_while_the_first_server_that_is_back_is_silent()
