@@ -200,6 +200,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>For a partition: the members whose side no line tells.</summary>
     internal IReadOnlyList<int> Unplaced { get; init; } = [];
 
+    /// <summary>Whether its members are those of all sides of a partition, and not those of one.</summary>
+    internal bool HasManySides { get; init; }
+
     /// <summary>Whether a replay would show another fault: its partition has two sides, and cuts both ways.</summary>
     internal bool HasNoReplay { get; init; }
 

@@ -63,6 +63,9 @@ internal sealed record LogVocabulary
     /// <summary>Texts in the lines of an agent that is no server.</summary>
     public IReadOnlyList<string> ClientMarks { get; init; } = [];
 
+    /// <summary>Parts of the lines that only a server of Raft writes.</summary>
+    public IReadOnlyList<string> ServerMarks { get; init; } = [];
+
     /// <summary>Texts in the lines of a second gossip pool, whose names end with the data center.</summary>
     public IReadOnlyList<string> SecondPoolMarks { get; init; } = [];
 

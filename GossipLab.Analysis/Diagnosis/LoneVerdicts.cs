@@ -102,6 +102,28 @@ internal static class LoneVerdicts
         return hasOther ? accuser : null;
     }
 
+    /// <summary>Says what such an accuser means, and what to do; null if there is none.</summary>
+    public static string? DescribeLoneAccuser(LogFacts facts, int member)
+    {
+        if (FindLoneAccuser(facts, member) is not { } accuser)
+        {
+            return null;
+        }
+
+        var name = facts.NameOf(accuser);
+        var last = facts.OutagesOf(member).Last().To;
+        var others = facts.Authors.Where(other => other != accuser && !facts.OutagesOf(other).Any()).ToList();
+        if (others.Count > 0 && others.TrueForAll(other => LogCoverage.BeginsAfter(facts.Log.Members[other], last)))
+        {
+            return $"{name} accuses several members, and the logs of further witnesses begin later. So nothing tells "
+                + "whether it was right, or was cut off itself. Look at the processes, and give longer logs.";
+        }
+
+        return $"{name} alone accuses several members within a minute, as far as these logs show. They may have "
+            + "failed, or the accuser may have been cut off or slow. Look at their processes, and add longer logs or "
+            + "those of further members.";
+    }
+
     // In the second pool, only other servers that run could have agreed.
     private static bool CastsDoubt(LogFacts facts, LogOutage outage, int accuser) => !IsConfirmed(facts, outage)
         && (!outage.First.IsSecondPool || facts.Authors.Any(other => other != accuser && !facts.OutagesOf(other).Any()

@@ -264,8 +264,9 @@ internal static class LostService
         {
             _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
                 + $"writes need a majority of the servers. {cause.Advice}",
-            _ when hasServer && IsLastingEnd(cause) => "Start or replace each server that is down, and stop no other "
-                + $"meanwhile: writes need a majority of the servers. {cause.Advice}",
+            _ when hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data, and stop no "
+                + "other meanwhile: writes need a majority of the servers. Replace one only while the others have a "
+                + $"leader. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
                 when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
                 && !FrozenProcesses.IsBehindFirewall(facts, cause, ended) => "Start the server "

@@ -54,6 +54,7 @@ internal static class ManySides
             Title = $"The network was divided into {distinct.Count} sides: {names}.",
             Advice = "Look at this time for changes of routes, firewall rules and switches between the sides.",
             IsStated = true,
+            HasManySides = true,
             HasNoReplay = true,
             For = [facts.Cite("Each listed those of the other sides as failed, and no other.", failures.Contains)],
             Against = [Partitions.Limits],

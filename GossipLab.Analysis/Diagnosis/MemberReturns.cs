@@ -31,8 +31,8 @@ internal static class MemberReturns
             return cause;
         }
 
-        var returns = Of(cause).FindAll(outage => !IsWithinSide(facts, cause, outage))
-            .FindAll(outage => !IsSeenOnlyByItsSide(facts, cause, outage));
+        var returns = Of(cause).FindAll(outage => cause.HasManySides
+            || !(IsWithinSide(facts, cause, outage) || IsSeenOnlyByItsSide(facts, cause, outage)));
         if (cause is { Kind: FaultKind.Partition, Period.Until: not null })
         {
             return WithEarlierRepair(facts, cause, returns);

@@ -59,7 +59,13 @@ internal static class MinorityVerdicts
 
     private static bool IsOneSided(LogFacts facts, LogOutage outage) =>
         MayBeCutOff(facts, [.. outage.Listers.Union(outage.Accusers)], outage.Member, outage.From)
-        && !IsOfProcess(facts, outage);
+        && (!IsOfProcess(facts, outage) || HasRunUntilNext(facts, outage));
+
+    // The signs of its end then belong to the later outage.
+    private static bool HasRunUntilNext(LogFacts facts, LogOutage outage) => outage.Next is { } next
+        && !outage.IsRefusing && !outage.IsListening && facts.Log.Members[outage.Member].Last > outage.To + Ending
+        && !RaftPort.During(facts, outage).Any(refusal => refusal.At < next.From - Near)
+        && facts.Next(outage.Member, LogEventKind.Started, outage.From) is null;
 
     // A connection that is refused, or accepted without an answer, has reached the machine.
     private static bool IsOfProcess(LogFacts facts, LogOutage outage) =>

@@ -417,11 +417,9 @@ internal static class OpenQuestions
             return $"{doubt} Add the logs of other members from the same time.";
         }
 
-        if (accused is [var target, ..] && LoneVerdicts.FindLoneAccuser(facts, target) is { } accuser)
+        if (accused is [var target, ..] && LoneVerdicts.DescribeLoneAccuser(facts, target) is { } lone)
         {
-            return $"{facts.NameOf(accuser)} alone accuses several members within a minute, as far as these logs "
-                + "show. They may have failed, or the accuser may have been cut off or slow. Look at their processes, "
-                + "and add longer logs or those of further members.";
+            return lone;
         }
 
         if (missing is [var wanted])

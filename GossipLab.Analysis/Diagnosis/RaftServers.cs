@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>Tells the servers, which elect the leader, from the other members.</summary>
@@ -7,9 +9,11 @@ internal static class RaftServers
     public const int UsualMinimum = 3;
 
     private const int MaxFailures = 200;
+    private const int FirstLines = 10; // Nearly each line of a server shows its role.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxLease = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(20);
+    private static readonly PhraseSearch OfServer = new(ProgramCatalog.Logs.SelectMany(log => log.ServerMarks));
 
     /// <summary>Says which servers take part in the gossip, but were last told that they have no vote.</summary>
     public static IEnumerable<string> DescribeNonVoters(LogFacts facts, EndState state) =>
@@ -85,6 +89,8 @@ internal static class RaftServers
         servers.UnionWith(facts.Log.RaftRefusals.Concat(facts.Log.RaftTimeouts)
             .SelectMany(found => new[] { found.Author, found.Subject }));
         servers.UnionWith(facts.Log.Elections.Where(IsOfLeader).Select(found => found.Author));
+        servers.UnionWith(facts.Authors.Where(member => facts.By(member).Take(FirstLines)
+            .Any(found => found.Line >= 0 && OfServer.IsIn(facts.Log.Texts[found.Line]))));
         return [.. servers.Where(member => member < facts.MemberCount).Order()];
     }
 

@@ -152,7 +152,10 @@ internal static class RefusalPeriods
         int[] members = [.. chain.SelectMany(one => one.Members).Distinct().Order()];
         var from = chain[0].From;
         var until = chain.Max(one => one.Until).GetValueOrDefault();
-        var widest = chain.OrderBy(one => (one.Members.Count, one.Until - one.From)).Last();
+
+        // All refuse commands for a moment during each failover, which must not hide an outage of nearly all.
+        var widest = chain.OrderBy(one => (one.Until - one.From > Moment, one.Members.Count, one.Until - one.From))
+            .Last();
         var longest = chain.OrderBy(one => one.Until - one.From).Last();
         var rest = ReferenceEquals(longest, widest) ? "" : $" In the longest, {Describe(longest)}.";
         return new Interruption(members, from, until, IsOngoing: false)

@@ -217,7 +217,7 @@ internal static class ReplacedPrimaries
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
         { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
-            + "and copy its files before you repair the network, or start its successor if that is down.",
+            + "and copy its files. Until then, do not repair the network, nor start a successor that is down.",
     };
 }
 

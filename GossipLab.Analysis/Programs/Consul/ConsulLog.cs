@@ -25,6 +25,7 @@ internal static class ConsulLog
         SecondPoolMarks = [".wan: ", ".wan\""],
         InUseMarks = ["address already in use"],
         ClientMarks = ["agent.client."],
+        ServerMarks = ["agent.server."],
         EarlyStartMarks = ["agent.server."],
 
         // A client has yet to find a server, and a new server has yet to get the log of Raft. Attempts to join are

@@ -1,8 +1,9 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>What a cut of the network leaves behind. From Consul 1.7.3 and Redis 8.8.0.</summary>
+/// <summary>What a cut of the network leaves behind. From Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
 public sealed class AfterCutTests
 {
     // n5 and n6 take over behind a cut. It is repaired at 09:56:03, and n1 and n2 become their replicas at once.
@@ -60,6 +61,32 @@ public sealed class AfterCutTests
         Assert.StartsWith("n5 is still listed as failed", incident.Title);
         Assert.StartsWith("since 09:49:04 or earlier", diagnosis.Describe(incident));
     }
+
+    // n1, n2 and the pair n3 and n4 are cut apart. Only the cut of n1 is repaired, at 10:16:39.
+    [Fact]
+    public void A_cut_into_three_sides_goes_on_only_for_the_side_that_is_not_back()
+    {
+        var diagnosis = Of("consul-one-of-three-sides-is-repaired");
+
+        var cut = Assert.Single(diagnosis.Incidents, one => one.Title.Contains("3 sides"));
+        Assert.Contains("still going on for n2 as of", diagnosis.Describe(cut));
+    }
+
+    // n4 is cut off, and killed. n2 leads all the time, and is shut down two minutes later.
+    [Fact]
+    public void A_later_shutdown_does_not_confirm_the_verdict_of_a_member_that_was_cut_off()
+    {
+        var diagnosis = Of("consul-tails-of-a-shutdown-long-after-a-cut");
+
+        var bars = OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == "n2");
+        Assert.Equal(OutageBarKind.OneSided, bars.First().Kind);
+    }
+
+    // n1 is cut off for 72 s and replaced by n5 at once. Then n5 is killed, and all others refuse commands.
+    [Fact]
+    public void A_refusal_of_a_moment_does_not_stand_for_a_long_outage_of_nearly_all() => Assert.Contains(
+        "n2, n3, n4 and n6 refused commands for 33.3 s",
+        Assert.Single(Of("valkey-successor-is-killed-during-a-cut").Interruptions).Text);
 
     // n4 and n5 are cut off from all servers until 09:53:12. n4 is restarted at 09:52:31.
     [Fact]

@@ -122,6 +122,18 @@ public sealed class EarlierEventTests
         Of("redis-turned-away-replica-takes-over").Incidents,
         one => one.Title.EndsWith("That ended only because it took over: the cause can remain."));
 
+    // The last 20 lines of each log, 50 s after the kill. Only the names of the loggers show the servers.
+    [Fact]
+    public void Servers_that_are_all_down_are_to_be_started_with_their_data_and_not_replaced()
+    {
+        var diagnosis = Of("consul-tails-after-all-servers-are-killed");
+
+        Assert.StartsWith("The servers have lost their quorum", diagnosis.State?.Headline);
+        Assert.All(
+            diagnosis.Incidents.Where(one => one.Kind == FaultKind.StoppedProcess),
+            one => Assert.StartsWith("Start each server that is down, with its data", one.Advice));
+    }
+
     // All are killed at 09:33:31. n2 starts at 09:34:06, and first finds no leader 6 s later. n3 starts at 09:34:41.
     [Fact]
     public void A_time_without_a_leader_goes_on_while_the_first_server_that_is_back_is_silent()

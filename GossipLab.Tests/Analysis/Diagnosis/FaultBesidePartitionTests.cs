@@ -12,7 +12,7 @@ public sealed class FaultBesidePartitionTests
     [InlineData("consul-killed-and-frozen-within-sides", "Partition n1 n4 n5, StoppedProcess n1, FrozenProcess n6")]
     [InlineData("consul-frozen-before-the-healing", "Partition n1 n3, FrozenProcess n3")]
     [InlineData("consul-cut-off-within-a-side-and-wan", "Partition n2 n5, Partition n3, SecondPool n1 n2")]
-    [InlineData("consul-restart-within-a-side", "Partition n1 n3 n5, StoppedProcess n5, FrozenProcess n3")]
+    [InlineData("consul-restart-within-a-side", "Partition n2 n4 n6, StoppedProcess n5, FrozenProcess n3")]
     public void A_fault_within_one_side_is_an_incident_of_its_own(string log, string causes) =>
         Assert.Equal(causes, CausesOf(log));
 

@@ -54,7 +54,7 @@ public sealed class NextStepTests
 
     [Fact]
     public void A_server_that_is_down_is_to_be_started_although_the_others_have_a_leader() => Assert.StartsWith(
-        "Start or replace each server that is down",
+        "Start each server that is down, with its data, and stop no other meanwhile",
         Assert.Single(Of("consul-large-packets-lost-beside-a-crash").Causes, one => one.Title == "s3 stopped.").Advice);
 
     [Fact]

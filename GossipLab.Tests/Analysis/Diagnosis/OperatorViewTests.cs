@@ -11,7 +11,7 @@ public sealed class OperatorViewTests
     {
         var diagnosis = Of("consul-tails-with-one-witness");
 
-        Assert.Contains("They may have failed, or the accuser may have been cut off", diagnosis.Summary);
+        Assert.Contains("nothing tells whether it was right, or was cut off itself", diagnosis.Summary);
         Assert.All(diagnosis.Incidents, incident => Assert.DoesNotContain("Check it first", incident.Advice));
     }
 

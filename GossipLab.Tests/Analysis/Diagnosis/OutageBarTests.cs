@@ -16,10 +16,15 @@ public sealed class OutageBarTests
     [Fact]
     public void Both_halves_of_a_partition_are_cut_off_if_no_line_shows_the_servers()
     {
-        var lines = LinesOf("sequences/consul-is-divided-into-halves").Where(line => line.Text.Contains(".lan: "));
+        var text = GossipOfHalves().Replace("agent.server.", "agent.").Replace("agent.client.", "agent.");
 
-        Assert.Equal(["n1", "n2", "n3", "n4", "n5", "n6"], NamesWith(Diagnose(TextOf(lines)), OutageBarKind.CutOff));
+        Assert.Equal(["n1", "n2", "n3", "n4", "n5", "n6"], NamesWith(Diagnose(text), OutageBarKind.CutOff));
     }
+
+    [Fact]
+    public void The_name_of_the_logger_shows_which_half_lacks_the_majority_of_the_servers() => Assert.Equal(
+        NamesWith(Of("consul-is-divided-into-halves"), OutageBarKind.CutOff),
+        NamesWith(Diagnose(GossipOfHalves()), OutageBarKind.CutOff));
 
     [Fact]
     public void Members_that_left_or_have_not_rejoined_have_a_bar_although_nobody_accuses_them()
@@ -146,4 +151,7 @@ public sealed class OutageBarTests
     private static IEnumerable<string> NamesWith(ClusterDiagnosis diagnosis, OutageBarKind kind) => OutageBar
         .Of(diagnosis).Where(bar => bar.Kind == kind).Select(bar => diagnosis.Log.Members[bar.Member].Name)
         .Distinct().Order(StringComparer.Ordinal);
+
+    private static string GossipOfHalves() =>
+        TextOf(LinesOf("sequences/consul-is-divided-into-halves").Where(line => line.Text.Contains(".lan: ")));
 }

@@ -5,9 +5,9 @@ using GossipLab.Operations.RealClusters.Polling;
 namespace GossipLab.Operations.RealClusters.Programs.Redis;
 
 /// <summary>
-/// Notices when a shard gets a new process that lacks many of its keys: a primary that restarts, or a replica that
-/// takes over. The other nodes of the shard copy it within seconds, and then no single answer shows a fault.
-/// Thread-safe if each address has one question under way.
+/// Notices when a shard gets a new process that lacks many of its keys, or its last writes: a primary that restarts, or
+/// a replica that takes over. The other nodes of the shard copy it within seconds, and then no single answer shows a
+/// fault. Thread-safe if each address has one question under way.
 /// </summary>
 internal sealed class RedisKeyLosses
 {
@@ -16,6 +16,9 @@ internal sealed class RedisKeyLosses
     // Clients also delete keys between two answers.
     private const int MinLostKeys = 10;
     private const double MinLostShare = 0.1;
+
+    // An idle primary sends its replicas nothing else.
+    private const int PingBytes = 14;
 
     private readonly ConcurrentDictionary<string, Term> _byNode = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<BigInteger, Term> _bySlots = new();
@@ -41,11 +44,13 @@ internal sealed class RedisKeyLosses
 
         var uptime = facts.Number("uptime_in_seconds");
         var before = _byNode.GetValueOrDefault(name);
+        var predecessor = _bySlots.GetValueOrDefault(answer.OwnSlots);
         var loss = before switch
         {
-            null => Compare(_bySlots.GetValueOrDefault(answer.OwnSlots), keys, "taken over", uptime)
-                ?? FindUnsynchronized(name, id, uptime),
-            _ when before.RunId != id => Compare(before, keys, "restarted", noticedAt: 0),
+            null => CompareKeys(predecessor, keys, "taken over", uptime)
+                ?? CompareOffsets(predecessor, facts, "taken over", uptime) ?? FindUnsynchronized(name, id, uptime),
+            _ when before.RunId != id => CompareKeys(before, keys, "restarted", noticedAt: 0)
+                ?? CompareOffsets(before, facts, "restarted", noticedAt: 0),
             _ => before.Loss,
         };
         if (uptime - loss?.NoticedAt > WarningSeconds)
@@ -53,11 +58,12 @@ internal sealed class RedisKeyLosses
             loss = null;
         }
 
-        Keep(name, new Term(id, answer.OwnSlots, keys - facts.ShortLivedKeys, loss));
+        var position = new Position(facts.Find("master_replid"), facts.Number("master_repl_offset"));
+        Keep(name, new Term(id, answer.OwnSlots, keys - facts.ShortLivedKeys, position, loss));
         return loss is null ? null : $"the primary {name} has {loss.Clause}";
     }
 
-    private static KeyLoss? Compare(Term? before, long kept, string change, long noticedAt)
+    private static KeyLoss? CompareKeys(Term? before, long kept, string change, long noticedAt)
     {
         if (before is null)
         {
@@ -67,7 +73,22 @@ internal sealed class RedisKeyLosses
         var had = Math.Max(before.LastingKeys, before.Loss?.Had ?? 0);
         var lost = had - kept;
         var isLoss = lost > kept || (lost >= MinLostKeys && lost > MinLostShare * had);
-        return isLoss ? new KeyLoss($"{change} with {kept:N0} of {had:N0} keys", had, noticedAt) : null;
+        return isLoss
+            ? new KeyLoss($"{change} with {kept:N0} of {had:N0} keys, by the last count before", had, noticedAt) : null;
+    }
+
+    // A process that continues the stream of another tells the first offset that it did not get from there. That also
+    // holds after a start from a snapshot. Seen with Redis 8.8.0 and Valkey 9.1.0.
+    private static KeyLoss? CompareOffsets(Term? before, RedisFacts facts, string change, long noticedAt)
+    {
+        if (before is not { Position: { Stream: { } stream } last } || facts.Find("master_replid2") != stream)
+        {
+            return null;
+        }
+
+        var missing = last.Offset + 1 - facts.Number("second_repl_offset");
+        return missing > 0 && (missing % PingBytes != 0 || facts.Keys < before.LastingKeys)
+            ? new KeyLoss($"{change} without at least {missing:N0} bytes of the last writes", Had: 0, noticedAt) : null;
     }
 
     // The last writes of a primary can come after its last answer.
@@ -103,7 +124,10 @@ internal sealed class RedisKeyLosses
     }
 
     // The latest answer of a process as a primary.
-    private sealed record Term(string RunId, BigInteger Slots, long LastingKeys, KeyLoss? Loss);
+    private sealed record Term(string RunId, BigInteger Slots, long LastingKeys, Position Position, KeyLoss? Loss);
+
+    // How far a primary has written its stream of replication, in bytes.
+    private sealed record Position(string? Stream, long Offset);
 
     // The time is the uptime of the process, in seconds.
     private sealed record KeyLoss(string Clause, long Had, long NoticedAt);

@@ -334,8 +334,9 @@ internal sealed class RedisNodeList(string address)
 
     private static string? DescribeUnanswered(NodeLine self, NodeLine? unanswered) => unanswered is null ? null
         : $"{self.Id[..NameLetters]} gets no answer from {unanswered.Id[..NameLetters]} on the cluster bus, but has "
-            + $"not flagged it. The fault can be at either end: check the bus port of {unanswered.Address}, that this "
-            + $"address is right, and whether {self.Address} loses packets. A failover can need that connection.";
+            + $"not flagged it. The fault can be at either end: check the firewalls of {self.Address} and of "
+            + $"{unanswered.Address} for the bus port, by default 10000 higher, and that the latter address is right. "
+            + "A failover can need that connection.";
 
     private long Number(string name) => new RedisFacts(Facts).Number(name);
 

@@ -218,7 +218,7 @@ public sealed class RedisNodeListTests
             """);
 
         Assert.Equal(isDoubtful, answer.Doubt is not null);
-        Assert.Equal(isDoubtful, $"{answer.Doubt}".Contains("whether 10.0.0.1:6379 loses packets"));
+        Assert.Equal(isDoubtful, $"{answer.Doubt}".Contains("firewalls of 10.0.0.1:6379 and of 10.0.0.2:6379"));
     }
 
     [Fact]

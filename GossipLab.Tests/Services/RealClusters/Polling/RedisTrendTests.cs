@@ -127,6 +127,28 @@ public sealed class RedisTrendTests
 
         var warning = losses.Check(primary with { Self = "n4" }, Keyspace("d", kept));
 
+        Assert.Equal(clause is null ? null : $"the primary {clause}, by the last count before", warning);
+    }
+
+    // The primary was last seen with 18 keys at offset 5,000 of stream x. A ping has 14 bytes.
+    [Theory]
+    [InlineData("n4", "x", 4_851, 18, "n4 has taken over without at least 150 bytes of the last writes")]
+    [InlineData("n1", "x", 4_851, 18, "n1 has restarted without at least 150 bytes of the last writes")]
+    [InlineData("n4", "x", 4_791, 13, "n4 has taken over without at least 210 bytes of the last writes")]
+    [InlineData("n4", "x", 4_973, 18, null)]
+    [InlineData("n4", "x", 5_001, 18, null)]
+    [InlineData("n4", "x", 5_100, 13, null)]
+    [InlineData("n4", "y", 4_851, 18, null)]
+    public void A_new_primary_that_lacks_a_few_writes_gets_a_warning(
+        string node, string stream, int firstOwnOffset, int keys, string? clause)
+    {
+        var losses = new RedisKeyLosses();
+        var primary = new PollAnswer("n1", []) { OwnShare = 0.3, OwnSlots = 1 };
+        losses.Check(primary, Keyspace("a", "keys=18\nmaster_replid:x\nmaster_repl_offset:5000"));
+        var after = Keyspace("d", $"keys={keys}\nmaster_replid2:{stream}\nsecond_repl_offset:{firstOwnOffset}");
+
+        var warning = losses.Check(primary with { Self = node }, after);
+
         Assert.Equal(clause is null ? null : $"the primary {clause}", warning);
     }
 
