@@ -96,7 +96,7 @@ internal static class DataLosses
             ? facts.Between(signs[0], signs[^1]) : $"at about {LogFacts.List(firsts.ConvertAll(facts.TimeOf))}";
         var failover = FindUnplannedTakeover(facts) is { } won && won.At > signs[^1] + MaxReconnect
             ? $", and in the failover at {facts.TimeOf(won.At)}" : "";
-        return $"Data may have been lost {times}{failover}.";
+        return $"Data may have been lost {times}{failover}. The writes can be older.";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>

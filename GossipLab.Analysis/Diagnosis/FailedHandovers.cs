@@ -30,19 +30,19 @@ internal static class FailedHandovers
             + "so it is still a replica, and may lack writes. If its primary runs, do not stop that before INFO "
             + "replication shows the same offset at both.").Take(MaxTold);
 
-    /// <summary>Returns the line of each primary that is shut down with writes that its replica lacks.</summary>
+    /// <summary>Returns the line of each primary that is shut down while its replica is behind.</summary>
     public static IEnumerable<LogEvent> FindLastingLags(LogFacts facts) =>
         from lag in facts.Log.Side.Of(LogEventKind.ReplicaLagging).LatestFirst().DistinctBy(one => one.Author)
         where (OwnLines.FindFinalShutdown(facts, lag.Author)?.At - lag.At)?.Duration() <= MaxElection
         where !facts.DataWarnings.Exists(warning => warning.At > lag.At)
         select lag;
 
-    /// <summary>Warns of each primary that is shut down with writes that its replica lacks, until a failover.</summary>
+    /// <summary>Warns of each primary that is shut down while its replica is behind, until a failover.</summary>
     public static IEnumerable<string> DescribeLags(LogFacts facts) => (
         from lag in FindLastingLags(facts)
-        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} with writes that its "
-            + "replica lacks. Its slots take no requests until it is back or replaced. Copy its files before you start "
-            + "it: after a failover it drops those writes.").Take(MaxTold);
+        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was "
+            + "behind, by writes or only by pings. Its slots take no requests until it is back or replaced. Copy its "
+            + "files before you start it: after a failover it drops such writes.").Take(MaxTold);
 
     /// <summary>Returns whether a node has given up on a failover only while it cleared the flags of a cut.</summary>
     /// <remarks>When a cut ends, a replaced primary follows its successor before it finds that one reachable.</remarks>

@@ -97,6 +97,11 @@ internal static class InterruptionSearch
 
             var isOpen = gaps is [.., { Until: null } last]
                 && (found.At - last.Last <= MaxPause || (elected is not null && found.At <= lastFound));
+            if (isOpen && IsOnlyHeard(facts, found))
+            {
+                continue;
+            }
+
             if (found.IsElection || found.Kind == LogEventKind.ServerFound)
             {
                 elected = found.At;
@@ -122,6 +127,24 @@ internal static class InterruptionSearch
             .Select(gap => WithLaterElection(facts, gap));
     }
 
+    // The report of an election is gossip. It also reaches a server that the leader cannot reach, which goes on to miss
+    // one for longer than a request can have waited.
+    private static bool IsOnlyHeard(LogFacts facts, LogEvent report)
+    {
+        if (!report.IsElection || !facts.Servers.Contains(report.Author))
+        {
+            return false;
+        }
+
+        var near = EventIndex
+            .Within(EventIndex.AsArray(facts.Log.Elections), report.At - MaxHold, report.At + MaxHold + FirstElection)
+            .Where(found => found.Author == report.Author && found.Kind != LogEventKind.LeadershipLost).ToList();
+        var misses = near.SkipWhile(found => found.At <= report.At).TakeWhile(found => !found.IsElection).ToList();
+        return misses is [var first, .., var last] && first.At <= report.At + MaxHold && last.At > report.At + MaxHold
+            && !near.Exists(found => found.Kind == LogEventKind.LeadershipAcquired && found.At <= last.At)
+            && !(LeaderVacancy.FindKnown(facts, report.Author, report.At - MaxHold)?.At <= last.At);
+    }
+
     // A registration needs a leader. A request from before an election can fail after it.
     private static bool MayBeOver(LogFacts facts, InterruptionReport gap) =>
         RaftServers.HasRegainedContact(facts, gap.First.Author, gap.Last)
@@ -135,8 +158,14 @@ internal static class InterruptionSearch
     {
         var isOpen = gap is { Until: null, First.Kind: LogEventKind.LeaderMissing };
         return isOpen && LeaderVacancy.FindKnown(facts, gap.First.Author, gap.Last) is { } known
+            && !(FindStartAfterPause(facts, gap)?.At < known.At)
             ? gap with { Until = known.At, IsOngoing = false } : gap;
     }
+
+    // A process that is down misses no leader.
+    private static LogEvent? FindStartAfterPause(LogFacts facts, InterruptionReport gap) =>
+        facts.Next(gap.First.Author, LogEventKind.Started, gap.Last) is { } start && start.At - gap.Last > MaxPause
+            ? start : null;
 
     // The report of an election is gossip, which a member can miss although it follows the new leader.
     private static InterruptionReport WithLaterElection(LogFacts facts, InterruptionReport gap)
@@ -234,6 +263,8 @@ internal static class InterruptionSearch
                 + $"{LastLines.AsOf(facts, all.Members)}.",
             _ when same[^1].LaterElection is { } later => $". {facts.NameOf(later.Author)} knew a new one at "
                 + $"{facts.TimeOf(later.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
+            _ when same is [var only] && FindStartAfterPause(facts, only) is { } restart =>
+                $". It was started again at {facts.TimeOf(restart.At)}.",
             _ => ". No known line tells whether or when that ended.",
         };
         if (all.IsOngoing && state.HasLostQuorum)

@@ -290,7 +290,7 @@ internal static class MissedMembers
         orderby outage.From
         select $"The majority that was lost at {facts.TimeOf(outage.From)} was back without "
             + $"{facts.NameOf(outage.Member)}. So another primary was missing too, for which there is no incident: "
-            + "look for a cut of the network or a second pause at that time.").TakeLast(1);
+            + "look for a crash, a cut of the network or a second pause at that time.").TakeLast(1);
 
     private static LogEvent? FindServiceWithout(LogFacts facts, LogOutage outage) =>
         outage.First.Kind == LogEventKind.Unheard

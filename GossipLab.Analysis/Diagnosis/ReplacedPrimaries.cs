@@ -7,8 +7,10 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class ReplacedPrimaries
 {
     private const int MaxTold = 3;
+    private const string Delay = "A refusal begins at least cluster-node-timeout after the cut.";
     private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
-        + "each that still runs, and copy its files before you repair the network, or start a successor that is down.";
+        + "each that still runs, and copy its files. Until then, do not repair the network, nor start a successor that "
+        + "is down.";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -189,9 +191,9 @@ internal static class ReplacedPrimaries
 
         return same is [var only]
             ? $"{names}, a primary, was cut off before it began to refuse commands {When(facts, same)}, and a replica "
-                + $"took over. If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
+                + $"took over. {Delay} If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
             : $"the primaries {names} were cut off before they began to refuse commands {When(facts, same)}, and a "
-                + $"failover followed. If they took writes that did not reach their replicas, {Rescue}";
+                + $"failover followed. {Delay} If they took writes that did not reach their replicas, {Rescue}";
     }
 
     private static LogEvent? FindRestartBefore(LogFacts facts, LogEvent loss) =>

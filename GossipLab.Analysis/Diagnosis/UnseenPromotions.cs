@@ -61,10 +61,10 @@ internal static class UnseenPromotions
     public static IEnumerable<string> DescribeWithoutLog(LogFacts facts) =>
         from vote in facts.Log.Events.Where(found => IsVoteForUnseenWinner(facts, found)).TakeLast(1)
         where !DataLosses.IsWarnedOf(facts, vote.At) && !DataLosses.FindCopiesOfUnseen(facts).Any()
-        let near = facts.Within(vote.At - MaxSkew, vote.At + MaxSkew)
-        where near.Any(found => found.IsFailure) && !near.Any(found => found.Kind == LogEventKind.Promoted)
+        where facts.AllOutages.Any(outage => outage.Contains(vote.At))
+        where !facts.Within(vote.At - MaxSkew, vote.At + MaxSkew).Any(found => found.Kind == LogEventKind.Promoted)
         select $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, which only the votes "
-            + "of others show. Writes that had not reached it are lost. Add its log.";
+            + "of others show. Writes that had not reached it are lost. Add its log from that time.";
 
     /// <summary>Returns a note for each of these promotions.</summary>
     public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Events

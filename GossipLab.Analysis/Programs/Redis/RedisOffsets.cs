@@ -6,7 +6,7 @@ namespace GossipLab.Analysis.Programs.Redis;
 /// Compares offsets of a replication. A primary without any client also gets ahead of a replica that it does not reach,
 /// because its pings count. Seen with Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
-internal static class RedisOffsets
+public static class RedisOffsets
 {
     private const int PingBytes = 14;
 
@@ -18,13 +18,17 @@ internal static class RedisOffsets
 
     /// <summary>Returns whether the first offset of a text is ahead of the last by more than such messages.</summary>
     /// <param name="text">The end of a line, such as "852, but I can reply up to 809".</param>
-    public static bool DifferByChanges(ReadOnlySpan<char> text)
+    internal static bool DifferByChanges(ReadOnlySpan<char> text)
     {
         const string Separator = ", but I can reply up to ";
         var place = text.IndexOf(Separator, StringComparison.Ordinal);
-        return place > 0 && ReadNumber(text) - ReadNumber(text[(place + Separator.Length)..]) is > 0 and var lead
-            && !CanBePings(lead) && !CanBePings(lead - QueryBytes);
+        return place > 0 && ReadNumber(text) - ReadNumber(text[(place + Separator.Length)..]) is { } lead
+            && HasChanges(lead);
     }
+
+    /// <summary>Returns whether a part of a replication must have changes, because pings cannot fill it.</summary>
+    /// <param name="bytes">Its length in bytes. The result is false unless that is positive.</param>
+    public static bool HasChanges(long bytes) => bytes > 0 && !CanBePings(bytes) && !CanBePings(bytes - QueryBytes);
 
     private static bool CanBePings(long bytes) => bytes is >= 0 and <= MaxPings * PingBytes && bytes % PingBytes == 0;
 

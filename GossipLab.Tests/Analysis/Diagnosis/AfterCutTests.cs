@@ -88,6 +88,38 @@ public sealed class AfterCutTests
         "n2, n3, n4 and n6 refused commands for 33.3 s",
         Assert.Single(Of("valkey-successor-is-killed-during-a-cut").Interruptions).Text);
 
+    // n1 is cut off, killed at 10:36:40, and started two minutes later. The others have a leader meanwhile.
+    [Fact]
+    public void A_server_misses_no_leader_while_it_is_down()
+    {
+        var gap = Of("consul-leader-is-cut-off-killed-and-started").Interruptions
+            .Single(one => one.Text.StartsWith("n1 found no leader"));
+
+        Assert.Null(gap.Until);
+        Assert.Contains("and 10:36:35. It was started again at 10:38:37.", gap.Text);
+    }
+
+    // The port of Raft is blocked at n2 from 10:40:08 on. The gossip tells it of an election at 10:41:51.
+    [Fact]
+    public void A_server_that_only_hears_of_an_election_has_not_found_a_leader() => Assert.Contains(
+        Of("consul-blocked-server-hears-of-an-election").Interruptions,
+        one => one.Text.StartsWith("n2 found no leader at times between 10:40:20 and 10:42:27. No known line"));
+
+    // The writes that n1 drops are from 10:36:12, when it was cut off.
+    [Fact]
+    public void The_times_of_a_loss_are_not_given_as_those_of_the_writes()
+    {
+        var diagnosis = Of("valkey-writes-in-the-first-second-of-a-cut");
+
+        Assert.EndsWith("between 10:36:30 and 10:36:43. The writes can be older.", diagnosis.State?.Headline);
+        Assert.Contains("at least cluster-node-timeout after the cut", diagnosis.DataWarnings[0]);
+    }
+
+    // The primary has been down for 31 s when its stale replica is forced to take over.
+    [Fact]
+    public void A_late_failover_to_a_replica_without_a_log_is_told_too() => Assert.Contains(
+        Of("redis-forced-successor-without-a-log").Notes, note => note.Contains("took over at 10:37:28"));
+
     // n4 and n5 are cut off from all servers until 09:53:12. n4 is restarted at 09:52:31.
     [Fact]
     public void A_client_has_no_server_until_it_reports_one_also_across_a_restart() => Assert.Contains(

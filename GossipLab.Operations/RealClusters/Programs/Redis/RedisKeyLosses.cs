@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Numerics;
+using GossipLab.Analysis.Programs.Redis;
 using GossipLab.Operations.RealClusters.Polling;
 
 namespace GossipLab.Operations.RealClusters.Programs.Redis;
@@ -17,12 +18,10 @@ internal sealed class RedisKeyLosses
     private const int MinLostKeys = 10;
     private const double MinLostShare = 0.1;
 
-    // An idle primary sends its replicas nothing else.
-    private const int PingBytes = 14;
-
     private readonly ConcurrentDictionary<string, Term> _byNode = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<BigInteger, Term> _bySlots = new();
     private readonly ConcurrentDictionary<string, string> _unsynchronized = new(StringComparer.Ordinal); // Run ids.
+    private readonly ConcurrentDictionary<string, Fork> _forks = new(StringComparer.Ordinal); // By the old stream.
 
     /// <summary>Adds the next answer of a node. Returns a clause about a loss in the last minutes; or null.</summary>
     /// <param name="answer">The answer.</param>
@@ -38,6 +37,7 @@ internal sealed class RedisKeyLosses
         if (answer.OwnShare is not > 0)
         {
             _byNode.TryRemove(name, out _);
+            CompareWithFork(facts);
             KeepReplica(name, id, facts);
             return null;
         }
@@ -53,6 +53,8 @@ internal sealed class RedisKeyLosses
                 ?? CompareOffsets(before, facts, "restarted", noticedAt: 0),
             _ => before.Loss,
         };
+        var dropped = FindDropped(id, facts, uptime);
+        loss ??= dropped;
         if (uptime - loss?.NoticedAt > WarningSeconds)
         {
             loss = null;
@@ -87,8 +89,50 @@ internal sealed class RedisKeyLosses
         }
 
         var missing = last.Offset + 1 - facts.Number("second_repl_offset");
-        return missing > 0 && (missing % PingBytes != 0 || facts.Keys < before.LastingKeys)
-            ? new KeyLoss($"{change} without at least {missing:N0} bytes of the last writes", Had: 0, noticedAt) : null;
+        return IsLoss(missing, before.LastingKeys - facts.Keys) ? DescribeLoss(change, missing, noticedAt) : null;
+    }
+
+    private static bool IsLoss(long bytes, long? keys) => RedisOffsets.HasChanges(bytes) || (bytes > 0 && keys > 0);
+
+    private static KeyLoss DescribeLoss(string change, long bytes, long noticedAt) =>
+        new($"{change} without at least {bytes:N0} bytes of the last writes", Had: 0, noticedAt);
+
+    // A primary that was cut off or frozen shows how far it got only when it is back, until it has its new copy.
+    private void CompareWithFork(RedisFacts facts)
+    {
+        if (facts.Find("master_replid") is { } stream && _forks.TryGetValue(stream, out var fork))
+        {
+            var missing = facts.Number("master_repl_offset") - fork.Offset;
+            if (IsLoss(missing, facts.Keys - facts.ShortLivedKeys - fork.Keys))
+            {
+                _forks.TryUpdate(stream, fork with { Missing = missing }, fork);
+            }
+        }
+    }
+
+    // Keeps where a primary has left the stream of its predecessor, and returns a loss that another node has shown.
+    private KeyLoss? FindDropped(string id, RedisFacts facts, long uptime)
+    {
+        var offset = facts.Number("second_repl_offset") - 1;
+        if (offset < 0 || facts.Find("master_replid2") is not { } stream)
+        {
+            return null;
+        }
+
+        var fork = _forks.GetValueOrDefault(stream);
+        if (fork?.RunId != id)
+        {
+            _forks[stream] = new Fork(id, offset, facts.Keys ?? 0);
+            return null;
+        }
+
+        var isNew = fork is { Missing: > 0, IsTold: false };
+        if (isNew)
+        {
+            _forks[stream] = fork with { IsTold = true };
+        }
+
+        return isNew ? DescribeLoss("taken over", fork.Missing, uptime) : null;
     }
 
     // The last writes of a primary can come after its last answer.
@@ -108,10 +152,11 @@ internal sealed class RedisKeyLosses
 
     private void Keep(string name, Term term)
     {
-        if (_byNode.Count + _bySlots.Count >= 4 * PolledCluster.MaxMembers)
+        if (_byNode.Count + _bySlots.Count + _forks.Count >= 6 * PolledCluster.MaxMembers)
         {
             _byNode.Clear(); // Nodes come and go.
             _bySlots.Clear();
+            _forks.Clear();
         }
 
         if (_byNode.TryGetValue(name, out var before) && before.Slots != term.Slots)
@@ -128,6 +173,9 @@ internal sealed class RedisKeyLosses
 
     // How far a primary has written its stream of replication, in bytes.
     private sealed record Position(string? Stream, long Offset);
+
+    // The last offset that a primary has of an earlier stream, and its keys when it was first seen after that.
+    private sealed record Fork(string RunId, long Offset, long Keys, long Missing = 0, bool IsTold = false);
 
     // The time is the uptime of the process, in seconds.
     private sealed record KeyLoss(string Clause, long Had, long NoticedAt);

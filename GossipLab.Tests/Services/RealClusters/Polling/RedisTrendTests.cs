@@ -136,6 +136,7 @@ public sealed class RedisTrendTests
     [InlineData("n1", "x", 4_851, 18, "n1 has restarted without at least 150 bytes of the last writes")]
     [InlineData("n4", "x", 4_791, 13, "n4 has taken over without at least 210 bytes of the last writes")]
     [InlineData("n4", "x", 4_973, 18, null)]
+    [InlineData("n4", "x", 4_908, 18, null)] // Four pings, and the question before a shutdown.
     [InlineData("n4", "x", 5_001, 18, null)]
     [InlineData("n4", "x", 5_100, 13, null)]
     [InlineData("n4", "y", 4_851, 18, null)]
@@ -150,6 +151,25 @@ public sealed class RedisTrendTests
         var warning = losses.Check(primary with { Self = node }, after);
 
         Assert.Equal(clause is null ? null : $"the primary {clause}", warning);
+    }
+
+    // n4 has taken over at offset 5,000, which is all that n1 had when it last answered.
+    [Theory]
+    [InlineData(7_150, 63, true)]
+    [InlineData(5_028, 13, false)]
+    public void A_primary_that_returns_from_a_cut_shows_the_writes_that_it_drops(int offset, int keys, bool isWarned)
+    {
+        var losses = new RedisKeyLosses();
+        var successor = new PollAnswer("n4", []) { OwnShare = 1 };
+        var promoted = Keyspace("d", "keys=13\nmaster_replid2:x\nsecond_repl_offset:5001");
+        var returned = Keyspace("a", $"keys={keys}\nmaster_replid:x\nmaster_repl_offset:{offset}");
+        losses.Check(successor, promoted);
+        losses.Check(new PollAnswer("n1", []), returned);
+        losses.Check(successor, promoted);
+
+        var warning = losses.Check(successor, promoted);
+
+        Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has taken over without at least 2,150 bytes"));
     }
 
     [Fact]
