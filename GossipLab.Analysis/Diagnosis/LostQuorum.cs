@@ -150,7 +150,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
         var since = running.Max(FindFirstMissOfProcess);
         var isBlockTold = causes.Any(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: null });
-        var timeouts = isBlockTold ? null : DescribeTimeouts(facts, running);
+        var timeouts = isBlockTold ? null : DescribeCut(facts, causes, running) ?? DescribeTimeouts(facts, running);
         var reason = DescribeTooFewVoters(facts, running, since) ?? timeouts ?? DescribeRemovals(facts, running);
         if (TlsFailures.DescribeLasting(facts, causes) is { } errors)
         {
@@ -194,6 +194,15 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     private static string AdviseOrder(LogFacts facts, int[] removed, int[] needed) =>
         $" A server that was removed earlier has no vote, which holds for {facts.NamesOf(removed)}: "
         + $"bring back {facts.NamesOf(needed)} first.";
+
+    // Connections then time out in both directions, and at every port.
+    private static string? DescribeCut(LogFacts facts, IReadOnlyList<LikelyCause> causes, int[] running)
+    {
+        var cuts = causes.Where(cause => cause is { Kind: FaultKind.Partition, Period.Status: IncidentStatus.Ongoing });
+        int[] apart = [.. running.Intersect(cuts.SelectMany(cut => cut.Affected))];
+        return apart.Length == 0 || apart.Length == running.Length ? null
+            : $" The network is cut between {facts.NamesOf(apart)} and the other servers: repair that first.";
+    }
 
     // A candidate asks each server for its vote, and a connection takes 10 s to time out.
     private static string? DescribeTimeouts(LogFacts facts, int[] running)

@@ -286,7 +286,11 @@ internal static class Onsets
         var isOfOtherSide = facts.AllOutages.Any(outage =>
             outage.From == from && outage.Next is { } next && own.Contains(next) && !own.Contains(outage));
         var isLater = (isOfOtherSide || onset > own.Min(outage => outage.From)) && onset > from;
-        return isLater && !(onset > cause.Period.Until) ? onset : from;
+
+        // Without its log, nothing shows that a member ran until a sign that comes only with its return.
+        var isOfReturn = !isOfOtherSide && onset > cause.Period.Until - Moment
+            && cause.Members.All(member => !facts.Log.Members[member].HasLog);
+        return isLater && !isOfReturn && !(onset > cause.Period.Until) ? onset : from;
     }
 
     private static TimeSpan StartOfCut(LogFacts facts, LikelyCause cause, List<LogOutage> own)

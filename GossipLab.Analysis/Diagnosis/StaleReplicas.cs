@@ -103,7 +103,8 @@ internal static class StaleReplicas
     private static string DescribeAway(string replica, string primary) =>
         $"{replica}, a replica of {primary}, may lack its last writes. It can take over as soon as it is back, and "
         + $"{primary} then drops them. Copy the data files of both first. If those of {primary} have the keys, start "
-        + $"it, and wait for cluster_state:ok before you bring {replica} back.";
+        + $"it, and bring {replica} back only when all other primaries report cluster_state:ok. {primary} itself does "
+        + "so too early, while the others still flag it.";
 
     private static bool HasEnded(List<LikelyCause> causes, int member) => causes.Exists(cause =>
         cause.Kind is FaultKind.StoppedProcess or FaultKind.Shutdown or FaultKind.MassRestart

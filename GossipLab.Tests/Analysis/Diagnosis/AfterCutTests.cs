@@ -120,6 +120,22 @@ public sealed class AfterCutTests
     public void A_late_failover_to_a_replica_without_a_log_is_told_too() => Assert.Contains(
         Of("redis-forced-successor-without-a-log").Notes, note => note.Contains("took over at 10:37:28"));
 
+    // n2 is frozen, and n3 is cut off. n1 and n3 then report timeouts of Raft about each other.
+    [Fact]
+    public void A_cut_that_costs_the_quorum_is_not_blamed_on_the_port_of_Raft() => Assert.Contains(
+        "The network is cut between n3 and the other servers: repair that first.",
+        Of("consul-cut-beside-a-frozen-server-costs-the-quorum").State?.Details);
+
+    // Only the clients have logs. n1 is killed at 11:25:22. n4 is frozen until n1 starts, and is refused just before.
+    [Fact]
+    public void A_crash_is_not_dated_by_a_refusal_at_the_moment_of_the_return()
+    {
+        var diagnosis = Of("consul-client-wakes-as-a-server-without-a-log-returns");
+
+        var crash = Assert.Single(diagnosis.Incidents, one => one.Title == "n1 stopped.");
+        Assert.Contains("11:25:25, until 11:26:39", diagnosis.Describe(crash));
+    }
+
     // n4 and n5 are cut off from all servers until 09:53:12. n4 is restarted at 09:52:31.
     [Fact]
     public void A_client_has_no_server_until_it_reports_one_also_across_a_restart() => Assert.Contains(

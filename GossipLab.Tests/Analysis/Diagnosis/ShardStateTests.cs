@@ -21,7 +21,9 @@ public sealed class ShardStateTests
         var caution = Assert.Single(Of("redis-primary-shut-down-while-its-replica-is-cut-off").Cautions);
 
         Assert.StartsWith("r5, a replica of r1, may lack its last writes.", caution);
-        Assert.EndsWith("start it, and wait for cluster_state:ok before you bring r5 back.", caution);
+
+        // With Redis 8.8.0, the stale replica won in 2 of 2 runs in which only the restarted primary had reported that.
+        Assert.Contains("bring r5 back only when all other primaries report cluster_state:ok.", caution);
     }
 
     [Fact]
