@@ -8,9 +8,9 @@ internal static class ReplacedPrimaries
 {
     private const int MaxTold = 3;
     private const string Delay = "A refusal begins at least cluster-node-timeout after the cut.";
+    private const string Wait = "Until then, do not repair the network, nor start a successor that is down.";
     private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
-        + "each that still runs, and copy its files. Until then, do not repair the network, nor start a successor that "
-        + "is down.";
+        + $"each that still runs, and copy its files. {Wait}";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -219,7 +219,7 @@ internal static class ReplacedPrimaries
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
         { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
-            + "and copy its files. Until then, do not repair the network, nor start a successor that is down.",
+            + $"and copy its files. {Wait}",
     };
 }
 

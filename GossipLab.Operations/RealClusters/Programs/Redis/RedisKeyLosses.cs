@@ -53,8 +53,11 @@ internal sealed class RedisKeyLosses
                 ?? CompareOffsets(before, facts, "restarted", noticedAt: 0),
             _ => before.Loss,
         };
-        var dropped = FindDropped(id, facts, uptime);
-        loss ??= dropped;
+        if (FindDropped(id, facts, uptime) is { } dropped)
+        {
+            loss = (loss ?? dropped) with { NoticedAt = uptime };
+        }
+
         if (uptime - loss?.NoticedAt > WarningSeconds)
         {
             loss = null;
@@ -132,7 +135,8 @@ internal sealed class RedisKeyLosses
             _forks[stream] = fork with { IsTold = true };
         }
 
-        return isNew ? DescribeLoss("taken over", fork.Missing, uptime) : null;
+        // A start from a snapshot leaves a stream in the same way as a failover.
+        return isNew ? DescribeLoss("continued", fork.Missing, uptime) : null;
     }
 
     // The last writes of a primary can come after its last answer.

@@ -169,7 +169,23 @@ public sealed class RedisTrendTests
 
         var warning = losses.Check(successor, promoted);
 
-        Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has taken over without at least 2,150 bytes"));
+        Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has continued without at least 2,150 bytes"));
+    }
+
+    [Fact]
+    public void Writes_that_are_dropped_during_a_warning_start_its_ten_minutes_again()
+    {
+        const string Promoted = "keys=0\nmaster_replid2:x\nsecond_repl_offset:5001";
+        var losses = new RedisKeyLosses();
+        var successor = new PollAnswer("n4", []) { OwnShare = 1 };
+        losses.Check(successor with { Self = "n1" }, Keyspace("a", "keys=1000"));
+        losses.Check(successor, Keyspace("d", Promoted));
+        losses.Check(new PollAnswer("n1", []), Keyspace("a", "keys=1050\nmaster_replid:x\nmaster_repl_offset:7150"));
+
+        int[] uptimes = [599, 1_199, 1_200];
+        var warnings = uptimes.Select(uptime => losses.Check(successor, Keyspace("d", Promoted, uptime)));
+
+        Assert.Equal([true, true, false], warnings.Select(warning => warning is not null));
     }
 
     [Fact]
