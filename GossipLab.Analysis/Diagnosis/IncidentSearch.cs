@@ -3,8 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Divides the problems of a log into incidents, and looks for the cause of each.</summary>
 internal sealed class IncidentSearch(LogFacts facts)
 {
-    private const string MayBeSwapped = "Nodes that were away at the same time are told apart only by the order of "
-        + "their return, so they can have each other's times and quoted lines.";
+    private const string MayBeSwapped = "Nodes that were away at the same time are told apart only by their roles "
+        + "and the order of their return, so they can have each other's times and quoted lines.";
 
     private const int MaxPeriods = 50;
     private const int MaxOfKind = 8;

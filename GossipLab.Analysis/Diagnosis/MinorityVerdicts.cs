@@ -88,7 +88,14 @@ internal static class MinorityVerdicts
 
         bool MissesAnother(int witness) => facts.By(witness, since - Near, since + Near).Where(IsMiss)
             .Concat(EventIndex.Within(facts.Log.Side.Of(LogEventKind.RaftTimeout), since - Near, since + Near))
-            .Any(found => found.Author == witness && found.Subject != accused && !HasReachedMachine(found));
+            .Any(found => found.Author == witness && found.Subject != accused && !HasReachedMachine(found)
+                && !HasHeardOfElectionSince(found));
+
+        // A witness that has heard of an election since it lost a member was not cut off by that loss.
+        bool HasHeardOfElectionSince(LogEvent miss) => facts.OutagesOf(miss.Subject)
+            .Where(outage => outage.Contains(miss.At) && outage.FirstFailure?.At < since)
+            .Any(outage => EventIndex.Within(EventIndex.AsArray(facts.Log.Elections), outage.From + Ending, since)
+                .Any(news => news.Kind == LogEventKind.LeaderElected && news.Author == miss.Author));
 
         // A witness that reaches the machine of a frozen member does not miss it because of a cut.
         bool HasReachedMachine(LogEvent miss) => facts.OutagesOf(miss.Subject).Any(outage => outage.Contains(miss.At)

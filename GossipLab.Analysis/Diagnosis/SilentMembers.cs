@@ -10,6 +10,7 @@ internal static class SilentMembers
     private const int ProbesOfSuspicion = 15;
     private const int MinAttempts = 3;
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ReconnectInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CatchingUp = TimeSpan.FromSeconds(60);
@@ -168,7 +169,7 @@ internal static class SilentMembers
         if (facts.Log.Program.ReportsProbes)
         {
             return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last)
-                || HasStoppedCampaigning(facts, member, last);
+                || HasStoppedCampaigning(facts, member, last) || HasStoppedReconnecting(facts, member, last);
         }
 
         // A node that was removed hears of nothing.
@@ -301,6 +302,23 @@ internal static class SilentMembers
         var own = facts.Log.Elections.Where(found => found.Author == member && found.At >= since).ToList();
         return own.Count >= MinAttempts && own.TrueForAll(found => found.Kind == LogEventKind.LeaderMissing)
             && last - own[^1].At <= ElectionTimeout && LeaderVacancy.FindKnown(facts, member, since) is null;
+    }
+
+    // Serf tries one failed member every 30 s, and skips no turn while it lists at least half of all as failed.
+    private static bool HasStoppedReconnecting(LogFacts facts, int member, TimeSpan last)
+    {
+        if (facts.End - last <= MinAttempts * ReconnectInterval || WasSeenSince(facts, member, last)
+            || !facts.By(member, last - ReconnectInterval - Moment, last).Any(found => found.IsReconnect))
+        {
+            return false;
+        }
+
+        var failed = facts.By(member).Where(found => !found.IsSecondPool).GroupBy(found => found.Subject)
+            .Count(lines => lines.LastOf(ChangesStatus) is { IsFailure: true });
+        return 2 * failed >= facts.Size;
+
+        static bool ChangesStatus(LogEvent found) =>
+            found.IsFailure || found.Kind is LogEventKind.Joined or LogEventKind.Left;
     }
 
     // A replica that is refused tries again every second.

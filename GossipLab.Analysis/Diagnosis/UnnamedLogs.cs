@@ -55,11 +55,11 @@ internal static class UnnamedLogs
                 continue;
             }
 
-            // Of those that stay failed, only a primary is replaced.
+            // Of those that stay failed, only a primary is replaced, or takes slots with it.
             var isLasting = group.TrueForAll(id => id.ReturnedAt == TimeSpan.MaxValue);
-            var replaced = isLasting ? FindReplaced(events, group) : [];
-            var ordered = replaced.Union(group.OrderBy(id => id.ReturnedAt));
-            var owners = taken.OrderBy(log => replaced.Count > 0 && EndsAsReplica(log));
+            var primaries = isLasting ? FindPrimaries(events, group) : [];
+            var ordered = primaries.Union(group.OrderBy(id => id.ReturnedAt));
+            var owners = taken.OrderBy(log => primaries.Count > 0 && EndsAsReplica(log));
             matches.AddRange(ordered.Select(id => id.Name).Zip(owners));
             ids.ForEach(id => id.Candidates.ExceptWith(taken));
         }
@@ -142,9 +142,17 @@ internal static class UnnamedLogs
     }
 
     // An election follows the verdict within moments. A replica that is behind waits longer.
-    private static List<FailedNode> FindReplaced(List<LogEvent> events, List<FailedNode> nodes) =>
-        nodes.FindAll(node => WasReplaced(events, node.FailedAt, Moment)) is [_, ..] prompt
-            ? prompt : nodes.FindAll(node => WasReplaced(events, node.FailedAt, 2 * Moment));
+    private static List<FailedNode> FindPrimaries(List<LogEvent> events, List<FailedNode> nodes)
+    {
+        Predicate<FailedNode>[] signs =
+        [
+            node => WasReplaced(events, node.FailedAt, Moment),
+            node => WasReplaced(events, node.FailedAt, 2 * Moment),
+            node => events.Exists(found => found.Kind == LogEventKind.Unavailable
+                && found.At >= node.FailedAt && found.At <= node.FailedAt + Closing),
+        ];
+        return signs.Select(nodes.FindAll).FirstOrDefault(found => found.Count > 0) ?? [];
+    }
 
     private static bool WasReplaced(List<LogEvent> events, TimeSpan failedAt, TimeSpan within) => events
         .Exists(found => found.Kind == LogEventKind.Promoted && found.At >= failedAt && found.At <= failedAt + within);
