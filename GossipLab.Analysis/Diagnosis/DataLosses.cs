@@ -58,7 +58,7 @@ internal static class DataLosses
 
         warnings.AddRange(ofServers);
         warnings.AddRange(UnassignedSlots.DescribeLoss(facts));
-        warnings.AddRange(DescribeCopiesAfterOutage(facts, warnings));
+        warnings.AddRange(DescribeLateCopies(facts, warnings));
         warnings.AddRange(DescribeTruncated(facts).TakeLast(MaxTold));
         return warnings;
     }
@@ -123,29 +123,30 @@ internal static class DataLosses
             + $"append-only file missing at {facts.TimeOf(line.At)}, and went on as primary. That can be one write or "
             + "many: check DBSIZE.");
 
-    // An excerpt can begin with the copy, and lack the start of the primary. Other logs still have the outage.
-    private static IEnumerable<LogEvent> FindCopiesAfterOutage(LogFacts facts) =>
+    // An excerpt can begin with the copy, and lack the start of the primary. Other logs show an outage before it,
+    // or at least that the cluster is not new.
+    private static IEnumerable<LogEvent> FindLateCopies(LogFacts facts) =>
         from member in facts.Authors
         from load in facts.By(member).Take(1)
         where load.Kind == LogEventKind.LoadedNothing && IsCopy(facts, load)
         where !IsFromSuccessor(facts, load) && !HaveSourcesRunOn(facts, load)
-        where facts.Within(load.At - ProblemPeriod.Pause, load.At)
-            .Any(found => found.IsFailure || found is { Kind: LogEventKind.LostMajority, IsUnconfirmed: false })
+        where facts.Within(TimeSpan.MinValue, load.At).Any(found => found.IsFailure
+            || (load.At - found.At > MaxReconnect && found.Kind is LogEventKind.Available or LogEventKind.Synchronized))
         select load;
 
-    private static List<DataWarning> DescribeCopiesAfterOutage(LogFacts facts, List<DataWarning> told)
+    private static List<DataWarning> DescribeLateCopies(LogFacts facts, List<DataWarning> told)
     {
-        var loads = FindCopiesAfterOutage(facts)
+        var loads = FindLateCopies(facts)
             .Where(load => !told.Exists(warning => (warning.At - load.At).Duration() <= MaxReconnect)).ToList();
-        var text = $"Data may be lost: {ListWithTimes(facts, loads)} copied a primary that had no keys, soon after an "
-            + "outage. The logs begin too late to tell whether that shard had keys before. Check DBSIZE, and keep "
-            + "backups from being overwritten.";
+        var text = $"Data may be lost: {ListWithTimes(facts, loads)} copied a primary that had no keys, in a cluster "
+            + "that was not new. The logs begin too late to tell whether that shard had keys before. Check DBSIZE, and "
+            + "keep backups from being overwritten.";
         return loads.Count == 0 ? [] : [new DataWarning(loads, text)];
     }
 
     private static IEnumerable<string> DescribeCopies(LogFacts facts)
     {
-        var unsure = facts.Authors.Except(Find(facts).Concat(FindCopiesAfterOutage(facts)).Select(load => load.Author))
+        var unsure = facts.Authors.Except(Find(facts).Concat(FindLateCopies(facts)).Select(load => load.Author))
             .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyOfFormerMember(facts, member))
             .OfType<LogEvent>().ToList();
         if (unsure.Count > 0)

@@ -51,8 +51,27 @@ internal static class EndGroups
     {
         var firsts = ends.OrderBy(end => end.From).DistinctBy(end => end.Member).ToList();
         var back = ends.Min(end => end.Restart?.At);
-        return firsts.Count > 1 && (back is not { } at || firsts.Exists(end => end.From > at
+        return firsts.Count > 1 && (back is not { } at || firsts.Exists(end => end.Start > at
             && (end is not { Outage: null, Shutdown: null } || facts.By(end.Member, at, end.From - Moment).Any())));
+    }
+
+    /// <summary>Says when members that came back at different times were all down; empty if never.</summary>
+    public static string DescribeOverlap(LogFacts facts, List<ProcessEnd> ends)
+    {
+        var from = ends.Max(end => end.Start);
+        return ends.Count > 1 && ends.TrueForAll(end => end.Kind == EndKind.ShutDownAndRestarted)
+            && ends.Min(end => end.Until) is { } until && until - from > Moment
+            && ends.Max(end => end.Until) - until > Moment
+            ? $" They were down together from {facts.TimeOf(from)} to {facts.TimeOf(until)}." : "";
+    }
+
+    /// <summary>Says when each of a few members that crashed together started; empty if at about one time.</summary>
+    public static string DescribeStarts(LogFacts facts, List<ProcessEnd> ends)
+    {
+        var starts = Distinct(ends).Select(end => end.Restart).OfType<LogEvent>().OrderBy(start => start.At).ToList();
+        return ends[0].Kind == EndKind.Restarted && starts.Count is > 1 and <= ManyMembers
+            && starts[^1].At - starts[0].At > MaxUnnoticed && !AreInTurn(facts, ends)
+            ? $" Started: {DataLosses.ListWithTimes(facts, starts)}." : "";
     }
 
     /// <summary>Returns the names of the members in the order of their ends, as a list in a sentence.</summary>

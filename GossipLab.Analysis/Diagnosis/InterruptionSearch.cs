@@ -65,6 +65,13 @@ internal static class InterruptionSearch
         int HoursSince(TimeSpan time) => (int)(facts.End - time).TotalHours;
     }
 
+    /// <summary>Returns whether all members that still write, a server among them, have long found no leader.</summary>
+    public static bool IsOfAllThatWrite(LogFacts facts, Interruption gap, EndState state) =>
+        gap is { IsOngoing: true, IsOwnView: true, Members.Count: > 1 } && gap.LastMiss - gap.From > FirstElection
+        && gap.Members.Any(facts.Servers.Contains) && state.Absent.All(one => !gap.Members.Contains(one.Member))
+        && facts.Authors.Except(gap.Members).All(other => facts.Log.Members[other].Last <= gap.From
+            && state.Absent.Any(one => one.Member == other));
+
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
     public static bool HasLongGap(LogFacts facts) =>
         FindGaps(facts, facts.Log.Elections).Any(gap => !(gap.Until - gap.First.At <= MaxElection));
@@ -270,6 +277,11 @@ internal static class InterruptionSearch
         if (all.IsOngoing && state.HasLostQuorum)
         {
             return $"{start}{end}";
+        }
+
+        if (IsOfAllThatWrite(facts, all, state))
+        {
+            return $"{start}{end} No other log goes on. Writes through these members fail.";
         }
 
         var view = all.Members.Count == 1 ? "its own view" : "their own view";

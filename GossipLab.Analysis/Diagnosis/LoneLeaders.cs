@@ -57,14 +57,26 @@ internal static class LoneLeaders
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
             + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them.";
 
-    /// <summary>Returns how to bring back some servers if one leads without them as the only voter; or null.</summary>
-    public static string? AdviseOnReturn(LogFacts facts, IReadOnlyList<int> servers) => FindLasting(facts)
-        .Concat(FindRecoveries(facts).Where(alone => servers.All(server => IsAwaySince(facts, server, alone.At))))
-        .FirstOf(alone => !servers.Contains(alone.Author) && FindOthers(facts, alone).Intersect(servers).Any())
-        is { } lone
-            ? $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. To keep "
-                + $"the data of {facts.NameOf(lone.Author)}, move the data folder of {facts.NamesOf(servers)} aside."
-            : null;
+    /// <summary>Returns how to bring back some servers after such an election; null if it does not matter.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="servers">The servers that the advice is about.</param>
+    /// <param name="down">All servers that are down at the end.</param>
+    public static string? AdviseOnReturn(LogFacts facts, IReadOnlyList<int> servers, int[] down)
+    {
+        var leader = FindLasting(facts)
+            .Concat(FindRecoveries(facts).Where(alone => FindEnd(facts, alone) is null
+                && servers.All(server => IsAwaySince(facts, server, alone.At))))
+            .FirstOf(alone => !down.Contains(alone.Author) && FindOthers(facts, alone).Intersect(servers).Any());
+        if (leader is { } lone)
+        {
+            return $"Do not just start a server with its old data: {facts.NameOf(lone.Author)} leads without it. To "
+                + $"keep the data of {facts.NameOf(lone.Author)}, move the data folder of {facts.NamesOf(servers)} "
+                + "aside.";
+        }
+
+        return FindRecoveries(facts).FirstOf(alone => FindOldLeader(facts, alone) is null) is { } recovery
+            ? AdviseOrder(facts, recovery, servers, down) : null;
+    }
 
     /// <summary>Warns if the old voters have replaced such a server, and so its history.</summary>
     /// <remarks>They did in 3 of 4 runs in which they had held an election of their own before they ended.</remarks>
@@ -93,7 +105,26 @@ internal static class LoneLeaders
             + "elect another leader, which lacks the writes since the recovery.";
 
     private static IEnumerable<LogEvent> FindRecoveries(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
-        .TakeLast(1).Where(alone => IsRecovery(facts, alone) && FindEnd(facts, alone) is null);
+        .TakeLast(1).Where(alone => IsRecovery(facts, alone));
+
+    // Servers that have been away since a recovery have no vote, but count each other's.
+    private static string? AdviseOrder(LogFacts facts, LogEvent recovery, IReadOnlyList<int> servers, int[] down)
+    {
+        int[] stale =
+            [.. FindOthers(facts, recovery).Intersect(down).Where(server => IsAwaySince(facts, server, recovery.At))];
+        int[] current = [.. down.Except(stale)];
+        if (stale.Length == 0)
+        {
+            return null;
+        }
+
+        var first = current.Length == 0 ? "" : $"Start {facts.NamesOf(current)} first, with the data as it is. ";
+        var rest = $"Do not start {facts.NamesOf(stale)} with the old data, which is from before the recovery on "
+            + $"{facts.NameOf(recovery.Author)}: that gives no vote.";
+        return !servers.Intersect(stale).Any() ? $"{first}{rest}"
+            : $"{first}{rest} Once there is a leader, move the data folder of {facts.NamesOf(stale)} aside, and "
+                + "start empty.";
+    }
 
     private static bool IsRecovery(LogFacts facts, LogEvent alone) => facts.Log.Side.Of(LogEventKind.PeersRecovered)
         .Any(found => found.Author == alone.Author && (alone.At - found.At).Duration() <= Starting);

@@ -83,10 +83,14 @@ internal sealed class LostConnections(LogFacts facts)
     }
 
     /// <summary>Returns the longest time from an end to its flag among the other outages; null if unknown.</summary>
+    /// <remarks>A replica that was not connected is refused only at its next attempt, which dates no end.</remarks>
     public TimeSpan? FindLongestDetection(LogOutage except) => (
         from outage in facts.AllOutages.TakeLast(MaxCompared)
         where outage != except && outage.First.Kind != LogEventKind.Unheard
-        select outage.From - (FindRefusalOfSuccessor(outage) ?? FindNamedLoss(outage))?.At).Max();
+        let sign = FindRefusalOfSuccessor(outage) ?? FindNamedLoss(outage)
+        where sign is not { Kind: LogEventKind.PrimaryRefused } refusal
+            || facts.Next(refusal.Author, LogEventKind.PrimaryLost, refusal.At - Moment)?.At <= refusal.At
+        select outage.From - sign?.At).Max();
 
     // A replica whose own primary is flagged refuses commands, or holds an election.
     private bool IgnoresVerdict(LogEvent loss, LogOutage outage) => loss.Kind == LogEventKind.PrimaryRefused

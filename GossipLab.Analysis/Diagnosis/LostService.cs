@@ -48,7 +48,7 @@ internal static class LostService
         return causes.ConvertAll(cause => cause with
         {
             Advice = AdviseAfterRestart(causes, cause) ?? AdviseOnLaterFailure(facts, causes, cause, IsLost(cause))
-                ?? AdviseOnEndOfAll(cause) ?? AdviseAfterRecovery(facts, causes, cause)
+                ?? AdviseAfterRecovery(facts, causes, cause) ?? AdviseOnEndOfAll(cause)
                 ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
         });
 
@@ -312,7 +312,8 @@ internal static class LostService
             return null;
         }
 
-        if (LoneLeaders.AdviseOnReturn(facts, cause.Members) is { } advice)
+        int[] down = [.. ends.SelectMany(end => end.Members).Intersect(facts.Servers).Order()];
+        if (LoneLeaders.AdviseOnReturn(facts, cause.Members, down) is { } advice)
         {
             return advice;
         }
@@ -334,8 +335,15 @@ internal static class LostService
         // Those that a leader had removed before did not count in that election.
         var voters = facts.Servers.Where(server => !(FindRemoval(facts, server) < won.At)).ToList();
         var lastEnd = ends.SelectMany(end => end.Outages).Max(outage => (TimeSpan?)outage.From);
-        return 2 * voters.Count(down.Contains) >= voters.Count && won.At - lastEnd > StoppedProcesses.Ending;
+        return 2 * voters.Count(down.Contains) >= voters.Count && won.At - lastEnd > StoppedProcesses.Ending
+            && !HasWinnerRunOn(facts, lastEnd);
     }
+
+    // A recovery takes a restart of the server that then wins.
+    private static bool HasWinnerRunOn(LogFacts facts, TimeSpan? since) =>
+        facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired) is { } won
+        && since is { } from && won.At > from && facts.Log.Members[won.Author].First < from
+        && facts.Next(won.Author, LogEventKind.Started, from) is null;
 
     /// <summary>Says why a quorum can exist although most servers are down; null if that is not the case.</summary>
     public static string? DescribeSmallerQuorum(LogFacts facts, EndState state)

@@ -238,6 +238,11 @@ internal static class StateRemarks
         {
             yield return $"If {facts.NamesOf(servers)} are down, too few servers remain for a quorum, and writes fail.";
         }
+        else if (facts.Log.Program.ReportsProbes && InterruptionSearch.FindReported(facts, state)
+            .FirstOrDefault(one => InterruptionSearch.IsOfAllThatWrite(facts, one, state)) is { } gap)
+        {
+            yield return $"{facts.NamesOf(gap.Members)} find no leader, so writes through them fail.";
+        }
 
         var saves = FailedSaves.DescribeLasting(facts, FailedSaves.Find(facts, state), "save a snapshot");
         var appends = FailedSaves.DescribeLasting(

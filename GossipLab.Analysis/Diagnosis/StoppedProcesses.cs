@@ -204,9 +204,10 @@ internal static class StoppedProcesses
             _ when failed.Length < members.Length => $", and others took {facts.NamesOf(failed)} for failed.",
             _ => ", and others took that for a failure.",
         };
+        var times = EndGroups.DescribeOverlap(facts, ends) + EndGroups.DescribeStarts(facts, ends);
         return new LikelyCause(kind, members)
         {
-            Title = $"{who} {verb}{order}{rest}",
+            Title = $"{who} {verb}{order}{rest}{times}",
             Advice = kind switch
             {
                 FaultKind.StoppedOrHung => "Look whether the process still exists. If it does, it hangs or its machine "

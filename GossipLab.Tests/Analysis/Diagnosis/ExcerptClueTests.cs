@@ -27,13 +27,18 @@ public sealed class ExcerptClueTests
 
     // n1 and n2 are killed. n1 starts without its keys, and n5 copies it. The copy of n4 is that of the new cluster.
     [Fact]
-    public void An_empty_copy_after_an_outage_is_not_called_normal()
+    public void An_empty_copy_in_a_cluster_that_is_not_new_is_not_called_normal()
     {
         var diagnosis = Of("redis-tails-of-a-wiped-shard");
 
         Assert.StartsWith("Data may be lost: n5 at 10:39:52", Assert.Single(diagnosis.DataWarnings));
         Assert.StartsWith("n4 copied", Assert.Single(diagnosis.Notes, note => note.Contains("normal in a new")));
     }
+
+    // n1 is killed and starts without its keys within seconds, so that nobody misses it.
+    [Fact]
+    public void An_empty_copy_needs_no_outage_to_get_a_warning() => Assert.StartsWith(
+        "Data may be lost: n5 at 12:35:47", TailsOf("redis-quick-wipe-then-a-shard-ends", 10).DataWarnings[0]);
 
     // The replica redis-5 ends some seconds before its primary redis-1.
     [Fact]

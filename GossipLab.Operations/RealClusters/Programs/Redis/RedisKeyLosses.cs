@@ -20,7 +20,7 @@ internal sealed class RedisKeyLosses
 
     private readonly ConcurrentDictionary<string, Term> _byNode = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<BigInteger, Term> _bySlots = new();
-    private readonly ConcurrentDictionary<string, string> _unsynchronized = new(StringComparer.Ordinal); // Run ids.
+    private readonly ConcurrentDictionary<string, Unlinked> _unsynchronized = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Fork> _forks = new(StringComparer.Ordinal); // By the old stream.
 
     /// <summary>Adds the next answer of a node. Returns a clause about a loss in the last minutes; or null.</summary>
@@ -48,7 +48,8 @@ internal sealed class RedisKeyLosses
         var loss = before switch
         {
             null => CompareKeys(predecessor, keys, "taken over", uptime)
-                ?? CompareOffsets(predecessor, facts, "taken over", uptime) ?? FindUnsynchronized(name, id, uptime),
+                ?? CompareOffsets(predecessor, facts, "taken over", uptime)
+                ?? FindUnsynchronized(name, id, facts, uptime),
             _ when before.RunId != id => CompareKeys(before, keys, "restarted", noticedAt: 0)
                 ?? CompareOffsets(before, facts, "restarted", noticedAt: 0),
             _ => before.Loss,
@@ -63,8 +64,7 @@ internal sealed class RedisKeyLosses
             loss = null;
         }
 
-        var position = new Position(facts.Find("master_replid"), facts.Number("master_repl_offset"));
-        Keep(name, new Term(id, answer.OwnSlots, keys - facts.ShortLivedKeys, position, loss));
+        Keep(name, new Term(id, answer.OwnSlots, keys - facts.ShortLivedKeys, PositionOf(facts), loss));
         return loss is null ? null : $"the primary {name} has {loss.Clause}";
     }
 
@@ -139,10 +139,22 @@ internal sealed class RedisKeyLosses
         return isNew ? DescribeLoss("continued", fork.Missing, uptime) : null;
     }
 
-    // The last writes of a primary can come after its last answer.
-    private KeyLoss? FindUnsynchronized(string name, string id, long uptime) =>
-        _unsynchronized.TryRemove(name, out var process) && process == id
-            ? new KeyLoss("taken over without having had a link to its predecessor", Had: 0, uptime) : null;
+    // The last writes of a primary can come after its last answer. A link can come and go between two answers of the
+    // replica, which then leaves another stream than it had, or leaves it at a later offset.
+    private KeyLoss? FindUnsynchronized(string name, string id, RedisFacts facts, long uptime)
+    {
+        if (!_unsynchronized.TryRemove(name, out var replica) || replica.RunId != id)
+        {
+            return null;
+        }
+
+        var left = new Position(facts.Find("master_replid2"), facts.Number("second_repl_offset") - 1);
+        var hadLink = left.Offset >= 0 && left != replica.Position;
+        return hadLink ? null : new KeyLoss("taken over without having had a link to its predecessor", Had: 0, uptime);
+    }
+
+    private static Position PositionOf(RedisFacts facts) =>
+        new(facts.Find("master_replid"), facts.Number("master_repl_offset"));
 
     // The value is -1 until a node has had a link, after its start or after it has become a replica.
     private void KeepReplica(string name, string id, RedisFacts facts)
@@ -150,7 +162,7 @@ internal sealed class RedisKeyLosses
         _unsynchronized.TryRemove(name, out _);
         if (facts.Number("master_link_down_since_seconds") < 0 && _unsynchronized.Count < PolledCluster.MaxMembers)
         {
-            _unsynchronized[name] = id;
+            _unsynchronized[name] = new Unlinked(id, PositionOf(facts));
         }
     }
 
@@ -177,6 +189,9 @@ internal sealed class RedisKeyLosses
 
     // How far a primary has written its stream of replication, in bytes.
     private sealed record Position(string? Stream, long Offset);
+
+    // The latest answer of a process as a replica that has had no link.
+    private sealed record Unlinked(string RunId, Position Position);
 
     // The last offset that a primary has of an earlier stream, and its keys when it was first seen after that.
     private sealed record Fork(string RunId, long Offset, long Keys, long Missing = 0, bool IsTold = false);

@@ -215,6 +215,25 @@ public sealed class RedisTrendTests
         Assert.Equal(isWarned ? true : null, warning?.Contains("n4 has taken over without having had a link"));
     }
 
+    // Seen with Valkey 9.1.0: a replica won its election 14 ms after its first copy.
+    [Theory]
+    [InlineData("saved", 493, true)]
+    [InlineData("saved", 2034, false)]
+    [InlineData("copied", 2034, false)]
+    public void A_link_between_two_answers_shows_in_the_stream_that_the_successor_leaves(
+        string stream, int nextOffset, bool isWarned)
+    {
+        var losses = new RedisKeyLosses();
+        var replica = new PollAnswer("n5", []);
+        losses.Check(replica,
+            Keyspace("d", "keys=13\nmaster_link_down_since_seconds:-1\nmaster_replid:saved\nmaster_repl_offset:492"));
+
+        var warning = losses.Check(replica with { OwnShare = 1 },
+            Keyspace("d", $"keys=13\nmaster_replid2:{stream}\nsecond_repl_offset:{nextOffset}"));
+
+        Assert.Equal(isWarned, warning is not null);
+    }
+
     private static RedisFacts Keyspace(string run, string counts, int uptimeSeconds = 0) =>
         new($"run_id:{run}\nuptime_in_seconds:{uptimeSeconds}\n# Keyspace\ndb0:{counts}");
 
