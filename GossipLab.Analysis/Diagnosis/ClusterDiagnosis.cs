@@ -339,7 +339,8 @@ public sealed record ClusterDiagnosis
         LogFacts facts, IncidentSearch search, List<LikelyCause> causes, EndState state) =>
     [
         .. search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state))
-            .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one, state))),
+            .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one, state)))
+            .Select(one => MinorityVerdicts.WithDoubt(facts, one, state)),
         .. OwnSideFailures.Find(facts, causes),
         .. JoinDelays.FindIncidents(facts, causes),
         .. UnreachedVoters.FindOthers(facts, causes),

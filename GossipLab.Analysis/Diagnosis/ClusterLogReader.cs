@@ -397,7 +397,8 @@ public sealed class ClusterLogReader
 
     // No cause may account for such a line, so it is also counted as a warning.
     private static bool IsOnlyHint(LogEventKind kind) =>
-        kind is LogEventKind.RaftExcluded or LogEventKind.RaftStalled || FailedRequests.IsSign(kind);
+        kind is LogEventKind.RaftExcluded or LogEventKind.RaftStalled or LogEventKind.VoteRejected
+        || FailedRequests.IsSign(kind);
 
     // "[time][G] 'name': value" has the time of the measurement, not that of its writing.
     private static bool IsMetric(ReadOnlySpan<char> line) => line.IndexOf('\'') is >= 0 and var quote

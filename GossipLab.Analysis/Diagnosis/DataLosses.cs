@@ -97,12 +97,11 @@ internal static class DataLosses
             ? facts.Between(signs[0], signs[^1]) : $"at about {LogFacts.List(firsts.ConvertAll(facts.TimeOf))}";
         var failover = FindUnplannedTakeover(facts) is { } won && won.At > signs[^1] + MaxReconnect
             ? $", and in the failover at {facts.TimeOf(won.At)}" : "";
-        return $"Data may have been lost {times}{failover}. The writes can be older.";
+        return $"Data may have been lost {times}{failover}. That can include older writes.";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
-    public static bool IsWarnedOf(LogFacts facts, TimeSpan at) =>
-        facts.DataWarnings.Exists(warning => (warning.At - at).Duration() <= MaxReconnect);
+    public static bool IsWarnedOf(LogFacts facts, TimeSpan at) => IsNear(facts.DataWarnings, at);
 
     // A replica that is asked to take over first waits for all writes of its primary, unless it is forced.
     private static LogEvent? FindUnplannedTakeover(LogFacts facts) => facts.Log.Events.LastOf(won =>
@@ -123,32 +122,37 @@ internal static class DataLosses
             + $"append-only file missing at {facts.TimeOf(line.At)}, and went on as primary. That can be one write or "
             + "many: check DBSIZE.");
 
-    // An excerpt can begin with the copy, and lack the start of the primary. Other logs show an outage before it,
-    // or at least that the cluster is not new.
-    private static IEnumerable<LogEvent> FindLateCopies(LogFacts facts) =>
-        from member in facts.Authors
-        from load in facts.By(member).Take(1)
-        where load.Kind == LogEventKind.LoadedNothing && IsCopy(facts, load)
-        where !IsFromSuccessor(facts, load) && !HaveSourcesRunOn(facts, load)
-        where facts.Within(TimeSpan.MinValue, load.At).Any(found => found.IsFailure
-            || (load.At - found.At > MaxReconnect && found.Kind is LogEventKind.Available or LogEventKind.Synchronized))
-        select load;
+    // The copies of an empty primary for which no line shows that the shard had keys.
+    private static IEnumerable<LogEvent> FindUnsureCopies(LogFacts facts, List<DataWarning> told) => facts.Authors
+        .Except(Find(facts).Select(load => load.Author))
+        .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyOfFormerMember(facts, member, told))
+        .OfType<LogEvent>();
+
+    // An excerpt can lack the start of the primary. Other logs still show that the cluster is not new.
+    private static bool IsLate(LogFacts facts, LogEvent load)
+    {
+        return !HaveSourcesRunOn(facts, load)
+            && facts.Within(TimeSpan.MinValue, load.At).Any(found => found.Author != load.Author && ShowsAge(found));
+
+        bool ShowsAge(LogEvent found) => found.IsFailure
+            || (found.Kind is LogEventKind.Available or LogEventKind.Synchronized && load.At - found.At > MaxReconnect);
+    }
 
     private static List<DataWarning> DescribeLateCopies(LogFacts facts, List<DataWarning> told)
     {
-        var loads = FindLateCopies(facts)
-            .Where(load => !told.Exists(warning => (warning.At - load.At).Duration() <= MaxReconnect)).ToList();
+        var loads = FindUnsureCopies(facts, told).Where(load => IsLate(facts, load) && !IsNear(told, load.At)).ToList();
         var text = $"Data may be lost: {ListWithTimes(facts, loads)} copied a primary that had no keys, in a cluster "
-            + "that was not new. The logs begin too late to tell whether that shard had keys before. Check DBSIZE, and "
-            + "keep backups from being overwritten.";
+            + "that was not new. The logs do not tell whether that shard had keys before. Check DBSIZE, and keep "
+            + "backups from being overwritten.";
         return loads.Count == 0 ? [] : [new DataWarning(loads, text)];
     }
 
+    private static bool IsNear(List<DataWarning> warnings, TimeSpan at) =>
+        warnings.Exists(warning => (warning.At - at).Duration() <= MaxReconnect);
+
     private static IEnumerable<string> DescribeCopies(LogFacts facts)
     {
-        var unsure = facts.Authors.Except(Find(facts).Concat(FindLateCopies(facts)).Select(load => load.Author))
-            .Select(member => FindCopies(facts, member).FirstOrNull() ?? FindCopyOfFormerMember(facts, member))
-            .OfType<LogEvent>().ToList();
+        var unsure = FindUnsureCopies(facts, facts.DataWarnings).Where(load => !IsLate(facts, load)).ToList();
         if (unsure.Count > 0)
         {
             var names = facts.NamesOf(unsure.ConvertAll(load => load.Author));
@@ -286,7 +290,7 @@ internal static class DataLosses
         found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized;
 
     // Only a node that has started under a new id is known to belong to a shard that may be new.
-    private static LogEvent? FindCopyOfFormerMember(LogFacts facts, int member)
+    private static LogEvent? FindCopyOfFormerMember(LogFacts facts, int member, List<DataWarning> told)
     {
         if (facts.By(member).LastOf(found => found.Kind == LogEventKind.LoadedNothing) is not { } load
             || !IsCopy(facts, load) || IsOfNewCluster(facts, load) || IsFromSuccessor(facts, load))
@@ -297,7 +301,7 @@ internal static class DataLosses
         var isNew = facts.By(member, TimeSpan.MinValue, load.At)
             .LastOf(found => found.Kind is LogEventKind.Identified or LogEventKind.Resumed)
             is { Kind: LogEventKind.Identified };
-        var isTold = facts.DataWarnings.Exists(warning => (warning.At - load.At).Duration() <= MaxReconnect);
+        var isTold = IsNear(told, load.At);
         var isPlanned = facts.Restarts.LastOf(start => start.Author == member && start.At <= load.At) is { } restart
             && facts.Starts.ShutdownBefore(restart) is not null;
         var isLater = !isNew && !isTold && !isPlanned && HasHistory(facts, load) && !HaveSourcesRunOn(facts, load);

@@ -42,9 +42,24 @@ internal static class FarSides
             {
                 Title = $"{cut.Title} At {facts.TimeOf(join.At)} {name} met another server in the WAN pool, so the "
                     + "network seems to be repaired. It has not joined the LAN pool again.",
-                Advice = $"Tell {name} to join, or restart it. If that fails, the cut lasts. {cut.Advice}",
+                Advice = AdviseJoin(name, cut),
                 Period = cut.Period with { LastSeen = lastMiss.At },
+                RepairedAt = join.At,
                 For = [.. cut.For, new LogEvidence("It reaches the other side again.", facts.LinesOf([join]))],
+            };
+        }
+
+        if (FindVoteRequest(facts, cut) is { } request)
+        {
+            var name = facts.NameOf(cut.Members.Contains(request.Author) ? request.Author : request.Subject);
+            return cut with
+            {
+                Title = $"{cut.Title} At {facts.TimeOf(request.At)} a request of {facts.NameOf(request.Subject)} for a "
+                    + $"vote reached {facts.NameOf(request.Author)}, so the network seems to be repaired.",
+                Advice = AdviseJoin(name, cut),
+                Period = cut.Period with { LastSeen = FindTimeouts(facts, cut).Last(one => one.At < request.At).At },
+                RepairedAt = request.At,
+                For = [.. cut.For, new LogEvidence("The two sides reach each other again.", facts.LinesOf([request]))],
             };
         }
 
@@ -61,6 +76,7 @@ internal static class FarSides
             Title = $"{cut.Title} From {facts.TimeOf(first.At)} on, connections to {names} were refused and no longer "
                 + "timed out, so the network may be repaired.",
             Period = cut.Period with { LastSeen = first.At },
+            RepairedAt = first.At,
         };
     }
 
@@ -87,6 +103,30 @@ internal static class FarSides
 
     private static bool IsLasting(LogFacts facts, LikelyCause cause) =>
         cause is { Kind: FaultKind.Partition, Period.Until: null } && facts.Log.Program.ReportsProbes;
+
+    private static string AdviseJoin(string name, LikelyCause cut) =>
+        $"Tell {name} to join, or restart it. If that fails, the cut lasts. {cut.Advice}";
+
+    // A server without a leader asks for votes every few seconds, also those that the gossip lists as failed. A cut
+    // of the gossip alone lets these requests pass all the time, so connections must have timed out before.
+    private static LogEvent? FindVoteRequest(LogFacts facts, LikelyCause cut)
+    {
+        if (!IsLasting(facts, cut) || FindTimeouts(facts, cut) is not [var first, .., var last]
+            || FindAcross(facts, cut).Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false }))
+        {
+            return null;
+        }
+
+        return facts.Log.Side.Of(LogEventKind.VoteRejected).FirstOf(found => Crosses(facts, cut, found)
+            && found.At > first.At && found.At >= last.At - DialTimeout);
+    }
+
+    private static List<LogEvent> FindTimeouts(LogFacts facts, LikelyCause cut) =>
+        [.. facts.Log.RaftTimeouts.Where(found => Crosses(facts, cut, found))];
+
+    private static bool Crosses(LogFacts facts, LikelyCause cut, LogEvent found) =>
+        found.At > cut.From && found.Subject < facts.MemberCount
+        && cut.Members.Contains(found.Author) != cut.Members.Contains(found.Subject);
 
     // Each pool tries its failed members on its own, at random. A server that starts behind a cut and is among its own
     // contacts joins itself, and never tries the first pool again.
@@ -118,9 +158,7 @@ internal static class FarSides
 
     private static IEnumerable<LogEvent> FindAcross(LogFacts facts, LikelyCause cut) => facts
         .Within(cut.From, facts.End).Concat(facts.Echoes).Concat(facts.Log.RaftTimeouts)
-        .Where(found => found.At > cut.From && found.Subject < facts.MemberCount
-            && cut.Members.Contains(found.Author) != cut.Members.Contains(found.Subject))
-        .OrderBy(found => found.At);
+        .Where(found => Crosses(facts, cut, found)).OrderBy(found => found.At);
 
     // A server that runs behind a cut writes every few seconds. One that is started again would do so too.
     private static IEnumerable<LogEvent> FindRefusalsOfOwnSide(LogFacts facts, LikelyCause cut) =>
@@ -135,7 +173,7 @@ internal static class FarSides
     // A firewall that rejects connections does so from the start of the cut.
     private static List<LogEvent> FindRefusals(LogFacts facts, LikelyCause cut)
     {
-        if (!IsLasting(facts, cut) || facts.Log.RaftTimeouts.Where(Crosses).ToList() is not [.., var last] timeouts)
+        if (!IsLasting(facts, cut) || facts.Log.RaftTimeouts.Where(GoesOut).ToList() is not [.., var last] timeouts)
         {
             return [];
         }
@@ -143,11 +181,11 @@ internal static class FarSides
         var unreached = timeouts.Select(found => found.Subject).ToHashSet();
         return
         [
-            .. facts.Log.RaftRefusals.Where(found => Crosses(found) && unreached.Contains(found.Subject))
+            .. facts.Log.RaftRefusals.Where(found => GoesOut(found) && unreached.Contains(found.Subject))
                 .Where(found => found.At > last.At - DialTimeout && facts.Log.Members[found.Subject].Last < found.At),
         ];
 
-        bool Crosses(LogEvent found) => found.At >= cut.From && found.Subject < facts.MemberCount
+        bool GoesOut(LogEvent found) => found.At >= cut.From && found.Subject < facts.MemberCount
             && cut.Members.Contains(found.Author) && !cut.Members.Contains(found.Subject);
     }
 }

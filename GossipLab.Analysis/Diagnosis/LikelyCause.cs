@@ -194,6 +194,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>For a partition: which side has most servers, or else most members.</summary>
     internal PartitionSide Majority { get; init; }
 
+    /// <summary>For a partition whose members are not back: the first sign of a repair; null if none.</summary>
+    internal TimeSpan? RepairedAt { get; init; }
+
     /// <summary>For a partition: whether its one member was cut off from all others.</summary>
     internal bool IsAlone { get; init; }
 

@@ -272,6 +272,9 @@ public enum LogEventKind
     /// <summary>The author, a leader, has begun to replicate to the port of Raft of the subject.</summary>
     RaftReached,
 
+    /// <summary>The author has got a request for its vote from the subject, and has rejected it.</summary>
+    VoteRejected,
+
     /// <summary>The author, a leader, has added the subject to Raft without a vote.</summary>
     NonVoterAdded,
 

@@ -53,7 +53,8 @@ internal sealed class LoneRefusals(ClusterLog log)
         var haveWritten = facts.Authors.Any(
             other => other != loss.Author && facts.Log.Members[other].Last > loss.At + Moment);
         return $"No other log confirms what {name} lost at {at}: it may have been removed or reset (del-node, CLUSTER "
-            + "RESET), or cut off." + (haveWritten ? "" : " If it was not, check whether the others still run.");
+            + "RESET), or cut off, or may know no owner of a slot (DELSLOTS)."
+            + (haveWritten ? "" : " If not, check whether the others still run.");
     }
 
     /// <summary>

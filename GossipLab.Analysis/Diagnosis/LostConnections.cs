@@ -66,7 +66,7 @@ internal sealed class LostConnections(LogFacts facts)
         {
             { Shutdown: not null } => null,
             { Restart: not null, Outage: { } outage } when FindRefusalOfSuccessor(outage) is { } refusal =>
-                FindLossBeforeRefusal(facts, refusal.At) ?? refusal,
+                FindLossBeforeRefusal(facts, refusal.At) is { } lost && !HasReply(lost, refusal.At) ? lost : refusal,
             { Restart: { } restart } => FindLossBeforeRestart(facts, restart) ?? FindNamedLoss(end.Outage),
             { EndedAt: { } at } => FindLossBeforeRefusal(facts, at) ?? FindEarlierRefusal(end.Member, at),
             _ => null,

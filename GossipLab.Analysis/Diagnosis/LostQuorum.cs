@@ -59,6 +59,10 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             IsCertain: true);
     }
 
+    /// <summary>Returns whether a server was removed while there was still a leader to take its vote.</summary>
+    public static bool WasRemovedBefore(LogFacts facts, int server) =>
+        FindStart(facts) is { } lost && WasRemovedBy(facts, server, lost - MaxRemoval);
+
     // A server is removed from the voters by a write, so only a removal before the first failed write counts.
     private static LostQuorum? FindByFailedStores(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {
@@ -102,9 +106,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // Only a leader can add a server again, so one that it had removed does not help to elect the next.
     private static string DescribeFormerVoters(LogFacts facts, List<AbsentMember> gone, List<int> away)
     {
-        var since = facts.Vacancies is [.., { Election: null } vacancy] ? vacancy.From
-            : facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection).LastOrNull()?.At;
-        if (since is not { } lost)
+        if (FindStart(facts) is not { } lost)
         {
             return "";
         }
@@ -114,6 +116,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         return byRemoval.Count < 2 ? DescribeUnseenRemoval(gone)
             : AdviseOrder(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
     }
+
+    private static TimeSpan? FindStart(LogFacts facts) => facts.Vacancies is [.., { Election: null } vacancy]
+        ? vacancy.From : facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection).LastOrNull()?.At;
 
     // A leader removes a failed server within seconds.
     private static string DescribeUnseenRemoval(List<AbsentMember> gone) =>

@@ -260,12 +260,13 @@ internal static class LostService
     {
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
+        var copy = facts.DataWarnings.Exists(loss => loss.At > cause.From) ? "Copy the data folders first. " : "";
         return cause switch
         {
-            _ when isLost && hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data: "
-                + $"writes need a majority of the servers. {cause.Advice}",
-            _ when hasServer && IsLastingEnd(cause) => "Start each server that is down, with its data, and stop no "
-                + "other meanwhile: writes need a majority of the servers. Replace one only while the others have a "
+            _ when isLost && hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its "
+                + $"data: writes need a majority of the servers. {cause.Advice}",
+            _ when hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its data, and stop "
+                + "no other meanwhile: writes need a majority of the servers. Replace one only while the others have a "
                 + $"leader. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
                 when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
@@ -274,8 +275,8 @@ internal static class LostService
             { Kind: FaultKind.FrozenProcess, Period.Until: null } when hasServer => "Let the server continue, or "
                 + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
-            { Period.Until: null, Members: [var only] }
-                when isLost && hasServer && FindRemoval(facts, only) is not null =>
+            { Period.Until: null, Members: [var only] } when isLost && hasServer
+                && (FindRemoval(facts, only) is not null || LostQuorum.WasRemovedBefore(facts, only)) =>
                 "A leader has removed it from the voters, so its start alone does not restore the majority. Bring back "
                     + "the other servers first, or repair their network if they run. Then start it.",
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "

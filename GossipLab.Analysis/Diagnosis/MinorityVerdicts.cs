@@ -57,6 +57,22 @@ internal static class MinorityVerdicts
         };
     }
 
+    /// <summary>Puts the same doubt before the advice of an incident without a cause that rests on a few.</summary>
+    public static LikelyCause WithDoubt(LogFacts facts, LikelyCause incident, EndState state)
+    {
+        if (incident is not { Kind: FaultKind.Unknown, Members: [var member], Period.Until: null }
+            || !state.Absent.Any(one => one.Member == member && one.IsOneSided && one.Kind == Absence.ListedAsFailed)
+            || Witnesses.Of(facts, member) is not [var witness] || facts.OnlyAuthor >= 0
+            || LoneVerdicts.FindLoneAccuser(facts, member) is not null
+            || GossipTrouble.FindDoubtOfAuthors(facts, member) is not null)
+        {
+            return incident;
+        }
+
+        var doubt = $"Only {facts.NameOf(witness)} misses it in these logs, and may itself be cut off: look at both.";
+        return incident with { Advice = $"{doubt} {incident.Advice}" };
+    }
+
     private static bool IsOneSided(LogFacts facts, LogOutage outage) =>
         MayBeCutOff(facts, [.. outage.Listers.Union(outage.Accusers)], outage.Member, outage.From)
         && (!IsOfProcess(facts, outage) || HasRunUntilNext(facts, outage));

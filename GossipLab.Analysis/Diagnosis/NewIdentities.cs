@@ -54,7 +54,14 @@ internal static class NewIdentities
                        && FindJoin(facts, start) is not null))
                select start.Author,
         ];
-        return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {facts.Log.Program.UnflaggedOldId}";
+        var advice = Array.TrueForAll(members, HasReplicated)
+            ? "Replication has begun since. Check with CLUSTER NODES that no old id is left, above all none with slots."
+            : facts.Log.Program.UnflaggedOldId;
+        return members.Length == 0 ? null : $"{DescribeOrigin(facts, members)} {advice}";
+
+        bool HasReplicated(int member) => facts.By(member)
+            .LastOf(found => found.Kind is LogEventKind.Identified or LogEventKind.Synchronized)
+            is { Kind: LogEventKind.Synchronized };
     }
 
     /// <summary>Says which of the nodes outside the cluster have an old id that is flagged.</summary>

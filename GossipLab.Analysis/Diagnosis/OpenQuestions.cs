@@ -250,9 +250,10 @@ internal static class OpenQuestions
 
         if (losses.Count > 0)
         {
-            return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "
-                + "primaries, or some slots had no owner. If these are the logs of all primaries, they all ran, and no "
-                + "slots were removed (CLUSTER FORGET, DELSLOTS), the network was divided. ";
+            return UnseenPromotions.DescribeAt(facts, losses) ?? "Nodes refused commands, but named no failed node. So "
+                + "they could not reach a majority of the primaries, or some slots had no owner. If these are the logs "
+                + "of all primaries, they all ran, and no slots were removed (CLUSTER FORGET, DELSLOTS), the network "
+                + "was divided. ";
         }
 
         int[] replicas =

@@ -76,7 +76,8 @@ public sealed record OutageBar(
             var to = EndOf(outage, cause, absent, state);
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
-            bars.AddRange(diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : Divide(bar, absent));
+            var parts = diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : Divide(bar, absent);
+            bars.AddRange(parts.SelectMany(part => DivideAtRepair(part, cause?.RepairedAt)));
             if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {
                 int[] own = [.. witnesses.Except(cause.Members)];
@@ -109,6 +110,11 @@ public sealed record OutageBar(
 
         return [bar with { Kind = OutageBarKind.Suspected, To = verdict }, bar with { From = verdict }];
     }
+
+    // After a sign of a repair, a member is still missed, but need no longer be cut off.
+    private static OutageBar[] DivideAtRepair(OutageBar bar, TimeSpan? repair) =>
+        bar.Kind == OutageBarKind.CutOff && repair is { } at && at > bar.From && at < bar.To
+            ? [bar with { To = at }, bar with { Kind = OutageBarKind.Unknown, From = at }] : [bar];
 
     // A member that is removed behind a cut has not failed for that.
     private bool Tells(OutageBar lasting) => From <= lasting.From && To >= lasting.To

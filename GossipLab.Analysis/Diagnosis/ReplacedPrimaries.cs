@@ -8,7 +8,7 @@ internal static class ReplacedPrimaries
 {
     private const int MaxTold = 3;
     private const string Delay = "A refusal begins at least cluster-node-timeout after the cut.";
-    private const string Wait = "Until then, do not repair the network, nor start a successor that is down.";
+    private const string Wait = "Until then, do not repair a cut that lasts, nor start a successor that is down.";
     private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
         + $"each that still runs, and copy its files. {Wait}";
 

@@ -23,7 +23,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.ReachedItself, LogEventKind.PrimaryBusy, LogEventKind.AppendFileCreated,
         LogEventKind.LeaveTimedOut, LogEventKind.ReplicaAhead, LogEventKind.AppendFileWritten,
         LogEventKind.SnapshotRestored, LogEventKind.Bootstrapped, LogEventKind.FirstEntries,
-        LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated,
+        LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -66,6 +66,16 @@ internal static class UnseenPromotions
         select $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, which only the votes "
             + "of others show. Writes that had not reached it are lost. Add its log from that time.";
 
+    /// <summary>Says that all refusals came with a vote for a replica, so after a verdict; null if not.</summary>
+    public static string? DescribeAt(LogFacts facts, List<LogEvent> refusals)
+    {
+        var votes = refusals.ConvertAll(refusal => facts.Within(refusal.At - Election, refusal.At + Election)
+            .FirstOf(found => IsVoteForUnseenWinner(facts, found)));
+        return votes.Contains(null) || votes[^1] is not { } vote ? null
+            : $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, and nodes refused "
+                + "commands meanwhile. The logs lack the verdict on its primary. ";
+    }
+
     /// <summary>Returns a note for each of these promotions.</summary>
     public static IEnumerable<string> Describe(LogFacts facts) => facts.Log.Events
         .Where(found => found is { Kind: LogEventKind.Promoted, IsInferred: true }).Take(MaxTold)

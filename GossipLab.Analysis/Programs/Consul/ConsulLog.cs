@@ -80,6 +80,7 @@ internal static class ConsulLog
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
             OfAddress("pipelining replication", LogEventKind.RaftReached) with { Read = ReadPeer },
+            OfAddress("rejecting vote request", LogEventKind.VoteRejected) with { Read = ReadCandidate },
             OfAddress("command=AddNonvoter", LogEventKind.NonVoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddStaging", LogEventKind.VoterAdded) with { Read = ReadAdded },
             OfAddress("command=AddVoter", LogEventKind.VoterAdded) with { Read = ReadAdded },
@@ -178,6 +179,13 @@ internal static class ConsulLog
         var peer = after[..Math.Max(0, after.IndexOf('}'))];
         var address = LogAddress.At(peer[(peer.LastIndexOf(' ') + 1)..]);
         return message with { Subject = address, Address = address };
+    }
+
+    private static LogMessage ReadCandidate(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        var field = LogName.FindField(after, "from") is { Length: > 0 } from
+            ? from : LogName.FindField(after, "candidate");
+        return message with { Subject = LogAddress.At(field), Address = LogAddress.At(field) };
     }
 
     private static LogMessage ReadAdded(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)

@@ -186,6 +186,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
     [
         SilenceNote(members),
+        LoneViewNote(members),
         RivalNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         DataLossNote(facts),
@@ -210,7 +211,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
         Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):",
             WithAddresses(facts.ReplicasWithoutFailover)),
-        Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:", facts.StaleIds),
+        Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id from CLUSTER NODES on every node:",
+            facts.StaleIds),
     ];
 
     private static string HealthyHeadline(int all, ClusterFacts facts)
@@ -286,6 +288,11 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? SilenceNote(IReadOnlyList<MemberReading> members) => members
         .Where(member => member.Condition == MemberCondition.Silent).Select(member => member.Refusal).Distinct()
         .ToList() is [{ } problem] ? $"The reason: {problem}." : null;
+
+    // A member that is cut off takes all others for failed, and whoever asks it can be on its side.
+    private static string? LoneViewNote(IReadOnlyList<MemberReading> members) =>
+        members.Where(member => member.Answers).ToList() is [var only] && members.Count(one => one.HasFailed) > 1
+            ? $"Only {only.Name} answers, and may itself be cut off: check from another machine too." : null;
 
     // Answers are of different moments, so a slot that moves in a healthy cluster can count twice.
     private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
@@ -367,12 +374,15 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
         if (facts.MissingServers > 0)
         {
+            string[] left = [.. facts.Left.Union(facts.LeftServers).Order(StringComparer.Ordinal)];
             var overlap = facts switch
             {
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
                     " The missing one can have failed and been removed, which leaves no name. Unless it was "
                     + $"replaced, one that has left or was removed also counts as missing: {Join(facts.LeftServers)}.",
+                { Left.Count: > 0 } => " These members, which can be servers or clients, have left or were removed "
+                    + $"after a failure: {Join(left)}.",
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs.",
             };

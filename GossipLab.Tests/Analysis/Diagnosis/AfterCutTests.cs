@@ -111,7 +111,7 @@ public sealed class AfterCutTests
     {
         var diagnosis = Of("valkey-writes-in-the-first-second-of-a-cut");
 
-        Assert.EndsWith("between 10:36:30 and 10:36:43. The writes can be older.", diagnosis.State?.Headline);
+        Assert.EndsWith("between 10:36:30 and 10:36:43. That can include older writes.", diagnosis.State?.Headline);
         Assert.Contains("at least cluster-node-timeout after the cut", diagnosis.DataWarnings[0]);
     }
 

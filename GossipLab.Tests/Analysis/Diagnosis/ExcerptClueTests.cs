@@ -3,7 +3,7 @@ using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>Partial logs lack the usual lines, and others stand in. From Consul 1.7.3 and Redis 8.8.0.</summary>
+/// <summary>Partial logs lack the usual lines, and others stand in. From Consul, Redis and Valkey.</summary>
 public sealed class ExcerptClueTests
 {
     // Only the clients have logs. n1 is killed, n2 is elected, and n2 is killed 20 s later.
@@ -39,6 +39,40 @@ public sealed class ExcerptClueTests
     [Fact]
     public void An_empty_copy_needs_no_outage_to_get_a_warning() => Assert.StartsWith(
         "Data may be lost: n5 at 12:35:47", TailsOf("redis-quick-wipe-then-a-shard-ends", 10).DataWarnings[0]);
+
+    // n1 and its successor n5 are killed in turn, and both start without their keys.
+    [Fact]
+    public void An_empty_copy_of_a_former_primary_gets_the_warning_too() => Assert.StartsWith(
+        "Data may be lost: n1 at 12:54:59",
+        Assert.Single(Of("redis-tails-of-a-shard-that-crashes-in-turn").DataWarnings));
+
+    // n2 is shut down, and n6 takes over. Five lines of each log are left.
+    [Fact]
+    public void Refusals_at_the_moment_of_a_vote_do_not_suggest_a_divided_network() => Assert.Contains(
+        "took over at 12:53:51, and nodes refused commands meanwhile",
+        Of("valkey-tails-with-only-the-votes-of-a-failover").Summary);
+
+    // n3 is shut down and removed. Then the leader n2 is killed.
+    [Fact]
+    public void The_removal_of_a_server_counts_also_without_the_log_of_the_leader() => Assert.Contains(
+        "its start alone does not restore the majority",
+        Of("consul-shutdown-then-the-leader-without-a-log-ends").Incidents[0].Advice);
+
+    // Only n1 misses n5, which has no fault.
+    [Fact]
+    public void The_advice_names_a_single_witness_that_may_be_cut_off() => Assert.Contains(
+        TailsOf("consul-inbound-block-is-repaired-as-a-server-ends", 12).Incidents,
+        one => one.Advice.StartsWith("Only n1 misses it in these logs", StringComparison.Ordinal));
+
+    // n5 has a wrong password from 12:53:09 on. Its primary n1 is killed at 12:53:30.
+    [Fact]
+    public void A_crash_keeps_its_time_after_the_restart_although_the_replica_had_no_link()
+    {
+        var diagnosis = Of("redis-primary-of-a-refused-replica-restarts");
+
+        var crash = Assert.Single(diagnosis.Incidents, one => one.Kind == FaultKind.StoppedProcess);
+        Assert.StartsWith("noticed at 12:53:30", diagnosis.Describe(crash));
+    }
 
     // The replica redis-5 ends some seconds before its primary redis-1.
     [Fact]

@@ -102,7 +102,7 @@ public sealed class FaultAfterRestartTests
         Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("6 members were down at the same time"));
         Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n5 at 06:08:18 and n5 at 06:08:34"));
         Assert.EndsWith(
-            "Data may have been lost between 06:08:18 and 06:08:40. The writes can be older.",
+            "Data may have been lost between 06:08:18 and 06:08:40. That can include older writes.",
             diagnosis.State?.Headline);
     }
 }

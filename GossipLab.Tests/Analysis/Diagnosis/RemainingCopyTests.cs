@@ -73,11 +73,11 @@ public sealed class RemainingCopyTests
         text => text.Contains("served as a primary between 09:11:19 and 09:11:25"));
 
     [Theory]
-    [InlineData("valkey-rotated-before-a-shard-restarts-empty", "n1 copied a primary that had no keys at 09:42:42")]
-    [InlineData("valkey-tails-after-a-shard-restarts-empty", "The last was n1.")]
-    [InlineData("redis-tails-after-an-empty-replica-takes-over", "The last was n1.")]
-    public void An_empty_copy_in_a_cluster_that_is_not_new_gets_a_note(string recording, string part) =>
-        Assert.Contains(Of(recording).Notes, text => text.Contains(part));
+    [InlineData("valkey-rotated-before-a-shard-restarts-empty", "n1 at 09:42:42")]
+    [InlineData("valkey-tails-after-a-shard-restarts-empty", "n1 at 09:42:42")]
+    [InlineData("redis-tails-after-an-empty-replica-takes-over", "n1 at 10:07:19")]
+    public void An_empty_copy_in_a_cluster_that_is_not_new_gets_a_warning(string recording, string copy) =>
+        Assert.Contains($"{copy} copied a primary that had no keys", Assert.Single(Of(recording).DataWarnings));
 
     [Fact]
     public void A_side_that_refuses_commands_is_not_said_to_take_writes() => Assert.Contains(

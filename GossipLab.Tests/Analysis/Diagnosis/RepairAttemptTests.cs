@@ -54,7 +54,7 @@ public sealed class RepairAttemptTests
 
     [Fact]
     public void A_takeover_behind_a_cut_gives_two_primaries() => Assert.Matches(
-        "two primaries.*do not repair the network", Assert.Single(Of("valkey-takeover-behind-a-cut").DataWarnings));
+        "two primaries.*do not repair a cut", Assert.Single(Of("valkey-takeover-behind-a-cut").DataWarnings));
 
     [Fact]
     public void A_log_that_begins_with_an_empty_primary_gets_a_note_on_its_data() => Assert.Contains(

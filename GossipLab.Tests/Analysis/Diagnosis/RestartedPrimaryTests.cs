@@ -14,7 +14,8 @@ public sealed class RestartedPrimaryTests
     {
         var diagnosis = Of(Busy);
 
-        Assert.EndsWith("Data may have been lost at 02:20:30. The writes can be older.", diagnosis.State!.Headline);
+        Assert.EndsWith("Data may have been lost at 02:20:30. That can include older writes.",
+            diagnosis.State!.Headline);
         Assert.StartsWith("Data is lost, unless the shard was empty before: r2 at 02:20:30", diagnosis.Notes[0]);
     }
 

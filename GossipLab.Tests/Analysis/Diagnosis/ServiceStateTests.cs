@@ -97,9 +97,10 @@ public sealed class ServiceStateTests
         "n1 copied a primary that had no keys at 04:22:15, which is normal in a new or empty shard.",
         Diagnose(LogsOf(EmptyShard, name => name == "n1")).Notes[0]);
 
+    // This shard was always empty. One whose empty replica has taken over leaves the same tails, and has lost all keys.
     [Fact]
-    public void The_return_of_a_replaced_primary_is_no_alarm_in_a_tail() => Assert.Matches(
-        "^n2, n4 and n5 copied a primary that had no keys between [0-9:]+ and 14:51:08, which is normal",
+    public void The_return_of_a_primary_to_an_empty_shard_gets_a_reserved_warning_in_a_tail() => Assert.Matches(
+        "^Data may be lost: n2 at 14:51:08 copied .* The logs do not tell whether that shard had keys before",
         Diagnose(Read("sequences/redis-tails-of-a-returning-primary")).Notes[0]);
 
     [Theory]

@@ -229,7 +229,7 @@ public sealed class ClusterVerdictTests
 
         Assert.DoesNotContain("FORGET", TextOf(Round([Dead])));
         Assert.EndsWith(
-            "run CLUSTER FORGET with the whole id on every node: old.",
+            "run CLUSTER FORGET with the whole id from CLUSTER NODES on every node: old.",
             TextOf(Round([Dead with { Name = "old", Address = ":0" }])));
     }
 
