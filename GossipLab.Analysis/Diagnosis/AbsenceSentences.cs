@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Puts the members that take no part at the end of the logs into words.</summary>
 internal static class AbsenceSentences
 {
+    private const string MayBeBack = "may be back after a leave or removal, or may still be away";
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns a part of a sentence for each group of members of which the same is known.</summary>
@@ -16,17 +17,22 @@ internal static class AbsenceSentences
         var present = some.Where(one => one.AsOf is null)
             .GroupBy(one => (one.Kind, MayRun: mayRun(one), By: ByWhom(facts, one)))
             .OrderBy(same => (same.Key.Kind, same.Key.MayRun))
-            .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + IdsOf(same));
+            .Select(same => Describe(facts, [.. same], same.Key.MayRun, same.Key.By) + IdsOf(same, same.Key.By));
         var earlier = some.Where(one => one.AsOf is not null)
             .GroupBy(one => (SecondOf(one.AsOf), SecondOf(one.RanUntil)))
-            .Select(same => DescribeEarlier(facts, [.. same]) + IdsOf(same));
+            .Select(same => DescribeEarlier(facts, [.. same]) + IdsOf(same, ""));
         return present.Concat(earlier);
 
         static long? SecondOf(TimeSpan? time) => time?.Ticks / TimeSpan.TicksPerSecond;
 
-        string IdsOf(IEnumerable<AbsentMember> same) => facts.Log.Program.ReportsProbes ? "" : DescribeSame(facts,
-            absent.Where(id => id.Kind <= Absence.ListedAsFailed
-                && same.Any(log => CanBeSame(facts, log, id.Member))));
+        // After the names of further nodes, the words must say whom they are about.
+        string IdsOf(IEnumerable<AbsentMember> same, string byWhom)
+        {
+            var ids = absent.Where(id => id.Kind <= Absence.ListedAsFailed
+                && same.Any(log => CanBeSame(facts, log, id.Member)));
+            var subject = byWhom.Length == 0 ? "" : $"{facts.NamesOf([.. same.Select(one => one.Member)])}: ";
+            return facts.Log.Program.ReportsProbes ? "" : DescribeSame(facts, ids, subject);
+        }
     }
 
     /// <summary>Returns whether a log can be that of a node that has only an id, which this log never names.</summary>
@@ -37,10 +43,10 @@ internal static class AbsenceSentences
         && !HasOtherAddress(facts, log, id);
 
     /// <summary>Returns the words that tie a name to other names that the same node can have; empty if none.</summary>
-    public static string DescribeSame(LogFacts facts, IEnumerable<AbsentMember> others)
+    public static string DescribeSame(LogFacts facts, IEnumerable<AbsentMember> others, string subject = "")
     {
         var names = others.Select(one => facts.NameOf(one.Member).Split(' ')[0]).ToList();
-        return names.Count == 0 ? "" : $" (perhaps the same as {LogFacts.List(names, "or")})";
+        return names.Count == 0 ? "" : $" ({subject}perhaps the same as {LogFacts.List(names, "or")})";
     }
 
     /// <summary>Says which members ran after the last line against them, unless another sentence does.</summary>
@@ -141,9 +147,9 @@ internal static class AbsenceSentences
             Absence.LeftEarlier when same.TrueForAll(absent => HasReplicated(facts, absent)) =>
                 ("seems to be back", "seem to be back"),
             Absence.LeftEarlier when same.TrueForAll(absent => LastLines.MissesOthers(facts, absent.Member)) =>
-                ("still missed others after its leave or removal", "still missed others after their leave or removal"),
-            Absence.LeftEarlier =>
-                ("may be back after a leave or removal", "may be back after a leave or removal"),
+                ("left or was removed, and still missed others afterward",
+                    "left or were removed, and still missed others afterward"),
+            Absence.LeftEarlier => (MayBeBack, MayBeBack),
             Absence.StillFlagged when same.Exists(absent => Recoveries.WasForgotten(facts, absent)) =>
                 ($"was back, but is forgotten or still {word}", $"were back, but are forgotten or still {word}"),
             Absence.StillFlagged when same.Exists(absent => Recoveries.IsQuiet(facts, absent.Member)) =>

@@ -76,6 +76,32 @@ internal static class EndRemarks
             yield return $"{condition}CLUSTER NODES shows which has failed.";
         }
 
+        foreach (var hang in FindSignsOfHang(facts, ends, lost))
+        {
+            yield return hang;
+        }
+
+        if (ends is [{ Kind: EndKind.Restarted, Restart: { } again }]
+            && UnjoinedMembers.DescribeUnnoticedEnd(facts, again) is { } unnoticed)
+        {
+            yield return unnoticed;
+        }
+
+        if (ends.DistinctBy(end => end.Member).Count() > 1
+            && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }
+                && lost.FindFirstLoss(end) is null))
+        {
+            yield return SharedStart;
+        }
+        else if (ends.Select(lost.FindFirstLoss).OfType<LogEvent>().Select(loss => loss.At).ToList() is [_, _, ..] times
+            && times.Max() - times.Min() > StoppedProcesses.Ending && !EndGroups.AreInTurn(facts, ends))
+        {
+            yield return $"They ended at different times, {facts.Between(times.Min(), times.Max())}.";
+        }
+    }
+
+    private static IEnumerable<string> FindSignsOfHang(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
+    {
         if (ends is [{ Kind: EndKind.Stopped } late]
             && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
         {
@@ -96,22 +122,29 @@ internal static class EndRemarks
             yield return flag;
         }
 
-        if (ends is [{ Kind: EndKind.Restarted, Restart: { } again }]
-            && UnjoinedMembers.DescribeUnnoticedEnd(facts, again) is { } unnoticed)
+        if (ends.TrueForAll(end => end.Kind == EndKind.Restarted && end.Member == ends[0].Member)
+            && ends[0].Outage is { } before && WasReplacedWhileConnected(facts, before))
         {
-            yield return unnoticed;
+            yield return "Its replica had lost no connection when it took over. So it first hung or was cut off, or "
+                + "its machine was down, and a kill may have been the repair.";
+        }
+    }
+
+    // The end of a process closes the connection of its replica at once. An election follows a verdict within moments.
+    private static bool WasReplacedWhileConnected(LogFacts facts, LogOutage outage)
+    {
+        if (outage.FirstFailure is not { Kind: not LogEventKind.Unheard } verdict)
+        {
+            return false;
         }
 
-        if (ends.DistinctBy(end => end.Member).Count() > 1
-            && ends.Exists(end => end is { IsUnheard: true, EndedAt: null, Shutdown: null }
-                && lost.FindFirstLoss(end) is null))
-        {
-            yield return SharedStart;
-        }
-        else if (ends.Select(lost.FindFirstLoss).OfType<LogEvent>().Select(loss => loss.At).ToList() is [_, _, ..] times
-            && times.Max() - times.Min() > StoppedProcesses.Ending && !EndGroups.AreInTurn(facts, ends))
-        {
-            yield return $"They ended at different times, {facts.Between(times.Min(), times.Max())}.";
-        }
+        var near = facts.Within(verdict.At - MaxRetry, verdict.At + 2 * MaxRetry).ToList();
+        return near.FindAll(found => found.Kind == LogEventKind.Promoted) is [{ IsForced: false } won]
+            && near.TrueForAll(found => !found.IsFailure || found.Subject == outage.Member)
+            && facts.By(won.Author, TimeSpan.MinValue, verdict.At).LastOf(IsOfLink)?.Kind
+                is LogEventKind.Synchronized;
+
+        static bool IsOfLink(LogEvent found) => found.Kind is LogEventKind.Synchronized or LogEventKind.Following
+            or LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused or LogEventKind.Started;
     }
 }

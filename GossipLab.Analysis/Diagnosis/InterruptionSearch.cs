@@ -65,12 +65,12 @@ internal static class InterruptionSearch
         int HoursSince(TimeSpan time) => (int)(facts.End - time).TotalHours;
     }
 
-    /// <summary>Returns whether all members that still write, a server among them, have long found no leader.</summary>
+    /// <summary>Returns whether several members, with all servers that write, have long found no leader.</summary>
     public static bool IsOfAllThatWrite(LogFacts facts, Interruption gap, EndState state) =>
         gap is { IsOngoing: true, IsOwnView: true, Members.Count: > 1 } && gap.LastMiss - gap.From > FirstElection
         && gap.Members.Any(facts.Servers.Contains) && state.Absent.All(one => !gap.Members.Contains(one.Member))
-        && facts.Authors.Except(gap.Members).All(other => facts.Log.Members[other].Last <= gap.From
-            && state.Absent.Any(one => one.Member == other));
+        && facts.Authors.Intersect(facts.Servers).Except(gap.Members).All(other =>
+            facts.Log.Members[other].Last <= gap.From && state.Absent.Any(one => one.Member == other));
 
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
     public static bool HasLongGap(LogFacts facts) =>
@@ -216,6 +216,9 @@ internal static class InterruptionSearch
     {
         var earliest = gap.Until - MaxElection ?? gap.Last - FirstElection;
         return gap.Until - facts.Log.Members[gap.First.Author].First <= Moment
+            || facts.Log.Side.Of(LogEventKind.Bootstrapped).Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))
+                .Any(found => (gap.Until - found.At)?.Duration() <= FirstElection && gap.Until - gap.Last <= Moment
+                    && gap.First.At >= found.At - Moment)
             || facts.By(gap.First.Author, earliest, gap.First.At)
                 .Any(found => found.Kind == LogEventKind.Started && !(gap.LastFound > found.At + Moment));
     }
@@ -281,7 +284,7 @@ internal static class InterruptionSearch
 
         if (IsOfAllThatWrite(facts, all, state))
         {
-            return $"{start}{end} No other log goes on. Writes through these members fail.";
+            return $"{start}{end} No log of another server goes on. Writes through these members fail.";
         }
 
         var view = all.Members.Count == 1 ? "its own view" : "their own view";

@@ -93,6 +93,7 @@ internal static class LastLines
             .ToList();
         return !own.Exists(found => found.Kind is LogEventKind.Joined or LogEventKind.Refutation)
             && (own.Exists(found => found.IsFailure || found.Kind == LogEventKind.Suspicion)
+                || facts.By(member, from, facts.End).Any(found => found.Kind == LogEventKind.SendRefused)
                 || facts.Log.RaftTimeouts.Any(found => found.Author == member && found.At >= from));
     }
 

@@ -35,7 +35,8 @@ internal static class LastingFailures
         var unnamed = state.Absent.Where(one => !named.Contains(one.Member))
             .Where(one => one.Kind is Absence.Down or Absence.ListedAsFailed or Absence.Removed or Absence.Unreached)
             .Select(one => facts.OutagesOf(one.Member)
-                .LastOrDefault(outage => IsLasting(facts, outage) || FindFutileStart(facts, outage) is not null))
+                .LastOrDefault(outage => IsLasting(facts, outage) || FindFutileStart(facts, outage) is not null
+                    || (one.Kind == Absence.Removed && IsLastSign(facts, outage))))
             .OfType<LogOutage>();
 
         // Beside other incidents, one that failed before the logs begin would seem to matter less.
@@ -58,6 +59,11 @@ internal static class LastingFailures
         && !(facts.Log.Members[outage.Member].Last > outage.To + Ending && IsStillWriting(facts, outage.Member))
         && OwnLines.FindFinalShutdown(facts, outage.Member) is null
         && facts.Next(outage.Member, LogEventKind.Started, outage.From) is null;
+
+    // Tails can have a suspicion and the removal, and lack the verdict between them.
+    private static bool IsLastSign(LogFacts facts, LogOutage outage) => outage is { IsFailed: false, ReturnedAt: null }
+        && !outage.First.IsSecondPool && facts.Log.Members[outage.Member].Last <= outage.From
+        && OwnLines.FindFinalShutdown(facts, outage.Member) is null;
 
     // The incident of a restart is over with the start, also if the others never see the new process.
     private static LogEvent? FindFutileStart(LogFacts facts, LogOutage outage)

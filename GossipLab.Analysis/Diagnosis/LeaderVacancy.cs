@@ -118,6 +118,13 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return until - last.From > UsualElection ? new IncidentPeriod(last.From, until) : null;
     }
 
+    /// <summary>Returns the last vacancy if a member still misses the leader, and logs of servers can lack.</summary>
+    public static LeaderVacancy? FindUnproved(LogFacts facts) =>
+        !facts.Log.IsFiltered && facts.Vacancies is [.., { Election: null } last]
+        && facts.End - last.From > UsualElection
+        && facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeaderMissing) is { } miss
+        && miss.At > last.From && facts.End - miss.At <= UsualElection ? last : null;
+
     /// <summary>Tells of a leader from before the logs that has stepped down with no successor; else null.</summary>
     public static string? DescribeStepDown(LogFacts facts)
     {

@@ -25,7 +25,7 @@ internal static class LostService
     {
         if (!facts.Log.Program.ReportsProbes)
         {
-            return WithRepair(facts, causes, state);
+            return WithRepair(facts, causes.ConvertAll(cause => WithStart(facts, cause, state)), state);
         }
 
         if (!causes.Exists(cause => cause.Kind is FaultKind.Shutdown or FaultKind.FrozenProcess || IsLastingEnd(cause)))
@@ -143,6 +143,15 @@ internal static class LostService
             (_, []) => 0,
             _ => Math.Max(1, copies.Where(found => found.Address >= 0).DistinctBy(found => found.Address).Count()),
         };
+    }
+
+    // Without full coverage, the other nodes serve on, and report nothing.
+    private static LikelyCause WithStart(LogFacts facts, LikelyCause cause, EndState state)
+    {
+        int[] unserved = [.. FindUnservedSlots(facts, state).SelectMany(one => one.Members).Intersect(cause.Members)];
+        var start = $"Copy the data files of the shard, and start {facts.NamesOf(unserved)} again.";
+        return cause is { Kind: FaultKind.Shutdown, Period.Until: null } && unserved.Length > 0
+            ? cause with { Advice = $"{start} {cause.Advice}" } : cause;
     }
 
     // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.

@@ -217,6 +217,9 @@ internal static class ReplacedPrimaries
     private static string DescribeWrites(LogFacts facts, ReplacedPrimary primary) => primary.End switch
     {
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
+        { } start when facts.Next(start.Author, LogEventKind.Synchronized, start.At) is { } copy =>
+            $"only it had them, and it was restarted at {facts.TimeOf(start.At)}. They were gone when it had rejoined "
+                + $"at {facts.TimeOf(copy.At)}.",
         { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
             + $"and copy its files. {Wait}",

@@ -191,6 +191,24 @@ internal static class StateRemarks
         select facts.Log.Members[absent.Member].IsRenamed ? $"CLUSTER FORGET was run for an id of {name} {place}."
             : $"CLUSTER FORGET was run for {name} {place}, so it seems to have been removed on purpose.";
 
+    // The weaker signs, for logs that begin late or lack a server. A step down has a sentence of its own.
+    private static string? DescribeMissingLeader(LogFacts facts, EndState state)
+    {
+        if (!facts.Log.Program.ReportsProbes || LeaderVacancy.DescribeStepDown(facts) is not null)
+        {
+            return null;
+        }
+
+        var gaps = InterruptionSearch.FindReported(facts, state);
+        if (gaps.FirstOrDefault(one => InterruptionSearch.IsOfAllThatWrite(facts, one, state)) is { } gap)
+        {
+            return $"{facts.NamesOf(gap.Members)} find no leader, so writes through them fail.";
+        }
+
+        return LeaderVacancy.FindUnproved(facts) is { } open
+            ? $"These logs show no leader after {facts.TimeOf(open.From)}, so writes may fail." : null;
+    }
+
     // What the clients of the cluster notice belongs in the headline, also if no member is missing.
     private static IEnumerable<string> FindUrgent(
         LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
@@ -238,10 +256,9 @@ internal static class StateRemarks
         {
             yield return $"If {facts.NamesOf(servers)} are down, too few servers remain for a quorum, and writes fail.";
         }
-        else if (facts.Log.Program.ReportsProbes && InterruptionSearch.FindReported(facts, state)
-            .FirstOrDefault(one => InterruptionSearch.IsOfAllThatWrite(facts, one, state)) is { } gap)
+        else if (DescribeMissingLeader(facts, state) is { } missing)
         {
-            yield return $"{facts.NamesOf(gap.Members)} find no leader, so writes through them fail.";
+            yield return missing;
         }
 
         var saves = FailedSaves.DescribeLasting(facts, FailedSaves.Find(facts, state), "save a snapshot");

@@ -26,10 +26,14 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             ? "a replica that is away or not connected" : facts.NamesOf(known);
         var former = Array.Exists(known, member => ReplicaCauses.IsPrimary(facts, member))
             ? " A former primary returns as a replica, and lacks the writes since it was replaced." : "";
+        var isFlagged = starts.Exists(start => facts.OutagesOf(start.Author).Any(one => one.Contains(start.At)));
+        var election = isFlagged
+            ? " While the primary is still flagged, the replica can also take over by itself: save both first." : "";
         return new DataWarning(starts, $"The data from before the restart of {primaries} may still be on {replicas}."
             + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
             + "client port of its primary, or it drops its keys. If DBSIZE then shows them, run SAVE and copy that "
-            + "file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since.");
+            + "file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since."
+            + election);
     }
 
     private static SurvivingReplicas? Find(LogFacts facts, LogEvent start)

@@ -56,7 +56,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Expected = Expected,
             MissingServers = Expected > 0 ? 0 : CountMissingServers(members),
             LeftServers = FindLeftServers(all),
-            Left = [.. answers.Take(1).SelectMany(one => one.LeftNames).Where(name => cluster.Find(name) is null)],
+            Left = [.. answers.Take(1).SelectMany(one => one.LeftNames).Except(NamesOf(_ => true))],
             FormerServers =
             [
                 .. observers.Where(member => _memories[member].WasServer && cluster.Member(member).Servers is null)

@@ -366,23 +366,24 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string? MissingNote(ClusterFacts facts, int missing)
     {
+        string[] left = [.. facts.Left.Union(facts.LeftServers).Order(StringComparer.Ordinal)];
+        var names = left.Length == 0 ? "" : " These members, which can be servers or clients, have left or were "
+            + $"removed after a failure: {Join(left)}.";
         if (facts is { MissingServers: > 0, Failed.Count: > 0 })
         {
             return $"The list does not tell the role of {Join(facts.Failed)}. If a server that bootstrap_expect counts "
-                + "is not among the failed members, the cluster has more members than counted here.";
+                + $"is not among the failed members, the cluster has more members than counted here.{names}";
         }
 
         if (facts.MissingServers > 0)
         {
-            string[] left = [.. facts.Left.Union(facts.LeftServers).Order(StringComparer.Ordinal)];
             var overlap = facts switch
             {
                 _ when facts.FormerServers.Count >= facts.MissingServers => "",
                 _ when facts.LeftServers.Count + facts.FormerServers.Count >= facts.MissingServers =>
                     " The missing one can have failed and been removed, which leaves no name. Unless it was "
                     + $"replaced, one that has left or was removed also counts as missing: {Join(facts.LeftServers)}.",
-                { Left.Count: > 0 } => " These members, which can be servers or clients, have left or were removed "
-                    + $"after a failure: {Join(left)}.",
+                { Left.Count: > 0 } => names,
                 _ => " A server that has left counts as missing. One that was removed leaves no name in the list: look "
                     + "for it in the logs.",
             };

@@ -81,7 +81,7 @@ public sealed record ClusterFacts
     /// <summary>The names of the servers that are listed as left, or were while they were watched.</summary>
     public IReadOnlyList<string> LeftServers { get; init; } = [];
 
-    /// <summary>The names that a member only remembers as left or removed, in any order. Roles are unknown.</summary>
+    /// <summary>The names that a member remembers as left or removed, in any order. Roles are unknown.</summary>
     public IReadOnlyList<string> Left { get; init; } = [];
 
     /// <summary>For each primary that has lately restarted without most of its keys, a clause that says so.</summary>

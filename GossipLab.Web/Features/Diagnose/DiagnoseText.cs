@@ -53,7 +53,7 @@ internal static class DiagnoseText
     public const string MembersKey =
         "A dash: the logs do not tell. Pings are logged only at level DEBUG. Peer confirmations: further members that "
         + "suspected it when it was declared failed. Health score: 0 is healthy; an agent "
-        + "writes it to its log only after the signal USR1.";
+        + "writes it to its log only after the signal USR1. Lines of the WAN pool that repeat a fault do not count.";
 
     public const string HasLog = "Log";
     public const string Present = "read";

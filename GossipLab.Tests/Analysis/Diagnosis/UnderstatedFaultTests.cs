@@ -1,0 +1,46 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>An answer must not tell only the milder part of a fault. From Consul, Redis and Valkey.</summary>
+public sealed class UnderstatedFaultTests
+{
+    // n4 is frozen at 13:19:53, and killed and started at 13:20:31.
+    [Fact]
+    public void A_primary_that_is_replaced_while_its_replica_is_connected_had_not_crashed_yet() => Assert.Contains(
+        Of("valkey-frozen-primary-is-killed-as-the-repair").Incidents,
+        one => one.Title.StartsWith("n4 restarted", StringComparison.Ordinal) && one.Title.Contains("first hung"));
+
+    // When n5 was woken, it took over within a second, and kept all its keys.
+    [Fact]
+    public void The_replica_of_a_flagged_primary_can_take_over_when_it_wakes() => Assert.Contains(
+        Of("valkey-flagged-primary-is-empty-beside-a-frozen-replica").DataWarnings,
+        warning => warning.Contains("can also take over by itself"));
+
+    [Fact]
+    public void A_shard_that_is_shut_down_gets_the_advice_to_start_it() => Assert.StartsWith(
+        "Copy the data files of the shard, and start n1 again.",
+        Assert.Single(Of("redis-shard-is-shut-down-without-full-coverage").Incidents).Advice);
+
+    [Fact]
+    public void An_id_that_follows_the_name_of_another_node_says_whose_it_can_be() => Assert.Contains(
+        "(n1: perhaps the same as 643caae3)", Of("redis-tails-with-a-silent-node-and-two-ids").State?.Headline);
+
+    // The link of n2 goes down, and n2 is killed 30 s later.
+    [Fact]
+    public void A_removed_server_that_still_cannot_send_is_not_said_to_be_back() => Assert.Contains(
+        "n2 left or was removed, and still missed others afterward",
+        Of("consul-tails-of-a-server-without-a-link").State?.Headline);
+
+    // n1 is killed while the port of Raft of n2 is blocked. The client n5 has made no request.
+    [Fact]
+    public void A_quiet_client_does_not_keep_an_outage_of_all_servers_out_of_the_headline() => Assert.EndsWith(
+        "n2, n3 and n4 find no leader, so writes through them fail.",
+        Of("consul-tails-of-a-kill-beside-a-blocked-raft-port").State?.Headline);
+
+    [Fact]
+    public void A_server_that_was_suspected_and_removed_has_an_incident() => Assert.Contains(
+        Of("consul-tails-with-a-removal-but-no-verdict").Incidents,
+        one => one.Title.StartsWith("n2 ", StringComparison.Ordinal) && one.Period.Status == IncidentStatus.Ongoing);
+}
