@@ -9,7 +9,8 @@ internal static class IgnoredFiles
     /// <summary>Says which files to copy before they are overwritten.</summary>
     public static IEnumerable<string> Describe(LogFacts facts)
     {
-        var starts = RestartedPrimaries.FindLatest(facts).OrderBy(start => start.Author).ToList();
+        var starts = RestartedPrimaries.FindLatest(facts).Concat(FindCutStarts(facts)).OrderBy(start => start.Author)
+            .ToList();
         if (starts.FindAll(start => IgnoresSnapshot(facts, start)) is [_, ..] withSnapshot)
         {
             yield return $"Copy dump.rdb of {NamesOf(withSnapshot)} now, if there is one: it may still have the keys, "
@@ -35,6 +36,14 @@ internal static class IgnoredFiles
     /// <summary>Returns the restarts after which the keys can still be in a file.</summary>
     public static IEnumerable<LogEvent> FindStarts(LogFacts facts) => RestartedPrimaries.FindLatest(facts)
         .Where(start => IgnoresAppendFile(facts, start) || IgnoresSnapshot(facts, start));
+
+    // A tail can begin between the first line of a primary and that on its new append-only file.
+    private static IEnumerable<LogEvent> FindCutStarts(LogFacts facts) =>
+        from member in facts.Authors
+        from first in facts.By(member).Take(1)
+        where first.Kind == LogEventKind.Resumed && IgnoresSnapshot(facts, first)
+        where !facts.By(member).Any(found => found.Kind is LogEventKind.Started or LogEventKind.Following)
+        select first;
 
     private static bool IgnoresSnapshot(LogFacts facts, LogEvent start) =>
         Has(facts, start, LogEventKind.AppendFileCreated, start.At, start.At + StoppedProcesses.Ending)

@@ -28,8 +28,9 @@ internal static class ImpairedObservers
         var peers = LogFacts.Count(own.DistinctBy(found => found.Subject).Count(), "member");
         var more = facts.OnlyAuthor < 0 ? ""
             : " The log of another member from the same time shows whether the whole network has the fault.";
-        return $"{name} {what} from {peers}, which points at {name} itself. Check its inbound firewall, the address "
-            + $"that it announces, and its CPU.{more}";
+        var end = facts.End - own[^1].At > MaxPause ? $" That was last seen at {facts.TimeOf(own[^1].At)}." : "";
+        return $"{name} {what} from {peers}, which points at {name} itself.{end} Check its inbound firewall, the "
+            + $"address that it announces, and its CPU.{more}";
     }
 
     /// <summary>Finds a member that was reached before, and of which only its own connections work now.</summary>

@@ -151,9 +151,11 @@ internal sealed class IncidentSearch(LogFacts facts)
         return start == 0 ? [outages] : [outages[start..], outages[..start]];
     }
 
-    // A scanner causes the same lines, but no failure of the member at its address.
-    private static bool IsFailureByKey(LikelyCause cause) => cause.Kind == FaultKind.KeyMismatch
-        && cause.Outages.Any(outage => outage.IsFailed && cause.Members.Contains(outage.Member));
+    // A scanner causes the same lines, but no failure of the member at its address, and no leave without a return.
+    private bool IsFailureByKey(LikelyCause cause) => cause.Kind == FaultKind.KeyMismatch
+        && (cause.Outages.Any(outage => outage.IsFailed && cause.Members.Contains(outage.Member))
+            || cause.Members.Any(member => facts.About(member, TimeSpan.MinValue, cause.From)
+                .LastOf(found => found.Kind is LogEventKind.Joined or LogEventKind.Left)?.Kind == LogEventKind.Left));
 
     // The others lose the majority because members are missing, and each of those has an incident.
     private bool IsOfLostMajority(LogEvent problem) => problem.Kind is LogEventKind.LostMajority or LogEventKind.Unheard

@@ -420,9 +420,16 @@ internal static class LastEvidence
         var mayBeBack = owner is { } member
             ? facts.Log.Members[member].Last > refusal.Last
             : facts.Within(refusal.Last - Moment / 2, facts.End)
-                .Any(found => found.Kind == LogEventKind.Started && !RanDuring(facts, found.Author, refusal));
+                .Any(found => found.Kind == LogEventKind.Started && !RanDuring(facts, found.Author, refusal))
+                || BeginsLater(facts, refusal);
         return mayBeBack ? null : refusal with { Owner = owner };
     }
+
+    // A tail can lack the start, and still have the line with which the new process begins to serve.
+    private static bool BeginsLater(LogFacts facts, Refusal refusal) => facts.Authors.Any(member =>
+        facts.Log.Members[member].First > refusal.Last + MaxPause && facts.By(member)
+            .TakeWhile(found => !MajorityLosses.IsRefusal(found) && !found.IsFailure)
+            .Any(found => found.Kind is LogEventKind.Resumed or LogEventKind.Available));
 
     // Its next line is of a process that was started before.
     private static bool RanDuring(LogFacts facts, int member, Refusal refusal) =>

@@ -297,16 +297,15 @@ internal static class OpenQuestions
         // What happened to it hours before tells nothing about the last trouble.
         var reports = facts.About(member).Where(found => found.Author != member);
         var about = LogFacts.Split(reports, MaxPauseOfTrouble).LastOrDefault() ?? [];
-        var returns = about.SkipWhile(found => !found.IsFailure)
-            .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false });
-        var isFlapping = returns.CountBy(found => found.Author).Any(one => one.Value >= MinRepeats);
+        var isFlapping = about.Where(found => !found.IsSecondPool).GroupBy(found => found.Author)
+            .Any(own => Count(own.SkipWhile(found => !found.IsFailure), LogEventKind.Joined) >= MinRepeats);
         var isSuspected = about.Exists(found => found.Kind == LogEventKind.Suspicion || found.IsFailure);
         var isOnlyOutbound = Count(facts.By(member), LogEventKind.OnlyTcpAnswered) >= MinRepeats
             && Count(about, LogEventKind.OnlyTcpAnswered) == 0;
         if (WrongAddresses.IsNeverReached(facts, member) || (isSuspected && isOnlyOutbound))
         {
             return $"{name} ran, but the others did not reach it. Check the address and port that it announces, then "
-                + "its inbound firewall. ";
+                + "its inbound firewall, and look for lost packets. ";
         }
 
         if (isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats
@@ -363,8 +362,8 @@ internal static class OpenQuestions
         var name = facts.NameOf(member);
         var refutations = facts.By(member).Where(found => found.Kind == LogEventKind.Refutation).ToList();
         var last = facts.TimeOf(refutations[^1].At);
-        var accusers = about.Where(found => found.Kind == LogEventKind.Suspicion).Select(found => found.Author)
-            .Union(refutations.Select(one => one.Subject));
+        var accusers = about.Where(found => found.Kind is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered)
+            .Select(found => found.Author).Union(refutations.Select(one => one.Subject));
         if (accusers.Where(accuser => accuser != member).ToList() is [var only])
         {
             return $"{name} refuted the accusations of {facts.NameOf(only)}, the last at {last}; no known line shows "

@@ -89,6 +89,7 @@ public sealed record OutageBar(
             new OutageBar(one.Members[0], OutageBarKind.CutOff, one.From, one.Period.Until ?? one.To, [])));
         bars.AddRange(FindShutdowns(diagnosis));
         bars.AddRange(FindRejections(diagnosis));
+        bars.AddRange(FindLateStarts(diagnosis));
         var known = bars.ToLookup(bar => bar.Member);
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
@@ -210,6 +211,17 @@ public sealed record OutageBar(
             }
         }
     }
+
+    // After a common crash, those that start first have forgotten the others, and so do not miss them.
+    private static IEnumerable<OutageBar> FindLateStarts(ClusterDiagnosis diagnosis) =>
+        from cause in diagnosis.Causes
+        where cause.Kind == FaultKind.MassRestart
+        let first = cause.Downtimes.Min(down => down.Restart)
+        from down in cause.Downtimes
+        where down.Restart - first > MaxSuspicion && !cause.Outages.Any(outage => outage.Member == down.Member)
+        let start = down.Restart.GetValueOrDefault()
+        where diagnosis.Log.Members[down.Member].FindSilenceStart(start - Meeting) <= first
+        select new OutageBar(down.Member, OutageBarKind.Away, first.GetValueOrDefault(), start, []);
 
     // From a restart after which the others refuse a member to its first meeting with one.
     private static IEnumerable<OutageBar> FindRejections(ClusterDiagnosis diagnosis) =>

@@ -192,9 +192,16 @@ internal static class PartialPartitions
             return null;
         }
 
+        // Probes that failed while connections went on to cross are those of an earlier fault, such as lost packets.
+        var members = MembersOf(across);
+        if (FindLastConnection(facts, side, across) is { } carried)
+        {
+            var later = failures.FindAll(found => found.At > carried + Moment);
+            return later.Count == 0 ? null : FindIn(facts, LinkedToLast(facts, later), verdicts, downtimes);
+        }
+
         // Across a complete cut, one end of a connection is listed as failed before that times out. An excerpt can lack
         // that verdict, so a line has to show that gossip has crossed.
-        var members = MembersOf(across);
         var contact = facts.Within(across[0].At, across[^1].At).FirstOf(found => !found.IsSecondPool
             && found.Kind is LogEventKind.Joined or LogEventKind.Refutation && Crosses(side, found)
             && members.Contains(found.Author) && members.Contains(found.Subject) && !IsOfWaking(facts, found));
@@ -232,6 +239,16 @@ internal static class PartialPartitions
             LogEventKind.Suspicion or LogEventKind.FailedPing or LogEventKind.ConnectionTimeout => Crosses(side, found),
             _ => false,
         };
+    }
+
+    // A single one can be made just as a cut begins or ends. Returns null unless there are several over some time.
+    private static TimeSpan? FindLastConnection(LogFacts facts, HashSet<int> side, List<LogEvent> across)
+    {
+        var members = MembersOf(across);
+        var made = facts.Within(across[0].At, across[^1].At).Where(found => Crosses(side, found)
+            && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent
+            && members.Contains(found.Author) && members.Contains(found.Subject)).ToList();
+        return made is [var first, _, .., var last] && last.At - first.At > DialTimeout ? last.At : null;
     }
 
     // Timeouts of Raft and of requests stay when a cause has explained them. A few stray probes make no second cut.

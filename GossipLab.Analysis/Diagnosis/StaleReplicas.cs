@@ -81,7 +81,7 @@ internal static class StaleReplicas
         from won in facts.By(successor.Member).Where(found => found.Kind == LogEventKind.Promoted).TakeLast(1)
         where ReplicaCauses.IsPrimary(facts, successor.Member) && !HasSuccessor(facts, successor)
         where state.MayLackMembers || LostService.HasNoSequel(facts, successor)
-        let followed = FindPrimary(facts, successor.Member, won.At - Moment)
+        let followed = FindPrimary(facts, successor.Member, won.At - Moment) ?? FindFlaggedBefore(facts, won)
         from old in state.Absent
         where old.Member == followed && old.Kind is Absence.Down or Absence.Left && old.Since.At <= won.At
         let name = facts.NameOf(successor.Member)
@@ -89,6 +89,11 @@ internal static class StaleReplicas
             + $"first: {facts.NameOf(old.Member)} lacks the later writes, and returns only as its "
             + "replica. It then drops its own keys, even if its primary has none. So copy the data files of both "
             + "before, and if one only hangs, wake it and run SAVE there before you start the other.").Take(MaxTold);
+
+    // In a tail, no line ties the address of the old primary to a log. But its flag has started the election.
+    private static int? FindFlaggedBefore(LogFacts facts, LogEvent won) => facts
+        .By(won.Author, won.At - 3 * Moment, won.At).Where(found => found.IsFailure)
+        .Select(found => found.Subject).Distinct().ToList() is [var only] ? only : null;
 
     private static IEnumerable<(int Replica, int Primary)> FindLostShards(LogFacts facts, EndState state) => (
         from replica in state.Absent

@@ -47,9 +47,11 @@ internal static class UnreliableMembers
             ? [Describe(facts, member, peers, own)] : [];
     }
 
-    // A short failure without a cause can be a result of these probes.
+    // A short failure without a cause can be a result of these probes. Connections that the gossip does not miss,
+    // as to the port for requests, cause none.
     private static bool CanCause(LikelyCause incident, LogEvent miss) =>
         (incident.Members.Count == 0 || incident.Members.Any(miss.Concerns))
+        && incident is not { Kind: FaultKind.Unknown, IsStated: false, Outages: [], Period.LastSeen: not null }
         && miss.At >= incident.Period.From - Aftermath && !(incident.Period.Until < miss.At - Aftermath)
         && !(incident.Kind == FaultKind.Unknown && incident.Period.Until - incident.Period.From < Aftermath / 2);
 

@@ -43,4 +43,37 @@ public sealed class UnderstatedFaultTests
     public void A_server_that_was_suspected_and_removed_has_an_incident() => Assert.Contains(
         Of("consul-tails-with-a-removal-but-no-verdict").Incidents,
         one => one.Title.StartsWith("n2 ", StringComparison.Ordinal) && one.Period.Status == IncidentStatus.Ongoing);
+
+    [Fact]
+    public void A_blocked_port_keeps_its_incident_when_the_primary_is_shut_down() => Assert.StartsWith(
+        "The replication from n1 to n5 timed out, before n1 was shut down.",
+        Of("valkey-primary-behind-a-blocked-port-is-shut-down").Incidents[0].Title);
+
+    // Port 8300 is blocked for n4. Its first request waits for the connection of another, and fails with it.
+    [Fact]
+    public void A_request_that_waits_in_vain_for_a_connection_has_failed_too() => Assert.StartsWith(
+        "Requests of n4 failed between 13:20:10 and 13:20:36",
+        Of("consul-client-reaches-no-server-after-a-rolling-restart").Interruptions[0].Text);
+
+    // n4 leaves, and starts with a key that the others lack. UDP is blocked for n3, which causes many more lines.
+    [Fact]
+    public void A_wrong_key_after_a_leave_is_told_beside_a_louder_fault() => Assert.Contains(
+        "the address of n4 has used another key", Of("consul-client-without-a-log-returns-with-a-key").State?.Headline);
+
+    // All are killed at 13:40:59. n1 starts at 13:41:19, and n2 at 13:42:10.
+    [Fact]
+    public void A_member_that_starts_late_after_a_common_crash_has_a_bar()
+    {
+        var diagnosis = Of("consul-all-are-killed-and-one-starts-unmissed");
+
+        var bar = OutageBar.Of(diagnosis).Last(one => diagnosis.Log.Members[one.Member].Name == "n2");
+        Assert.Equal(OutageBarKind.Away, bar.Kind);
+        Assert.InRange((bar.To - bar.From).TotalSeconds, 50, 52);
+    }
+
+    [Theory]
+    [InlineData("redis-tails-of-a-primary-and-its-successor", "so bring n5 back first")]
+    [InlineData("valkey-tails-of-a-start-with-a-new-append-file", "Copy dump.rdb of n2 now")]
+    public void Tails_keep_the_advice_that_saves_data(string recording, string advice) =>
+        Assert.Contains(Of(recording).Cautions, caution => caution.Contains(advice));
 }

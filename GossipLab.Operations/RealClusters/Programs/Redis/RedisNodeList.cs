@@ -405,8 +405,17 @@ internal sealed class RedisNodeList(string address)
     }
 
     // CLUSTER NODES alone shows the lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
-    private string? OutageOf(List<NodeLine> nodes, NodeLine self) =>
-        FindCauseOfOutage(nodes) is { } cause ? $"{self.Id[..NameLetters]} cannot serve all requests: {cause}." : null;
+    // Without full coverage, a node still redirects clients to a flagged primary, which can be back.
+    private string? OutageOf(List<NodeLine> nodes, NodeLine self) => FindCauseOfOutage(nodes) switch
+    {
+        null => null,
+        _ when Fact("cluster_state") is "ok" && nodes.FindAll(node => node.Slots > 0) is var primaries
+            && !primaries.Exists(node => node.Flags.Contains("noaddr"))
+            && primaries.Where(node => node.Flags.Contains("fail")).Sum(node => node.Slots) is > 0 and var flagged =>
+            $"{self.Id[..NameLetters]} flags the primaries of {flagged:N0} of {Slots:N0} slots as failed, and still "
+                + "sends clients there: those requests fail unless these primaries answer.",
+        var cause => $"{self.Id[..NameLetters]} cannot serve all requests: {cause}.",
+    };
 
     private string? FindCauseOfOutage(List<NodeLine> nodes)
     {

@@ -112,6 +112,13 @@ public sealed class RedisNodeListTests
     public void A_node_that_cannot_serve_all_slots_reports_an_outage(string flags, string facts, string? cause) =>
         Assert.Equal(cause, ReadTwo($"{flags} - 0 0 2 connected", facts).Outage?.Split(": ")[1]);
 
+    // Redis 8.8.0 with cluster-require-full-coverage no: a restarted primary served while the others still flagged it.
+    [Fact]
+    public void Without_full_coverage_a_flag_does_not_prove_that_requests_fail() => Assert.EndsWith(
+        "16,284 of 16,384 slots as failed, and still sends clients there: those requests fail unless these primaries "
+            + "answer.",
+        ReadTwo("master,fail - 0 0 2 connected", "cluster_state:ok").Outage);
+
     [Theory]
     [InlineData("638355968000000000 2 connected", MemberState.Alive)]
     [InlineData("638355968000000000 2 disconnected", MemberState.Suspect)]
