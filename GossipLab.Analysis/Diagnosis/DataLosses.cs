@@ -67,12 +67,17 @@ internal static class DataLosses
     public static List<string> DescribeUnsure(LogFacts facts)
     {
         List<string> notes = [.. DescribeCopies(facts)];
-        if (FindUnplannedTakeover(facts) is { } won && !IsWarnedOf(facts, won.At))
+        if (FindUnwarnedTakeovers(facts) is [.., var won] takeovers)
         {
             var condition = MayLackRequest(facts, won)
                 ? ", unless somebody asked for that failover before its log begins" : "";
+            var earlier = takeovers.Count == 1 ? ""
+                : $" The same holds for {ListWithTimes(facts, [.. takeovers.SkipLast(1).TakeLast(MaxTold)])}";
+            var more = takeovers.Count - 1 - MaxTold;
+            var end = more > 0 ? $", and for {LogFacts.Count(more, "earlier failover")}." : ".";
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
-                + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any.");
+                + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any."
+                + (earlier.Length == 0 ? "" : earlier + end));
         }
 
         notes.AddRange(UnseenPromotions.DescribeWithoutLog(facts));
@@ -95,8 +100,15 @@ internal static class DataLosses
         var firsts = signs.Where((at, place) => place == 0 || at - signs[place - 1] > MaxReconnect).ToList();
         var times = firsts.Count is 1 or > MaxTold
             ? facts.Between(signs[0], signs[^1]) : $"at about {LogFacts.List(firsts.ConvertAll(facts.TimeOf))}";
-        var failover = FindUnplannedTakeover(facts) is { } won && won.At > signs[^1] + MaxReconnect
-            ? $", and in the failover at {facts.TimeOf(won.At)}" : "";
+        var takeovers = FindUnwarnedTakeovers(facts).ConvertAll(won => won.At)
+            .FindAll(at => !signs.Exists(sign => (sign - at).Duration() <= MaxReconnect));
+        var failover = takeovers.Count switch
+        {
+            0 => "",
+            1 => $", and in the failover at {facts.TimeOf(takeovers[0])}",
+            <= MaxTold => $", and in the failovers at {LogFacts.List(takeovers.ConvertAll(facts.TimeOf))}",
+            _ => $", and in {takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
+        };
         return $"Data may have been lost {times}{failover}. That can include older writes.";
     }
 
@@ -104,9 +116,22 @@ internal static class DataLosses
     public static bool IsWarnedOf(LogFacts facts, TimeSpan at) => IsNear(facts.DataWarnings, at);
 
     // A replica that is asked to take over first waits for all writes of its primary, unless it is forced.
-    private static LogEvent? FindUnplannedTakeover(LogFacts facts) => facts.Log.Events.LastOf(won =>
-        won.Kind == LogEventKind.Promoted && !facts.By(won.Author, won.At - MaxReconnect, won.At)
-            .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false }));
+    private static List<LogEvent> FindUnwarnedTakeovers(LogFacts facts) =>
+    [
+        .. from won in facts.Log.Events
+           where won.Kind == LogEventKind.Promoted && !IsWarnedOf(facts, won.At) && !HasOldPrimaryContinued(facts, won)
+           where !facts.By(won.Author, won.At - MaxReconnect, won.At)
+               .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false })
+           select won,
+    ];
+
+    // A process that had writes which its successor lacks needs a new copy.
+    private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>
+        StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is { } former
+        && facts.By(former, won.At - MaxReconnect, won.At).All(found => found.Kind != LogEventKind.Started)
+        && facts.By(former, won.At, facts.End)
+            .FirstOf(found => IsChangeOfData(found) || found.Kind is LogEventKind.LoadedNothing or LogEventKind.Resumed)
+            is { Kind: LogEventKind.Synchronized };
 
     private static bool MayLackRequest(LogFacts facts, LogEvent won) =>
         LogCoverage.BeginsAfter(facts.Log.Members[won.Author], won.At - MaxRequest)

@@ -22,13 +22,20 @@ internal static class ImpairedObservers
             return null;
         }
 
+        // A member that has failed since matters more.
+        if (facts.AllOutages.Any(outage =>
+            outage.IsOpen && outage.Member != first.Author && outage.FirstFailure?.At > own[^1].At))
+        {
+            return null;
+        }
+
         var name = facts.NameOf(first.Author);
         var what = own.Exists(found => found.Kind == LogEventKind.OnlyTcpAnswered)
             ? "got answers over TCP only" : "missed answers";
         var peers = LogFacts.Count(own.DistinctBy(found => found.Subject).Count(), "member");
         var more = facts.OnlyAuthor < 0 ? ""
             : " The log of another member from the same time shows whether the whole network has the fault.";
-        var end = facts.End - own[^1].At > MaxPause ? $" That was last seen at {facts.TimeOf(own[^1].At)}." : "";
+        var end = facts.End - own[^1].At > MaxPause / 2 ? $" That was last seen at {facts.TimeOf(own[^1].At)}." : "";
         return $"{name} {what} from {peers}, which points at {name} itself.{end} Check its inbound firewall, the "
             + $"address that it announces, and its CPU.{more}";
     }

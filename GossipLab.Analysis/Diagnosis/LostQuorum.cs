@@ -14,6 +14,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
     // An agent without a leader says so again within this time.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(15);
 
     // A leader removes a server from Raft within this time of its leave.
@@ -118,7 +119,12 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     }
 
     private static TimeSpan? FindStart(LogFacts facts) => facts.Vacancies is [.., { Election: null } vacancy]
-        ? vacancy.From : facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection).LastOrNull()?.At;
+        ? vacancy.From : facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
+            .LastOf(miss => !IsOfReturn(facts, miss))?.At;
+
+    // A server that wakes up misses the leader for a moment, and writes no line when it has found the same one again.
+    private static bool IsOfReturn(LogFacts facts, LogEvent miss) => facts
+        .About(miss.Author, miss.At - Moment, miss.At + Moment).Any(found => found.Kind == LogEventKind.Joined);
 
     // A leader removes a failed server within seconds.
     private static string DescribeUnseenRemoval(List<AbsentMember> gone) =>
@@ -133,7 +139,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     private static bool WasRemovedBy(LogFacts facts, int server, TimeSpan time) => facts
         .About(server, TimeSpan.MinValue, time)
         .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
-        is { Kind: LogEventKind.Left } && !UnfinishedLeaves.FindLasting(facts).Contains(server);
+        is { Kind: LogEventKind.Left } leave && !UnfinishedLeaves.FindLasting(facts).Contains(server)
+        && !facts.Log.VoteChanges.Any(found => found.Kind == LogEventKind.VoterAdded && found.Subject == server
+            && found.At > leave.At);
 
     // Servers that run can be cut off from each other. A server without a leader starts an election every 5 to 10 s.
     private static LostQuorum? FindByFailedElections(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)

@@ -22,6 +22,7 @@ internal static class MinorityVerdicts
     {
         IsOneSided = absent.Kind is Absence.ListedAsFailed or Absence.FailedEarlier or Absence.Removed
             && MayBeCutOff(facts, Witnesses.Of(facts, absent.Member), absent.Member, absent.Since.At)
+            && !Array.TrueForAll(Witnesses.Of(facts, absent.Member), one => HasRejoined(facts, one, absent))
             && !RaftPort.RefusalsOf(facts, absent.Member).Any(refusal => refusal.At >= absent.Since.At)
             && !DividedViews.LastingOf(facts, absent.Member).Exists(outage => IsOfProcess(facts, outage)),
     };
@@ -72,6 +73,15 @@ internal static class MinorityVerdicts
         var doubt = $"Only {facts.NameOf(witness)} misses it in these logs, and may itself be cut off: look at both.";
         return incident with { Advice = $"{doubt} {incident.Advice}" };
     }
+
+    // A member that runs would have refuted the verdict once that has spread to the other side.
+    private static bool HasRejoined(LogFacts facts, int witness, AbsentMember absent) => facts
+        .By(witness, absent.Since.At, facts.End).Where(found => !found.IsSecondPool && found.Subject != absent.Member)
+        .LastOf(found => IsMiss(found) || found.Kind == LogEventKind.Joined) is { Kind: LogEventKind.Joined } join
+        && join.Subject != witness && facts.End - join.At > Near / 4
+        && !facts.AllOutages.Any(other => other is { IsOpen: true, First.IsSecondPool: false }
+            && other.Member != absent.Member && other.Listers.Contains(witness))
+        && facts.About(witness, join.At - Ending, join.At + Ending).Any(found => found.Kind == LogEventKind.Joined);
 
     private static bool IsOneSided(LogFacts facts, LogOutage outage) =>
         MayBeCutOff(facts, [.. outage.Listers.Union(outage.Accusers)], outage.Member, outage.From)

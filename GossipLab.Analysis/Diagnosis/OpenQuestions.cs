@@ -380,7 +380,9 @@ internal static class OpenQuestions
 
     private static string OfConnections(List<LogEvent> about)
     {
-        if (Count(about, LogEventKind.ConnectionSilent) > 0)
+        // A probe from long before the verdict can have failed for another reason.
+        var from = about.Find(found => found.IsFailure).At - UsualSuspicion;
+        if (about.Exists(found => found.Kind == LogEventKind.ConnectionSilent && found.At >= from))
         {
             return "Its machine accepted connections, but the process did not answer: it was frozen or "
                 + "overloaded, or a proxy accepts in its place. ";

@@ -84,6 +84,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>The sentence in which this member says that the cluster does not work; null if it works.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>Whether it serves the slots that have a primary, whatever holds for the others.</summary>
+    public bool IsServing { get; init; }
+
     /// <summary>Share of all slots that this member claims as a primary; 0 to 1, and 0 without slots.</summary>
     public double OwnShare { get; init; }
 
@@ -137,6 +140,15 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
 
     /// <summary>Returns the answer for a failure that is no timeout.</summary>
     public static PollAnswer Failed(string text) => Failed(ReachProblem.Other(text));
+
+    /// <summary>Returns the names that some answers remember as failed, and none as left.</summary>
+    public static HashSet<string> FindRememberedFailures(List<PollAnswer> answers)
+    {
+        var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
+        var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
+        failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
+        return failed;
+    }
 }
 
 /// <summary>A member as another member lists it.</summary>

@@ -34,15 +34,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             && cluster.BeliefOf(member, member).Belief == ObservedBelief.Alive);
         observers = Array.FindAll(observers, member => !WasRemovedFromRedis(member, observers));
         var answers = observers.Select(cluster.AnswerOf).OfType<PollAnswer>().ToList();
-        var failed = FindRememberedFailures(answers);
+        var failed = PollAnswer.FindRememberedFailures(answers);
         var witnesses = FindWitnesses(observers);
-        var tallies = Array.ConvertAll(all, member => Count(member, witnesses, failed, now));
-        foreach (var lone in observers.Except(witnesses))
-        {
-            tallies[lone].Answers = true;
-            tallies[lone].HasOtherRole = true;
-        }
-
+        var tallies = CountAll(all, witnesses, observers.Except(witnesses), failed, now);
         Array.ForEach(all, member => Update(_memories[member], tallies[member], answers, now));
         Replace(tallies, answers);
         var members = Array.ConvertAll(all, member => ReadingOf(member, tallies[member], now));
@@ -69,6 +63,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = isOnlyIdle ? null : outage?.Outage,
             IsOutageUnanimous = answers.Count > 1 && answers.TrueForAll(answer => answer.Outage is not null),
+            Refusing = answers.Count(answer => answer is { Outage: not null, IsServing: false }),
             HasRivalPrimaries = SlotClaims.Conflict(
                 cluster, Array.FindAll(observers, member => cluster.AnswerOf(member)?.Outage is null)),
             HasReplacedPrimary = SlotClaims.Conflict(cluster, observers),
@@ -107,12 +102,17 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         ];
     }
 
-    private static HashSet<string> FindRememberedFailures(List<PollAnswer> answers)
+    // A node that knows no other is no witness, but it runs.
+    private Tally[] CountAll(int[] all, int[] witnesses, IEnumerable<int> alone, HashSet<string> failed, Instant now)
     {
-        var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
-        var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
-        failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
-        return failed;
+        var tallies = Array.ConvertAll(all, member => Count(member, witnesses, failed, now));
+        foreach (var lone in alone)
+        {
+            tallies[lone].Answers = true;
+            tallies[lone].HasOtherRole = true;
+        }
+
+        return tallies;
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };

@@ -93,9 +93,40 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Silent = NamesOf(MemberCondition.Silent),
         };
         var down = verdict.Down.Count + missing;
-        var all = verdict.Expected;
         var leader = WorstFirst(facts.Leaders).FirstOrDefault();
-        var (kind, headline) = verdict switch
+        var (kind, headline) = verdict.Conclude(members, facts, leader, missing);
+        var limits = LimitsOf(kind, NamesOf(MemberCondition.Gone), facts);
+        var notes = verdict.NotesOf(members, facts, missing).OfType<string>();
+        return verdict with
+        {
+            Kind = kind,
+            Headline = $"{headline} {verdict.FindFailingWrites(facts, leader, down)}".TrimEnd(),
+            Notes = [.. notes, .. limits],
+            IsLeaderPending = facts.Leaders.Any(finding => finding.IsPending),
+        };
+    }
+
+    /// <summary>Returns the first names of a list, and the number of the others.</summary>
+    public static string Join(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNames))
+        + (names.Count > MaxNames ? $" and {names.Count - MaxNames:N0} more" : "");
+
+    /// <summary>Returns the verdict of a check that ends now. "Healthy" then says what only time can show.</summary>
+    public ClusterVerdict AsSingleCheck() => Kind != VerdictKind.Healthy ? this : this with
+    {
+        Notes =
+        [
+            .. Notes,
+            "A single check misses what shows only over time, such as lost keys, a lag or changing leaders, and "
+                + "without --expect a member that was removed.",
+        ],
+    };
+
+    private (VerdictKind Kind, string Headline) Conclude(
+        IReadOnlyList<MemberReading> members, ClusterFacts facts, LeaderFinding? leader, int missing)
+    {
+        var down = Down.Count + missing;
+        var all = Expected;
+        return this switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
             _ when facts.IsOutOfSight => (VerdictKind.Unknown, OutOfSight),
@@ -125,10 +156,14 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             // Members that do not answer can be a majority that works.
             { Disputed.Count: > 0 and var disputed } when facts.IsOutageUnanimous && AllAnswer(members) =>
                 (VerdictKind.Down, $"The cluster is down. Its members disagree about {disputed:N0} of {all:N0}."),
+            { Disputed.Count: > 0 and var disputed } when 2 * facts.Refusing > all && AllAnswer(members) =>
+                (VerdictKind.Down,
+                    $"{Share(facts.Refusing, all, "refuses", "refuse")} requests. They disagree about {disputed:N0}."),
             { Disputed.Count: > 0 and var disputed } =>
                 (VerdictKind.Disagree, $"The members disagree about {disputed:N0} of {all:N0} members."),
             _ when facts is { Outage: not null, IsOutageUnanimous: false } && members.Count(one => one.Answers) > 1 =>
                 (VerdictKind.Down, "Some members cannot serve all requests."),
+            _ when facts is { Outage: not null, Refusing: 0 } => (VerdictKind.Down, "A part of the cluster is down."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
             _ when facts.RefusesWrites => (VerdictKind.Down, RefusedWrites),
             _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary may refuse writes."),
@@ -143,31 +178,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when IsLeaderUnasked(facts) => (VerdictKind.Unknown, "No server tells where to ask for the leader."),
             _ => (VerdictKind.Healthy, HealthyHeadline(all, facts)),
         };
-        var limits = LimitsOf(kind, NamesOf(MemberCondition.Gone), facts);
-        var notes = verdict.NotesOf(members, facts, missing).OfType<string>();
-        return verdict with
-        {
-            Kind = kind,
-            Headline = $"{headline} {verdict.FindFailingWrites(facts, leader, down)}".TrimEnd(),
-            Notes = [.. notes, .. limits],
-            IsLeaderPending = facts.Leaders.Any(finding => finding.IsPending),
-        };
     }
-
-    /// <summary>Returns the first names of a list, and the number of the others.</summary>
-    public static string Join(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNames))
-        + (names.Count > MaxNames ? $" and {names.Count - MaxNames:N0} more" : "");
-
-    /// <summary>Returns the verdict of a check that ends now. "Healthy" then says what only time can show.</summary>
-    public ClusterVerdict AsSingleCheck() => Kind != VerdictKind.Healthy ? this : this with
-    {
-        Notes =
-        [
-            .. Notes,
-            "A single check misses what shows only over time, such as lost keys, a lag or changing leaders, and "
-                + "without --expect a member that was removed.",
-        ],
-    };
 
     // A headline about members must not hide that writes fail.
     private string? FindFailingWrites(ClusterFacts facts, LeaderFinding? leader, int down) => facts switch
@@ -175,6 +186,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         _ when down > 0 && leader is { Kind: VerdictKind.Down } => leader.Headline,
         { Shortage: { } servers } when down > 0 && 2 * servers.Answering <= servers.Expected
             && leader is { Kind: VerdictKind.Unknown, IsChecked: true } => leader.Headline,
+        { IsOutageUnanimous: false } when down > 0 && 2 * facts.Refusing > Expected => "Most members refuse requests.",
         { HasOnlyClients: true } when down > 0 => "Those that answer list no server, so their writes fail.",
         { RefusesWrites: true, IsOutageUnanimous: false } when down + Disputed.Count > 0 => RefusedWrites,
         _ => null,

@@ -114,6 +114,9 @@ public sealed record ClusterFacts
     /// <summary>A sentence with which a member says that the cluster does not work; null if none does.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>Number of the members that report an outage, and serve no requests in it.</summary>
+    public int Refusing { get; init; }
+
     /// <summary>Whether several members answer, and none of them can serve all requests.</summary>
     public bool IsOutageUnanimous { get; init; }
 

@@ -27,4 +27,27 @@ public sealed class OverstatedFaultTests
     [InlineData(20)]
     public void A_primary_can_be_back_in_a_tail_that_lacks_its_start(int lines) => Assert.EndsWith(
         "n4 is down (since 13:41:03).", TailsOf("valkey-all-but-one-return-after-a-shutdown", lines).State?.Headline);
+
+    // n1 is frozen and removed. It wakes at 13:58:22, is a voter from 13:58:38 on, and is killed with the others.
+    [Theory]
+    [InlineData("")]
+    [InlineData("n3")]
+    public void A_server_that_has_its_vote_again_is_not_said_to_lack_it(string missingLog)
+    {
+        var lines = LinesOf("sequences/consul-all-servers-end-after-one-has-regained-its-vote");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => line.Author != missingLog)));
+
+        Assert.DoesNotContain("has no vote", diagnosis.State?.Text);
+    }
+
+    [Fact]
+    public void Losses_that_are_over_do_not_stand_for_a_later_failure() => Assert.EndsWith(
+        "n3 was declared failed. Add the log of n3 from the same time.",
+        Of("consul-losses-then-a-server-without-a-log-is-cut-off").Summary);
+
+    // n1 and n4 are cut off, and n4 is killed. n5 meets n1 again at 13:57:29.
+    [Fact]
+    public void A_witness_that_has_met_the_other_side_again_is_not_cut_off() => Assert.DoesNotContain(
+        "may itself be cut off", Of("consul-tails-of-a-client-that-ends-behind-a-repaired-cut").State?.Headline);
 }

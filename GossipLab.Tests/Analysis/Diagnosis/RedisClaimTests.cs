@@ -18,10 +18,11 @@ public sealed class RedisClaimTests
         Assert.Equal([IncidentStatus.Unknown, IncidentStatus.Unknown], diagnosis.Incidents.Select(StatusOf));
     }
 
+    // The failover at 12:18:55 has lost nothing: the old primary continues without a new copy.
     [Fact]
     public void A_node_that_restarted_after_a_lost_majority_was_back() => Assert.EndsWith(
         "r2 is down (since 12:19:08). "
-            + "Data may have been lost at about 12:18:03 and 12:18:25, and in the failover at 12:18:55. "
+            + "Data may have been lost at about 12:18:03 and 12:18:25. "
             + "That can include older writes.",
         Of("valkey-shutdown-after-a-restart").State?.Headline);
 

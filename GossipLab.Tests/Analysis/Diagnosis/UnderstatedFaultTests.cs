@@ -76,4 +76,14 @@ public sealed class UnderstatedFaultTests
     [InlineData("valkey-tails-of-a-start-with-a-new-append-file", "Copy dump.rdb of n2 now")]
     public void Tails_keep_the_advice_that_saves_data(string recording, string advice) =>
         Assert.Contains(Of(recording).Cautions, caution => caution.Contains(advice));
+
+    // n5 takes over at 13:57:23 without 253 keys. n6 takes over at 13:58:03, and n2 then continues without a copy.
+    [Fact]
+    public void A_later_failover_does_not_hide_one_that_can_have_lost_writes()
+    {
+        const string Recording = "redis-harmless-failover-after-one-with-a-loss";
+
+        Assert.Contains("and in the failover at 13:57:23.", CopiedAt(Recording, "13:58:05").State?.Headline);
+        Assert.Contains("n5 when it took over at 13:57:23", Assert.Single(Of(Recording).Notes));
+    }
 }

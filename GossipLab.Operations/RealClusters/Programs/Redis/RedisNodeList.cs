@@ -100,6 +100,7 @@ internal sealed class RedisNodeList(string address)
             IsInNoCluster = isAlone,
             IsIdle = !isAlone && self is { IsPrimary: true, Slots: 0 },
             Outage = isAlone ? null : OutageOf(nodes, self),
+            IsServing = Fact("cluster_state") is "ok",
             IsLinkDown = IsLinkDown(self),
             Doubt = writeDoubt ?? DescribeUnanswered(self, unanswered) ?? DescribeRedirects(nodes, self)
                 ?? DescribeLoopback(nodes, self) ?? DescribeMove(self) ?? DescribeLostReplica(nodes, self)

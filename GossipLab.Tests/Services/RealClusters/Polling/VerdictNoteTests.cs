@@ -2,7 +2,7 @@ using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
 
-/// <summary>What a verdict adds about members that it cannot ask. Both cases were seen with Consul 1.7.3.</summary>
+/// <summary>Verdicts on partial views and partial outages. Seen with Consul 1.7.3 and Redis 8.8.0.</summary>
 public sealed class VerdictNoteTests
 {
     private static readonly MemberReading Answering = new("n4", MemberCondition.Healthy);
@@ -21,4 +21,21 @@ public sealed class VerdictNoteTests
 
         Assert.Contains("Only n4 answers, and may itself be cut off", verdict.Text);
     }
+
+    // A restarted primary without a replica serves, while all others still flag it and refuse commands.
+    [Fact]
+    public void A_cluster_is_down_while_most_members_refuse_requests()
+    {
+        MemberReading[] members = [Answering, Answering with { Name = "n5" }, new("n1", MemberCondition.Disputed)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { Outage = "No slots.", Refusing = 2 });
+
+        Assert.Equal((VerdictKind.Down, "2 of 3 members refuse requests. They disagree about 1."),
+            (verdict.Kind, verdict.Headline));
+    }
+
+    // Redis keeps the state "ok" if the old id of a wiped primary is noaddr.
+    [Fact]
+    public void Members_that_serve_the_other_slots_are_not_all_down() => Assert.Equal("A part of the cluster is down.",
+        ClusterVerdict.Of([Answering], new ClusterFacts { Outage = "No slots.", IsOutageUnanimous = true }).Headline);
 }
