@@ -71,13 +71,9 @@ internal static class DataLosses
         {
             var condition = MayLackRequest(facts, won)
                 ? ", unless somebody asked for that failover before its log begins" : "";
-            var earlier = takeovers.Count == 1 ? ""
-                : $" The same holds for {ListWithTimes(facts, [.. takeovers.SkipLast(1).TakeLast(MaxTold)])}";
-            var more = takeovers.Count - 1 - MaxTold;
-            var end = more > 0 ? $", and for {LogFacts.Count(more, "earlier failover")}." : ".";
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
                 + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any."
-                + (earlier.Length == 0 ? "" : earlier + end));
+                + $"{DescribeEarlier(facts, takeovers[..^1])}{DescribeRescue(facts, won)}");
         }
 
         notes.AddRange(UnseenPromotions.DescribeWithoutLog(facts));
@@ -115,15 +111,50 @@ internal static class DataLosses
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
     public static bool IsWarnedOf(LogFacts facts, TimeSpan at) => IsNear(facts.DataWarnings, at);
 
+    private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
+    {
+        0 => "",
+        <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}.",
+        _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}.",
+    };
+
+    // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
+    private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
+            outage.IsOpen && !facts.Log.Members[outage.Member].HasLog
+            && (won.At - outage.From).Duration() <= MaxRequest)
+        && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused)
+            ? " If the old primary still runs, it has them until it rejoins: run SAVE there and copy its files before "
+                + "you repair the network."
+            : "";
+
     // A replica that is asked to take over first waits for all writes of its primary, unless it is forced.
     private static List<LogEvent> FindUnwarnedTakeovers(LogFacts facts) =>
     [
         .. from won in facts.Log.Events
-           where won.Kind == LogEventKind.Promoted && !IsWarnedOf(facts, won.At) && !HasOldPrimaryContinued(facts, won)
+           where won.Kind == LogEventKind.Promoted && !IsWarnedOf(facts, won.At)
+           where !HasOldPrimaryContinued(facts, won) && !WasInSyncAtShutdown(facts, won)
            where !facts.By(won.Author, won.At - MaxReconnect, won.At)
                .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false })
            select won,
     ];
+
+    // A primary that shuts down waits for its replicas, names those that lag, and then closes their connections.
+    private static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)
+    {
+        var last = facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
+            .LastOf(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost);
+        if (last is not { Kind: LogEventKind.PrimaryLost } loss || ReplicationPeers.IsDropped(facts.Log, loss))
+        {
+            return false;
+        }
+
+        var from = loss.At - MaxRequest;
+        var to = loss.At + ReplicationPeers.Closing;
+        return !EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicaLagging), from, to).Any()
+            && EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicasCompared), from, to).Any(line =>
+                line.Author == StaleReplicas.FindPrimary(facts, won.Author, loss.At + Moment)
+                && !(facts.Next(line.Author, LogEventKind.Started, line.At)?.At < won.At));
+    }
 
     // A process that had writes which its successor lacks needs a new copy.
     private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>

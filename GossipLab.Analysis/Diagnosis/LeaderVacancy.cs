@@ -356,7 +356,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             return "";
         }
 
-        var missed = Onsets.OfAbsence(facts, outage).At;
+        // A single witness can take long from its first suspicion to a verdict.
+        var silentSince = facts.Log.Members[Leader].FindSilenceBefore(End.At - Spreading)?.From;
+        var missed = facts.OutagesOf(Leader)
+            .Where(one => one is { IsFailed: false, First.IsSecondPool: false } && one.From > silentSince)
+            .Where(one => outage.From - one.From <= 3 * UsualElection)
+            .Select(one => one.From).Append(Onsets.OfAbsence(facts, outage).At).Min();
         return missed >= End.At - Spreading ? "" : $" {name} had been missed since {facts.TimeOf(missed)}, so it may "
             + $"have been {LogFacts.Duration(election.At - missed)} or more.";
     }

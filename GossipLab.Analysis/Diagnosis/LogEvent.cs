@@ -452,6 +452,9 @@ public enum LogEventKind
     /// <summary>The author ends, although its replica at the address has not confirmed all writes.</summary>
     ReplicaLagging,
 
+    /// <summary>The author ends, and has compared the offsets of its connected replicas with its own.</summary>
+    ReplicasCompared,
+
     /// <summary>The author cannot write to its append-only file.</summary>
     AppendFailed,
 

@@ -46,6 +46,14 @@ internal static class MinorityVerdicts
 
         int[] members = [.. listed.Select(one => one.Member).Order()];
         int[] accusers = [.. members.SelectMany(member => Witnesses.Of(facts, member)).Distinct().Order()];
+
+        // The last word of a witness that is down can be about an earlier fault.
+        var down = state.Absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member).ToList();
+        if (members.All(member => Witnesses.Of(facts, member).Except(down).Any()))
+        {
+            accusers = [.. accusers.Except(down)];
+        }
+
         var names = facts.NamesOf(members);
         return accusers switch
         {
@@ -56,6 +64,24 @@ internal static class MinorityVerdicts
             [var only] => $"In these logs only {facts.NameOf(only)} misses {names}: it may itself be cut off.",
             _ => $"In these logs only {facts.NamesOf(accusers)} miss {names}: they may themselves be cut off.",
         };
+    }
+
+    /// <summary>
+    /// Returns when another witness first missed a member, if the only earlier one had ended well before, and had
+    /// missed further members too. That one can have been cut off, and could not report a return. Otherwise null.
+    /// </summary>
+    public static TimeSpan? FindLaterWitness(ClusterLog log, LogOutage? outage)
+    {
+        if (outage is not { First: { Author: var early, IsSecondPool: false } } || !log.Program.ReportsProbes
+            || !(log.Members[early].Last < outage.To - Near / 2))
+        {
+            return null;
+        }
+
+        var misses = EventIndex.Within(EventIndex.AsArray(log.Events), outage.From, outage.To).Where(IsMiss).ToList();
+        var later = misses.FirstOf(found => found.Subject == outage.Member && found.Author != early)?.At;
+        var isAlone = misses.Exists(one => one.IsFailure && one.Author == early && one.Subject != outage.Member);
+        return isAlone && later - log.Members[early].Last > Near / 2 ? later : null;
     }
 
     /// <summary>Puts the same doubt before the advice of an incident without a cause that rests on a few.</summary>

@@ -77,6 +77,13 @@ public sealed record OutageBar(
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
             var parts = diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : Divide(bar, absent);
+            if (parts is [{ Kind: OutageBarKind.Failed }] && !outage.IsOpen
+                && MinorityVerdicts.FindLaterWitness(diagnosis.Log, outage) is { } later)
+            {
+                var early = bar with { Kind = OutageBarKind.OneSided, To = later, Witnesses = [outage.First.Author] };
+                parts = [early, bar with { From = later }];
+            }
+
             bars.AddRange(parts.SelectMany(part => DivideAtRepair(part, cause?.RepairedAt)));
             if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {

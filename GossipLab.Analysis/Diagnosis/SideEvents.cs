@@ -24,6 +24,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.LeaveTimedOut, LogEventKind.ReplicaAhead, LogEventKind.AppendFileWritten,
         LogEventKind.SnapshotRestored, LogEventKind.Bootstrapped, LogEventKind.FirstEntries,
         LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
+        LogEventKind.ReplicasCompared,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -19,7 +19,7 @@ internal static class StalledReplications
     [
         .. FindStalls(facts, state).Where(stall => !incidents.Exists(one => IsAbout(one, stall)))
             .Take(MaxTold).Select(stall => Describe(facts, stall)),
-        .. FindBeforeShutdowns(facts).TakeLast(1).Select(stall => Describe(facts, stall)),
+        .. FindBeforeRepairAttempts(facts).TakeLast(1).Select(stall => Describe(facts, stall)),
     ];
 
     /// <summary>Returns a sentence on the first lasting timeout for the headline; null if there is none.</summary>
@@ -106,8 +106,8 @@ internal static class StalledReplications
         ];
     }
 
-    // The shutdown of a primary that nobody reaches is a common attempt at a repair. Its port stays blocked.
-    private static IEnumerable<Stall> FindBeforeShutdowns(LogFacts facts)
+    // To shut down or replace a primary that nobody reaches is a common attempt at a repair. Its port stays blocked.
+    private static IEnumerable<Stall> FindBeforeRepairAttempts(LogFacts facts)
     {
         var losses = facts.Log.ReplicationDrops.TakeLast(2 * MaxTold)
             .SelectMany(drop => facts.By(drop.Author, drop.At, drop.At + BothEnds).Where(IsChange).Take(1))
@@ -117,7 +117,7 @@ internal static class StalledReplications
             from own in losses
             where loss.Kind == LogEventKind.PrimaryLost && own.Kind == LogEventKind.ReplicaLost
             where (own.At - loss.At).Duration() <= BothEnds && FindPeer(facts, loss, losses) == own.Author
-            let stop = facts.Next(own.Author, LogEventKind.Stopped, own.At)
+            let stop = FindRepairAttempt(facts, own.Author, loss.Author, own.At)
             where stop?.At > loss.At && facts.Next(own.Author, LogEventKind.ReplicaConnected, own.At) is null
             where !WasMissed(own.Author, loss.At) && !WasMissed(loss.Author, loss.At)
             select new Stall(own.Author, loss.Author, [.. new[] { loss, own }.OrderBy(one => one.At)]);
@@ -125,6 +125,10 @@ internal static class StalledReplications
         bool WasMissed(int member, TimeSpan at) => facts.OutagesOf(member).Any(outage =>
             outage.From <= at && (outage.IsOpen || outage.End >= at - StaleReplicas.ReplicationTimeout));
     }
+
+    private static LogEvent? FindRepairAttempt(LogFacts facts, int primary, int replica, TimeSpan since) =>
+        facts.Next(primary, LogEventKind.Stopped, since)
+        ?? facts.By(replica, since, facts.End).FirstOf(found => found.Kind == LogEventKind.Promoted);
 
     // A refusal or an error tells more than a timeout.
     private static bool HasAnswer(LogFacts facts, int replica, TimeSpan since) =>
@@ -169,13 +173,18 @@ internal static class StalledReplications
         var last = stall.Losses[^1].At;
         var drops = facts.Log.ReplicationDrops
             .Where(drop => drop.At >= first - BothEnds && stall.Losses.Exists(loss => loss.Author == drop.Author));
-        var isStopped = facts.Next(stall.Primary, LogEventKind.Stopped, last) is not null;
-        var state = isStopped ? $"before {primary} was shut down" : "although neither is flagged as failed";
+        var attempt = FindRepairAttempt(facts, stall.Primary, stall.Replica, last);
+        var state = attempt?.Kind switch
+        {
+            LogEventKind.Stopped => $"before {primary} was shut down",
+            LogEventKind.Promoted => $"before {replica} took over",
+            _ => "although neither is flagged as failed",
+        };
         return new LikelyCause(FaultKind.Unknown, [stall.Primary, stall.Replica])
         {
             Title = $"The replication from {primary} to {replica} timed out, {state}. It uses the same port as the "
                 + $"clients, so they may not reach {primary} either.",
-            Advice = isStopped ? $"Check the firewalls before the client port of {primary}: a restart opens none."
+            Advice = attempt is not null ? $"Check the firewalls before the client port of {primary}: they can remain."
                 : $"Send PING to {primary} from the machine of {replica} and from that of a client, and check the "
                     + $"firewalls on the way. A failover would lose the writes that {replica} has not got.",
             IsStalledReplication = true,

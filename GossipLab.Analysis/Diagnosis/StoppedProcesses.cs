@@ -51,7 +51,7 @@ internal static class StoppedProcesses
         {
             For = [.. Evidence(facts, ends, lost), .. ConsequencesOf(facts, ends)],
             IsStated = isStated,
-            Period = new IncidentPeriod(ends.Min(end => lost.FindFirstLoss(end)?.At ?? end.Start),
+            Period = new IncidentPeriod(ends.Min(end => lost.FindFirstLoss(end)?.At ?? StartOf(facts, end)),
                 ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
             Downtimes = [.. ends.DistinctBy(end => end.Member).Select(end => (end.Member, end.From, end.Restart?.At))],
             Rivals = isStated ? [] : [FaultKind.Partition],
@@ -222,6 +222,9 @@ internal static class StoppedProcesses
     public static bool SawLeave(LogFacts facts, LogOutage outage, LogEvent stop) => outage.IsFailed
         && facts.About(outage.Member, stop.At - Ending, stop.At + Ending).Any(found => found.Author != outage.Member
             && found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false });
+
+    private static TimeSpan StartOf(LogFacts facts, ProcessEnd end) => end is { Restart: not null, Shutdown: null }
+        ? MinorityVerdicts.FindLaterWitness(facts.Log, end.Outage) ?? end.Start : end.Start;
 
     private static long? Period(LogEvent? restart) => restart?.At.Ticks / TimeSpan.TicksPerSecond / 2;
 

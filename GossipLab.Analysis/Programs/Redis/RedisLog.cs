@@ -168,6 +168,7 @@ internal static class RedisLog
             OfAuthor("failover primary request accepted", LogEventKind.FailoverRequested),
             OfAuthor("Manual failover timed out", LogEventKind.FailoverTimedOut),
             OfAuthor("Lagging replica ", LogEventKind.ReplicaLagging) with { Read = ReadAddress },
+            OfAuthor("replicas are in sync when shutting down", LogEventKind.ReplicasCompared),
             new("Cluster forget ", LogEventKind.Forgotten) { Read = ReadForgotten },
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),

@@ -50,4 +50,14 @@ public sealed class OverstatedFaultTests
     [Fact]
     public void A_witness_that_has_met_the_other_side_again_is_not_cut_off() => Assert.DoesNotContain(
         "may itself be cut off", Of("consul-tails-of-a-client-that-ends-behind-a-repaired-cut").State?.Headline);
+
+    // n2 reports "1 of 1 replicas are in sync when shutting down", and n6 takes over at 14:22:20.
+    [Fact]
+    public void A_replica_that_was_in_sync_at_the_shutdown_has_lost_nothing()
+    {
+        var diagnosis = Of("valkey-failover-after-a-shutdown-in-sync");
+
+        Assert.DoesNotContain("in the failover", diagnosis.State?.Headline);
+        Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("Writes that had not reached n6"));
+    }
 }

@@ -86,4 +86,14 @@ public sealed class UnderstatedFaultTests
         Assert.Contains("and in the failover at 13:57:23.", CopiedAt(Recording, "13:58:05").State?.Headline);
         Assert.Contains("n5 when it took over at 13:57:23", Assert.Single(Of(Recording).Notes));
     }
+
+    [Fact]
+    public void A_replaced_primary_without_a_log_can_still_have_its_last_writes() => Assert.Contains(
+        Of("valkey-primary-without-a-log-is-cut-off-with-writes").Notes,
+        note => note.Contains("copy its files before you repair the network"));
+
+    [Fact]
+    public void A_blocked_port_keeps_its_incident_after_a_forced_failover() => Assert.Contains(
+        Of("redis-failover-is-forced-beside-a-blocked-port").Incidents,
+        one => one.Title.Contains("timed out, before n5 took over"));
 }
