@@ -184,7 +184,7 @@ internal static class StalledReplications
         {
             Title = $"The replication from {primary} to {replica} timed out, {state}. It uses the same port as the "
                 + $"clients, so they may not reach {primary} either.",
-            Advice = attempt is not null ? $"Check the firewalls before the client port of {primary}: they can remain."
+            Advice = attempt is not null ? $"Check the firewall of {primary}: its client port can still be blocked."
                 : $"Send PING to {primary} from the machine of {replica} and from that of a client, and check the "
                     + $"firewalls on the way. A failover would lose the writes that {replica} has not got.",
             IsStalledReplication = true,
