@@ -144,10 +144,11 @@ internal static class MinorityVerdicts
                 && !HasHeardOfElectionSince(found));
 
         // A witness that has heard of an election since it lost a member was not cut off by that loss.
-        bool HasHeardOfElectionSince(LogEvent miss) => facts.OutagesOf(miss.Subject)
-            .Where(outage => outage.Contains(miss.At) && outage.FirstFailure?.At < since)
-            .Any(outage => EventIndex.Within(EventIndex.AsArray(facts.Log.Elections), outage.From + Ending, since)
-                .Any(news => news.Kind == LogEventKind.LeaderElected && news.Author == miss.Author));
+        bool HasHeardOfElectionSince(LogEvent miss) =>
+            EventIndex.Within(EventIndex.AsArray(facts.Log.Elections), since - Near, since)
+                .LastOf(found => found.Kind == LogEventKind.LeaderElected && found.Author == miss.Author) is { } news
+            && facts.OutagesOf(miss.Subject).Any(outage =>
+                outage.Contains(miss.At) && outage.FirstFailure?.At < since && outage.From + Ending <= news.At);
 
         // A witness that reaches the machine of a frozen member does not miss it because of a cut.
         bool HasReachedMachine(LogEvent miss) => facts.OutagesOf(miss.Subject).Any(outage => outage.Contains(miss.At)

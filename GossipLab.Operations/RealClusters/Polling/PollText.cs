@@ -15,4 +15,11 @@ internal static class PollText
     /// <summary>Returns the start of a text without control characters.</summary>
     public static string Clean(string text) =>
         string.Concat(text.Take(MaxLength).Select(letter => char.IsControl(letter) ? ' ' : letter));
+
+    /// <summary>Returns a host and a port with the brackets of IPv6, which Redis leaves out.</summary>
+    public static string WithBrackets(string place)
+    {
+        var colon = place.LastIndexOf(':');
+        return place.IndexOf(':') < colon ? $"[{place[..colon]}]{place[colon..]}" : place;
+    }
 }

@@ -369,7 +369,7 @@ internal sealed class RedisNodeList(string address)
             return null; // The node is not a member yet.
         }
 
-        var announced = WithBrackets(place.Split('@')[0]);
+        var announced = PollText.WithBrackets(place.Split('@')[0]);
         var where = flags.Contains("myself") ? address : announced;
         return new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
             {
@@ -406,17 +406,21 @@ internal sealed class RedisNodeList(string address)
     }
 
     // CLUSTER NODES alone shows the lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
-    // Without full coverage, a node still redirects clients to a flagged primary, which can be back.
-    private string? OutageOf(List<NodeLine> nodes, NodeLine self) => FindCauseOfOutage(nodes) switch
+    private string? OutageOf(List<NodeLine> nodes, NodeLine self)
     {
-        null => null,
-        _ when Fact("cluster_state") is "ok" && nodes.FindAll(node => node.Slots > 0) is var primaries
-            && !primaries.Exists(node => node.Flags.Contains("noaddr"))
-            && primaries.Where(node => node.Flags.Contains("fail")).Sum(node => node.Slots) is > 0 and var flagged =>
-            $"{self.Id[..NameLetters]} flags the primaries of {flagged:N0} of {Slots:N0} slots as failed, and still "
-                + "sends clients there: those requests fail unless these primaries answer.",
-        var cause => $"{self.Id[..NameLetters]} cannot serve all requests: {cause}.",
-    };
+        var name = self.Id[..NameLetters];
+        var flagged = nodes.Where(node => node.Flags.Contains("fail")).Sum(node => (long)node.Slots);
+        var lacksAddress = nodes.Exists(node => node.Slots > 0 && node.Flags.Contains("noaddr"));
+
+        // Without full coverage, a node still redirects clients to a flagged primary, which can be back.
+        if (flagged > 0 && !lacksAddress && Fact("cluster_state") is "ok")
+        {
+            return $"{name} flags the primaries of {flagged:N0} of {Slots:N0} slots as failed, and still sends clients "
+                + "there: those requests fail unless these primaries answer.";
+        }
+
+        return FindCauseOfOutage(nodes) is { } cause ? $"{name} cannot serve all requests: {cause}." : null;
+    }
 
     private string? FindCauseOfOutage(List<NodeLine> nodes)
     {
@@ -439,13 +443,6 @@ internal sealed class RedisNodeList(string address)
         }
 
         return Fact("cluster_state") is not (null or "ok") and var state ? $"cluster_state is {state}" : null;
-    }
-
-    // Redis writes IPv6 addresses without brackets.
-    private static string WithBrackets(string place)
-    {
-        var colon = place.LastIndexOf(':');
-        return place.IndexOf(':') < colon ? $"[{place[..colon]}]{place[colon..]}" : place;
     }
 
     private static MemberState StateOf(string[] flags)
