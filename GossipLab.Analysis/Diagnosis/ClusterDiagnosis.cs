@@ -49,7 +49,7 @@ public sealed record ClusterDiagnosis
             [
                 .. incidents.OrderBy(one => one.Period.Status == IncidentStatus.Over)
                     .ThenBy(HoursSince)
-                    .ThenBy(one => State?.IsOneSided(one) == true)
+                    .ThenBy(one => State?.IsOneSided(one) == true || one.IsOvertakenBy(Causes))
                     .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
                     .ThenByDescending(one => one.Period.LastSeen)
                     .ThenBy(one => one.Period.Status == IncidentStatus.Ongoing
@@ -287,6 +287,7 @@ public sealed record ClusterDiagnosis
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));
         amended = amended.ConvertAll(cause => PartitionSides.WithSharedSide(facts, causes, cause));
+        amended = amended.ConvertAll(cause => PartitionSides.WithDividedSide(causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));
         return Consistency.WithoutContradictions(amended);
     }

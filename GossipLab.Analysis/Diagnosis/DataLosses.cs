@@ -73,6 +73,7 @@ internal static class DataLosses
                 ? ", unless somebody asked for that failover before its log begins" : "";
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
                 + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any."
+                + DescribeUnseenCopy(facts, won)
                 + $"{DescribeEarlier(facts, takeovers[..^1])}{DescribeRescue(facts, won)}");
         }
 
@@ -102,10 +103,10 @@ internal static class DataLosses
         {
             0 => "",
             1 => $", and in the failover at {facts.TimeOf(takeovers[0])}",
-            <= MaxTold => $", and in the failovers at {LogFacts.List(takeovers.ConvertAll(facts.TimeOf))}",
+            <= MaxTold => $", and in the failovers at {LogFacts.List([.. takeovers.Select(facts.TimeOf).Distinct()])}",
             _ => $", and in {takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
         };
-        return $"Data may have been lost {times}{failover}. That can include older writes.";
+        return $"Data may have been lost {times}{failover}. That can include writes from long before.";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
@@ -117,6 +118,12 @@ internal static class DataLosses
         <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}.",
         _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}.",
     };
+
+    // An excerpt can lack the restart after which a replica has no keys.
+    private static string DescribeUnseenCopy(LogFacts facts, LogEvent won) =>
+        facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
+            .Any(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost)
+            ? "" : " Nor does one show that it had any keys: check its DBSIZE.";
 
     // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
     private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
@@ -218,7 +225,7 @@ internal static class DataLosses
                 ? $" The last was {facts.NameOf(last.Author)}." : "";
             yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard."
                 + $"{latest} The logs do not tell whether this one had keys before. If it had, they are lost: check "
-                + "DBSIZE.";
+                + "DBSIZE in all shards.";
         }
 
         foreach (var load in FindCopiesOfUnseen(facts).TakeLast(MaxTold))

@@ -46,12 +46,15 @@ internal static class HiddenShutdowns
         var stops = state.Absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member)
             .Intersect(incidents.SelectMany(one => one.Members)).Except(named)
             .Select(member => OwnLines.FindFinalShutdown(facts, member)).OfType<LogEvent>();
+        var advice = TotalOutages.FindFinalShutdowns(facts).Count > 0
+            ? "The others are shut down too, so its start alone restores nothing. Start them all."
+            : "Start it again, unless it is meant to be gone.";
         return
         [
             .. stops.Take(MaxIncidents).Select(stop => Describe(facts, stop) with
             {
                 Title = $"{facts.NameOf(stop.Author)} was shut down, and has not come back.",
-                Advice = "Start it again, unless it is meant to be gone.",
+                Advice = advice,
             }),
         ];
     }

@@ -26,6 +26,7 @@ internal static class InterruptionSearch
             .Concat(LastEvidence.FindUnservedShards(facts, state))
             .Concat(LostService.FindUnservedSlots(facts, state))
             .Concat(ShardDowntimes.Find(facts))
+            .Concat(TotalOutages.FindLasting(facts))
             .Concat(FailedRequests.Find(facts, []).Select(one => one.ToInterruption(facts))));
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>

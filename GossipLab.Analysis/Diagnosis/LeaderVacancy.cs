@@ -345,7 +345,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         // A leader that is killed writes no line, so its restart can be the first proof of its end.
         var outage = facts.OutagesOf(Leader).FirstOrDefault(one => one is { IsFailed: true, First.IsSecondPool: false }
-            && one.From < End.At - Spreading && one.Contains(End.At - Moment));
+            && one.From < End.At - Spreading && one.Contains(End.At - Moment) && Onsets.HasCredibleWitness(facts, one));
 
         // A leader that writes on meanwhile can have been missed by a minority alone.
         if (outage is null || End.Kind is LogEventKind.LeadershipLost or LogEventKind.Stopped
@@ -360,7 +360,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         var silentSince = facts.Log.Members[Leader].FindSilenceBefore(End.At - Spreading)?.From;
         var missed = facts.OutagesOf(Leader)
             .Where(one => one is { IsFailed: false, First.IsSecondPool: false } && one.From > silentSince)
-            .Where(one => outage.From - one.From <= 3 * UsualElection)
+            .Where(one => outage.From - one.From <= 3 * UsualElection && Onsets.HasCredibleWitness(facts, one))
             .Select(one => one.From).Append(Onsets.OfAbsence(facts, outage).At).Min();
         return missed >= End.At - Spreading ? "" : $" {name} had been missed since {facts.TimeOf(missed)}, so it may "
             + $"have been {LogFacts.Duration(election.At - missed)} or more.";

@@ -200,6 +200,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>For a partition: whether its one member was cut off from all others.</summary>
     internal bool IsAlone { get; init; }
 
+    /// <summary>For a partition into two sides: the members that its title puts on the larger one.</summary>
+    internal IReadOnlyList<int> LargerSide { get; init; } = [];
+
     /// <summary>For a partition: the members whose side no line tells.</summary>
     internal IReadOnlyList<int> Unplaced { get; init; } = [];
 
@@ -214,6 +217,11 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
 
     /// <summary>The outages that it explains.</summary>
     internal IReadOnlyList<LogOutage> Outages { get; init; } = [];
+
+    /// <summary>Returns whether it has no cause, while a later cause tells why its member is missing now.</summary>
+    internal bool IsOvertakenBy(IEnumerable<LikelyCause> causes) =>
+        this is { Kind: FaultKind.Unknown, Members: [var member] }
+        && causes.Any(cause => cause.Affected.Contains(member) && cause.Period.From > Period.From);
 }
 
 /// <summary>A side of a partition.</summary>

@@ -214,7 +214,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var cuts = causes.Where(cause => cause is { Kind: FaultKind.Partition, Period.Status: IncidentStatus.Ongoing });
         int[] apart = [.. running.Intersect(cuts.SelectMany(cut => cut.Affected))];
         return apart.Length == 0 || apart.Length == running.Length ? null
-            : $" The network is cut between {facts.NamesOf(apart)} and the other servers: repair that first.";
+            : $" The network divides the servers, and cuts off {facts.NamesOf(apart)}: repair that first.";
     }
 
     // A candidate asks each server for its vote, and a connection takes 10 s to time out.

@@ -150,8 +150,20 @@ internal static class LostService
     {
         int[] unserved = [.. FindUnservedSlots(facts, state).SelectMany(one => one.Members).Intersect(cause.Members)];
         var start = $"Copy the data files of the shard, and start {facts.NamesOf(unserved)} again.";
-        return cause is { Kind: FaultKind.Shutdown, Period.Until: null } && unserved.Length > 0
-            ? cause with { Advice = $"{start} {cause.Advice}" } : cause;
+        return cause switch
+        {
+            not { Kind: FaultKind.Shutdown, Period.Until: null } => cause,
+            _ when unserved.Length > 0 => cause with { Advice = $"{start} {cause.Advice}" },
+            { Members: [var member] } when IsOnlyPrevention() && WasReplaced(member) =>
+                cause with { Advice = $"Unless it is meant to be gone, copy its files and start it. {cause.Advice}" },
+            _ => cause,
+        };
+
+        bool IsOnlyPrevention() => cause.Advice == facts.Log.Program.Advice.GetValueOrDefault(FaultKind.Shutdown);
+
+        // Until then, a start without its keys would empty its replica.
+        bool WasReplaced(int primary) => !state.MayLackMembers
+            && state.Absent.Any(one => one.Member == primary && StaleReplicas.HasSuccessor(facts, one));
     }
 
     // A takeover beside a primary that only hangs or is cut off loses its writes, so it is the last resort.

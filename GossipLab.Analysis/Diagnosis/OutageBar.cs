@@ -84,7 +84,7 @@ public sealed record OutageBar(
                 parts = [early, bar with { From = later }];
             }
 
-            bars.AddRange(parts.SelectMany(part => DivideAtRepair(part, cause?.RepairedAt)));
+            bars.AddRange(parts.SelectMany(part => DivideAtRepair(part, cause)));
             if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {
                 int[] own = [.. witnesses.Except(cause.Members)];
@@ -120,9 +120,14 @@ public sealed record OutageBar(
     }
 
     // After a sign of a repair, a member is still missed, but need no longer be cut off.
-    private static OutageBar[] DivideAtRepair(OutageBar bar, TimeSpan? repair) =>
-        bar.Kind == OutageBarKind.CutOff && repair is { } at && at > bar.From && at < bar.To
-            ? [bar with { To = at }, bar with { Kind = OutageBarKind.Unknown, From = at }] : [bar];
+    // One that is still missed when the cut is over has another fault.
+    private static OutageBar[] DivideAtRepair(OutageBar bar, LikelyCause? cut)
+    {
+        var (repair, sequel) = cut?.Period.Until is { } until && bar.To - until > MaxSuspicion
+            ? (until, OutageBarKind.Failed) : (cut?.RepairedAt, OutageBarKind.Unknown);
+        return bar.Kind == OutageBarKind.CutOff && repair is { } at && at > bar.From && at < bar.To
+            ? [bar with { To = at }, bar with { Kind = sequel, From = at }] : [bar];
+    }
 
     // A member that is removed behind a cut has not failed for that.
     private bool Tells(OutageBar lasting) => From <= lasting.From && To >= lasting.To

@@ -3,6 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Divides members into two sides so that most accusations cross between them, in linear time.</summary>
 internal static class PartitionSides
 {
+    private const string OnOtherSide = "on the other.";
+
     // A suspicion that nobody confirms ends with a verdict within this time.
     private const int ProbesToVerdict = 40;
 
@@ -256,7 +258,7 @@ internal static class PartitionSides
         var other = NamesOf([.. larger.Except(unknown).Except(companions)]);
         var rest = unknown.Length == 0 ? "" : $" No known line tells the side of {facts.NamesOf(unknown)}.";
         var joined = companions.Length == 0 ? "" : $" {facts.NamesOf(companions)} joined the side of {one} meanwhile.";
-        return $"The network was divided: {one} on one side, {other} on the other.{joined}{rest}"
+        return $"The network was divided: {one} on one side, {other} {OnOtherSide}{joined}{rest}"
             + DescribeUnseen(facts, smaller.Except(unknown).Except(companions));
 
         string NamesOf(int[] members) => members.Length == 0 ? "some members" : facts.NamesOf(members);
@@ -312,6 +314,16 @@ internal static class PartitionSides
             .LastOf(found => found.Subject == subject && !found.IsSecondPool
                 && (found.IsAnnouncement || (found.Kind == LogEventKind.Suspicion && found.At >= from)))
             is { Kind: not LogEventKind.Joined };
+    }
+
+    /// <summary>Takes back that the larger side was one, if another partition divides it at the same time.</summary>
+    public static LikelyCause WithDividedSide(List<LikelyCause> causes, LikelyCause cut)
+    {
+        var isDivided = causes.Exists(other => other.From + Agreement < cut.To && cut.From + Agreement < other.To
+            && other.Members.Except(other.Unplaced).Intersect(cut.LargerSide).Any()
+            && other.LargerSide.Intersect(cut.LargerSide).Any());
+        const string Divided = "beyond the cut, where another one divided them too.";
+        return isDivided ? cut with { Title = cut.Title.Replace(OnOtherSide, Divided, StringComparison.Ordinal) } : cut;
     }
 
     /// <summary>Returns the reservation for members of the smaller side that no log shows running; or "".</summary>

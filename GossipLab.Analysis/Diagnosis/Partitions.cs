@@ -402,6 +402,12 @@ internal static class Partitions
         return rest.Length > 0 && rest.Length < grown.Length ? (rest, grown) : (smaller, larger);
     }
 
+    // No line tells the side of a member that was down all the time.
+    private static IEnumerable<int> FindDown(LogFacts facts, List<LogEvent> problems, TimeSpan from, TimeSpan to) =>
+        facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
+            .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
+            .Except(MembersOf(problems)).Concat(PartitionSides.FindLostBefore(facts, from, to));
+
     private static HashSet<int> MembersOf(List<LogEvent> events) =>
         [.. events.SelectMany(found => new[] { found.Author, found.Subject })];
 
@@ -412,11 +418,7 @@ internal static class Partitions
         var stillFailed = FindStillFailed(facts, problems).Except(lost).ToList();
         problems.RemoveAll(found => stillFailed.Exists(found.Concerns));
         int[] side = [.. lost.Order()];
-
-        // No line tells the side of a member that was down all the time.
-        var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
-            .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
-            .Except(MembersOf(problems)).Concat(PartitionSides.FindLostBefore(facts, from, to)).Concat(gone.Unplaced);
+        var down = FindDown(facts, problems, from, to).Concat(gone.Unplaced);
         var repair = facts.Outages.Where(outage => outage.From >= from && outage.From <= to)
             .Select(outage => outage.IsOpen ? facts.End : outage.End).Append(to).Max();
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down)
@@ -458,6 +460,7 @@ internal static class Partitions
         {
             Title = PartitionSides.Describe(facts, smaller, larger, companions, unknown),
             IsAlone = PartitionSides.IsAlone(facts, smaller, larger, companions, unknown),
+            LargerSide = [.. larger.Except(unknown).Except(companions)],
             Unplaced = unknown,
             Advice = Advice,
             Majority = PartitionSides.FindMajority(facts, smaller, larger, unknown),

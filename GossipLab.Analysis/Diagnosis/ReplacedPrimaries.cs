@@ -7,7 +7,6 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class ReplacedPrimaries
 {
     private const int MaxTold = 3;
-    private const string Delay = "A refusal begins at least cluster-node-timeout after the cut.";
     private const string Wait = "Until then, do not repair a cut that lasts, nor start a successor that is down.";
     private const string Rescue = "only they have them, and they drop them when they rejoin. To keep them, run SAVE on "
         + $"each that still runs, and copy its files. {Wait}";
@@ -19,6 +18,9 @@ internal static class ReplacedPrimaries
 
     // With the default timeout, a primary is flagged within this time of its end.
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
+
+    // A node pings another after half the timeout at the latest, and then waits for a whole one.
+    private static readonly TimeSpan MaxDelayOfRefusal = TimeSpan.FromSeconds(23);
 
     /// <summary>Returns the warnings for primaries that kept the majority, then for those that lost it.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts)
@@ -189,11 +191,13 @@ internal static class ReplacedPrimaries
                 + $"it has other writes that did not reach the replica, {DescribeWrites(facts, restarted)}";
         }
 
+        var delay = "A refusal begins at least cluster-node-timeout after the cut: with the default of 15 s, the cut "
+            + $"can date from {facts.TimeOf(same.Min(one => one.Sign.At) - MaxDelayOfRefusal)}.";
         return same is [var only]
             ? $"{names}, a primary, was cut off before it began to refuse commands {When(facts, same)}, and a replica "
-                + $"took over. {Delay} If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
+                + $"took over. {delay} If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"
             : $"the primaries {names} were cut off before they began to refuse commands {When(facts, same)}, and a "
-                + $"failover followed. {Delay} If they took writes that did not reach their replicas, {Rescue}";
+                + $"failover followed. {delay} If they took writes that did not reach their replicas, {Rescue}";
     }
 
     private static LogEvent? FindRestartBefore(LogFacts facts, LogEvent loss) =>

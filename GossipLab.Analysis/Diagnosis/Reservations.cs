@@ -3,6 +3,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says where an incident of a program with probes can be shorter than it seems, or be several.</summary>
 internal static class Reservations
 {
+    private const string MayRemain = "That ended only because it took over: the cause can remain.";
+
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // It is chance when a member is first probed after its end.
@@ -40,7 +42,7 @@ internal static class Reservations
         cause is { Kind: FaultKind.ReplicationBroken, Members: [var member], Period.Until: { } until }
         && facts.By(member, until, until).Any(found => found.Kind == LogEventKind.Promoted)
         && facts.Next(member, LogEventKind.Synchronized, until) is null
-            ? cause with { Title = $"{cause.Title} That ended only because it took over: the cause can remain." }
+            ? cause with { Title = $"{cause.Title} {MayRemain}" }
             : cause;
 
     /// <summary>Returns an incident whose advice orders no repair that may have been done.</summary>
@@ -52,6 +54,7 @@ internal static class Reservations
         var isExclusion = incident.IsRejection || incident.Kind == FaultKind.WrongAddress;
         return incident.Period.Status switch
         {
+            IncidentStatus.Over when incident.Title.EndsWith(MayRemain, StringComparison.Ordinal) => incident,
             IncidentStatus.Over when isRepair || isExclusion =>
                 incident with { Advice = $"If it recurs: {incident.Advice}" },
             IncidentStatus.Unknown when isRepair => incident with { Advice = $"If it lasts: {incident.Advice}" },

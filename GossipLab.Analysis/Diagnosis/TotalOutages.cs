@@ -50,6 +50,31 @@ internal static class TotalOutages
     public static IEnumerable<Interruption> Find(LogFacts facts) =>
         facts.StartsAfterTotalOutages.TakeLast(MaxListed).Select(starts => Describe(facts, starts));
 
+    /// <summary>Returns the effect if every member with a log is shut down at its end; otherwise none.</summary>
+    public static IEnumerable<Interruption> FindLasting(LogFacts facts)
+    {
+        if (FindFinalShutdowns(facts) is not [.., var last])
+        {
+            yield break;
+        }
+
+        yield return new Interruption([.. facts.Authors.Order()], last.At, Until: null, IsOngoing: true)
+        {
+            Basis = TimeBasis.Exact,
+            Text = $"All {facts.Authors.Count} members of these logs are shut down, the last since "
+                + $"{facts.TimeOf(last.At)}. Unless other members run, the cluster is unavailable. Start those "
+                + "that still belong to it, with their data.",
+        };
+    }
+
+    /// <summary>Returns the shutdowns with which all logs end, by time; empty if one ends otherwise.</summary>
+    public static List<LogEvent> FindFinalShutdowns(LogFacts facts)
+    {
+        var stops = facts.Authors.Select(member => OwnLines.FindFinalShutdown(facts, member))
+            .TakeWhile(stop => stop is not null).OfType<LogEvent>().OrderBy(stop => stop.At).ToList();
+        return stops.Count >= MinMembers && stops.Count == facts.Authors.Count ? stops : [];
+    }
+
     /// <summary>
     /// Returns the starts of all that had crashed together with the author of a start; none if it ended apart. A member
     /// that had been missed before has an incident of its own.

@@ -26,8 +26,17 @@ internal static class UnreachedVoters
     public static IEnumerable<LikelyCause> FindOthers(LogFacts facts, List<LikelyCause> causes)
     {
         var lines = facts.Log.RaftRefusals.Concat(facts.Log.RaftTimeouts).OrderBy(found => found.At);
-        return FindAttempts(facts, causes, lines)
-            .Select(attempts => DescribeOther(facts, attempts.Voter, attempts.Lines));
+        var all = FindAttempts(facts, causes, lines).ToList();
+
+        // One cut link, or one server that is cut off, fails the connections to several voters.
+        var related = all.FindAll(one => one.Voter < facts.MemberCount && FindRepair(facts, one.Lines) is null
+            && one.Lines.TrueForAll(found => found.Kind == LogEventKind.RaftTimeout));
+        var timeouts = related.SelectMany(one => one.Lines.Select(found => found with { Subject = one.Voter }))
+            .OrderBy(found => found.At).ToList();
+        var ends = RaftPort.FindEnds(timeouts);
+        var isOneFault = related.Count > 1 && timeouts.TrueForAll(found => found.Concerns(ends[0]));
+        var apart = (isOneFault ? all.Except(related) : all).Select(one => DescribeOther(facts, one.Voter, one.Lines));
+        return isOneFault ? apart.Append(DescribeRelated(facts, ends, timeouts)) : apart;
     }
 
     private static IEnumerable<(int Voter, List<LogEvent> Lines)> FindAttempts(
@@ -130,6 +139,32 @@ internal static class UnreachedVoters
             Against = facts.Log.Members[voter].HasFile ? [] : [StoppedProcesses.MayBeRejected],
         };
 
+    // A leader shows only its own way to the voter.
+    private static TimeSpan? FindRepair(LogFacts facts, List<LogEvent> attempts) =>
+        RaftPort.FindRepair(facts, attempts) is { } contact && contact > attempts[^1].At
+        && attempts.TrueForAll(found => found.Author == attempts[0].Author) ? contact : null;
+
+    private static LikelyCause DescribeRelated(LogFacts facts, int[] ends, List<LogEvent> timeouts)
+    {
+        int[] others = [.. timeouts.SelectMany(found => new[] { found.Author, found.Subject }).Except(ends).Order()];
+        var names = facts.NamesOf(ends);
+        var between = others.Length == 0
+            ? $"{names}, in both directions" : $"{names} and the servers {facts.NamesOf(others)}";
+        return new LikelyCause(FaultKind.Unknown, ends)
+        {
+            Title = $"Connections to the port of Raft timed out between {between}. No cause was found."
+                + RaftServers.DescribeSignOfRepair(facts, timeouts[^1].At),
+            Advice = others.Length == 0
+                ? $"Check the route and the firewall rules between {names}, for the port in the quoted lines."
+                : $"Look first at the network and the firewall of {names}, which all these connections have in "
+                    + "common. Then look whether the other servers run, and whether their port is open for TCP.",
+            From = timeouts[0].At,
+            To = timeouts[^1].At,
+            Period = new IncidentPeriod(timeouts[0].At, Until: null) { LastSeen = timeouts[^1].At },
+            For = [new($"At least {LogFacts.Count(timeouts.Count, "connection")} failed.", facts.LinesOf(timeouts))],
+        };
+    }
+
     private static LikelyCause DescribeOther(LogFacts facts, int voter, List<LogEvent> attempts)
     {
         int[] authors = [.. attempts.Select(found => found.Author).Distinct().Order()];
@@ -137,10 +172,7 @@ internal static class UnreachedVoters
         var result = attempts[^1].Kind == LogEventKind.RaftRefused ? "was refused" : "timed out";
         var ownSide = authors is [var only] && attempts[^1].Kind != LogEventKind.RaftRefused
             ? $" If others reach it, look at the network of {facts.NameOf(only)}." : "";
-
-        // A leader shows only its own way to the voter.
-        var contact = RaftPort.FindRepair(facts, attempts);
-        var repair = authors.Length == 1 && contact > attempts[^1].At ? contact : null;
+        var repair = FindRepair(facts, attempts);
         var sign = repair is null ? RaftServers.DescribeSignOfRepair(facts, attempts[^1].At) : "";
         return new LikelyCause(FaultKind.Unknown, [voter])
         {

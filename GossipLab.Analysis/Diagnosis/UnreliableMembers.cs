@@ -27,7 +27,8 @@ internal static class UnreliableMembers
         }
 
         var misses = facts.Within(facts.End - Recent, facts.End)
-            .Where(found => found.Kind is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered)
+            .Where(found => found.Kind is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered
+                || found is { Kind: LogEventKind.ConnectionSilent, IsSync: false })
             .Where(found => !found.IsSecondPool && !facts.IsOfLeave(found))
             .Where(found => !incidents.Exists(one => CanCause(one, found))).ToList();
         if (misses.Count < MinLines || misses[^1].At - misses[0].At < MinSpan)

@@ -111,7 +111,7 @@ public sealed class AfterCutTests
     {
         var diagnosis = Of("valkey-writes-in-the-first-second-of-a-cut");
 
-        Assert.EndsWith("between 10:36:30 and 10:36:43. That can include older writes.", diagnosis.State?.Headline);
+        Assert.Contains("lost between 10:36:30 and 10:36:43. That can include writes", diagnosis.State?.Headline);
         Assert.Contains("at least cluster-node-timeout after the cut", diagnosis.DataWarnings[0]);
     }
 
@@ -123,7 +123,7 @@ public sealed class AfterCutTests
     // n2 is frozen, and n3 is cut off. n1 and n3 then report timeouts of Raft about each other.
     [Fact]
     public void A_cut_that_costs_the_quorum_is_not_blamed_on_the_port_of_Raft() => Assert.Contains(
-        "The network is cut between n3 and the other servers: repair that first.",
+        "The network divides the servers, and cuts off n3: repair that first.",
         Of("consul-cut-beside-a-frozen-server-costs-the-quorum").State?.Details);
 
     // Only the clients have logs. n1 is killed at 11:25:22. n4 is frozen until n1 starts, and is refused just before.

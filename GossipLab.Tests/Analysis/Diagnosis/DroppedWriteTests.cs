@@ -131,7 +131,7 @@ public sealed class DroppedWriteTests
     // Only the failover loses a write.
     [Fact]
     public void The_headline_does_not_call_a_loss_the_last_if_a_failover_follows() => Assert.EndsWith(
-        "Data may have been lost at 01:22:04, and in the failover at 01:23:03. That can include older writes.",
+        "lost at 01:22:04, and in the failover at 01:23:03. That can include writes from long before.",
         Of("redis-failover-after-an-empty-start").State?.Headline);
 
     // n1 restarts from an old snapshot, and stays primary. The tail lacks that start.

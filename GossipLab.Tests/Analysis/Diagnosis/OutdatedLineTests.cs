@@ -17,8 +17,8 @@ public sealed class OutdatedLineTests
     }
 
     [Fact]
-    public void A_leader_that_wrote_on_while_one_side_missed_it_had_not_ended_then() => Assert.DoesNotContain(
-        Of("consul-leader-killed-after-a-cut").Interruptions, one => one.Text.Contains("had been missed since"));
+    public void A_leader_that_wrote_on_while_one_side_missed_it_had_not_ended_then() => Assert.Contains(
+        Of("consul-leader-killed-after-a-cut").Interruptions, one => one.Text.Contains("missed since 14:47:47"));
 
     private const string DeafServer = "consul-deaf-server-removes-a-client-that-left";
 

@@ -152,7 +152,7 @@ public sealed class SingleViewTests
         var diagnosis = Of("redis-only-votes-show-a-failover-behind-a-cut");
 
         Assert.EndsWith(
-            "Data may have been lost at about 05:43:00 and 05:44:29. That can include older writes.",
+            "Data may have been lost at about 05:43:00 and 05:44:29. That can include writes from long before.",
             diagnosis.State?.Headline);
         Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n3, a primary, was cut off"));
     }

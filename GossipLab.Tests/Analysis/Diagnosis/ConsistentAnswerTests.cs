@@ -1,0 +1,75 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>The parts of one answer agree with each other. Recorded with Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class ConsistentAnswerTests
+{
+    // n1 and n4 are cut off until 15:51:26. n4 is killed behind the cut, and starts with a wrong key at 15:52:52.
+    private const string WrongKey = "consul-client-killed-behind-a-cut-returns-with-a-key";
+
+    [Fact]
+    public void Nobody_is_drawn_as_cut_off_after_the_cut_is_over()
+    {
+        var diagnosis = Of(WrongKey);
+
+        var cut = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.Partition);
+        var bars = OutageBar.Of(diagnosis).Where(bar => bar.Kind == OutageBarKind.CutOff);
+        Assert.Equal(cut.Period.Until, bars.Max(bar => bar.To));
+    }
+
+    [Fact]
+    public void The_cause_that_keeps_a_member_out_now_comes_before_its_earlier_failure() =>
+        Assert.Equal(FaultKind.KeyMismatch, Of(WrongKey).OngoingFirst[0].Kind);
+
+    // The sides are n1 and n4; n2; n3 and n5.
+    [Fact]
+    public void Members_that_one_partition_divides_are_not_one_side_of_another() => Assert.Contains(
+        "n2 on one side, n1, n3 and n4 beyond the cut, where another one divided them too.",
+        Of("consul-three-sides-before-all-verdicts").Summary);
+
+    // n4 is cut off from 15:55:20 on. The leader n3 is killed at 15:56:10.
+    [Fact]
+    public void A_client_that_is_cut_off_does_not_date_the_loss_of_the_leader() => Assert.Contains(
+        Of("consul-leader-killed-beside-a-cut-off-client").Interruptions,
+        one => one.Text.Contains("n3 had been missed since 15:56:12"));
+
+    // n2 loses 40 % of its packets from 15:52:20 on.
+    [Fact]
+    public void Probes_that_only_reach_the_port_count_toward_an_unreliable_member() => Assert.Contains(
+        Of("consul-lost-packets-after-two-blocks").Incidents, one => one.Title.StartsWith("Probes between n2 and"));
+
+    [Theory]
+    [InlineData("consul-server-starts-cut-off", "n3 and the servers n1 and n2.")]
+    [InlineData("consul-blocked-port-then-losses-then-a-cut-link", "n1 and n2, in both directions.")]
+    public void Timeouts_with_a_common_end_are_one_incident(string recording, string ends) =>
+        Assert.Single(Of(recording).Others, one => one.Title.Contains($"port of Raft timed out between {ends}"));
+
+    [Fact]
+    public void A_shutdown_of_all_nodes_is_an_effect_that_lasts()
+    {
+        var diagnosis = Of("redis-all-shut-down-after-a-wipe");
+
+        Assert.True(diagnosis.Interruptions[0].IsOngoing);
+        Assert.StartsWith("All 6 members of these logs are shut down", diagnosis.Interruptions[0].Text);
+        Assert.EndsWith("Start them all.", diagnosis.OngoingFirst[0].Advice);
+    }
+
+    // n1 is cut off at 15:50:40, takes writes at 15:50:42, and refuses them from 15:50:58 on.
+    [Fact]
+    public void A_warning_of_lost_writes_says_how_far_back_to_look() => Assert.Contains(
+        "the cut can date from 15:50:35.", Of("redis-writes-behind-a-cut-before-the-refusal").DataWarnings[0]);
+
+    // n5 had restarted without keys.
+    [Fact]
+    public void A_winner_whose_tail_shows_no_copy_may_have_no_keys() => Assert.Contains(
+        Of("redis-tails-of-a-takeover-without-a-copy").Notes,
+        note => note.Contains("n5 when it took over") && note.Contains("Nor does one show that it had any keys"));
+
+    [Fact]
+    public void What_remains_to_be_repaired_gets_advice_for_now() => Assert.Collection(
+        Of("redis-wrong-password-then-shutdown-of-the-primary").Incidents,
+        password => Assert.StartsWith("Set masterauth", password.Advice),
+        shutdown => Assert.StartsWith("Unless it is meant to be gone, copy its files and start it.", shutdown.Advice));
+}
