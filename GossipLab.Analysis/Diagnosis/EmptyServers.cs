@@ -125,10 +125,16 @@ internal static class EmptyServers
             yield break;
         }
 
+        if (rest.Length > 0 && starts.Exists(start => HasReceivedState(facts, start)))
+        {
+            yield break;
+        }
+
         if (rest.Length > 0)
         {
-            yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}: the other "
-                + "servers came back without the state of Raft. Keep that data folder, and check the keys.");
+            yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}, or was "
+                + "copied from there: the other servers came back without the state of Raft. Keep that data folder, "
+                + "and check the keys before you restore anything.");
             yield break;
         }
 
@@ -136,6 +142,11 @@ internal static class EmptyServers
             + $"each came back without the state of Raft, {facts.Between(starts[^1].At, starts[0].At)}. They then form "
             + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
     }
+
+    // A cluster that has just been formed has no snapshot to send.
+    private static bool HasReceivedState(LogFacts facts, LogEvent start) => facts.Log.Side
+        .Of(LogEventKind.SnapshotInstalled)
+        .Any(found => found.Author == start.Author && found.At >= start.At && found.At - start.At <= Replacing);
 
     private static bool HasRunSince(LogFacts facts, int server, TimeSpan at) => facts.Log.Members[server].HasFile
         && (facts.Log.Members[server].Last > at || !facts.OutagesOf(server).Any(outage => outage.IsOpen));

@@ -126,7 +126,7 @@ internal static class EndRemarks
             && ends[0].Outage is { } before && WasReplacedWhileConnected(facts, before))
         {
             yield return "Its replica had lost no connection when it took over. So it first hung or was cut off, or "
-                + "its machine was down, and a kill may have been the repair.";
+                + "its machine was down, or only their link was blocked. A kill may have been the repair.";
         }
     }
 

@@ -40,9 +40,10 @@ internal static class FailedHandovers
     /// <summary>Warns of each primary that is shut down while its replica is behind, until a failover.</summary>
     public static IEnumerable<string> DescribeLags(LogFacts facts) => (
         from lag in FindLastingLags(facts)
-        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was "
-            + "behind, by writes or only by pings. Its slots take no requests until it is back or replaced. Copy its "
-            + "files before you start it: after a failover it drops such writes.").Take(MaxTold);
+        let slots = WasReplacedBefore(facts, lag) ? "" : " Its slots take no requests until it is back or replaced."
+        select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was behind, by "
+            + $"writes or only by pings.{slots} Copy its files before you start it: after a failover it drops such "
+            + "writes.").Take(MaxTold);
 
     /// <summary>Returns whether a node has given up on a failover only while it cleared the flags of a cut.</summary>
     /// <remarks>When a cut ends, a replaced primary follows its successor before it finds that one reachable.</remarks>
@@ -108,6 +109,12 @@ internal static class FailedHandovers
                 && facts.AddressOfNode(won.Author) == facts.AddressOf(found));
         return met?.Kind == LogEventKind.Started ? null : loss;
     }
+
+    // Behind a cut, it does not know of that.
+    private static bool WasReplacedBefore(LogFacts facts, LogEvent lag) => facts.OutagesOf(lag.Author)
+        .Where(outage => outage.IsOpen).SelectMany(outage => facts.Within(outage.From, lag.At))
+        .Any(won => won.Kind == LogEventKind.Promoted
+            && StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) == lag.Author);
 
     // Without the address of the winner, the verdict that leads to its election tells whose replica it was.
     private static bool IsAbout(LogFacts facts, LogEvent lag, LogEvent won) =>

@@ -70,8 +70,19 @@ internal sealed class LateElections
         }
 
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
-            || StaysFailedForAuthor(winner, report)
+            || StaysFailedForAuthor(winner, report) || RefusesAround(winner, report.At)
             || (term is null && (ComesWithReturn(winner, report) || BeginsWithoutLeading(winner, report)));
+    }
+
+    // Its log has ended, and no process listens at its port of Raft before and after the report.
+    private bool RefusesAround(int winner, TimeSpan at)
+    {
+        var member = _log.Members[winner];
+        var near = EventIndex.Within(_log.Side.Of(LogEventKind.RaftRefused), at - 2 * Ending, at + 2 * Ending)
+            .Where(found => found.At > member.Last && found.Address >= 0
+                && member.Addresses.Any(own => LogAddress.Host(own) == LogAddress.Host(_log.Addresses[found.Address])))
+            .ToList();
+        return near is [var first, .., var last] && first.At < at && last.At > at;
     }
 
     // A leader reports the end of its term before it misses a leader.

@@ -214,8 +214,9 @@ internal static class LogHealth
 
         if (InterruptionSearch.HasLongGap(facts))
         {
-            return TotalOutages.DescribePlanned(facts) ?? "A member found no leader, and no cause was found. Check "
-                + "that the servers run and reach each other, also at the port of Raft.";
+            return TotalOutages.DescribePlanned(facts) ?? RaftServers.DescribeRemovedPeer(facts)
+                ?? "A member found no leader, and no cause was found. Check that the servers run and reach each "
+                + "other, also at the port of Raft.";
         }
 
         if (InterruptionSearch.LacksServer(facts))

@@ -33,8 +33,11 @@ internal static class LostService
             return causes;
         }
 
-        // A member that the others refuse finds no server, however many run.
+        // A member that the others refuse, or that is cut off from their majority, finds no server however many run.
         var refused = causes.Where(cause => cause.IsRejection).SelectMany(cause => cause.Affected).ToList();
+        refused.AddRange(causes
+            .Where(cause => cause is { Kind: FaultKind.Partition, Period.Until: null, Majority: PartitionSide.Other })
+            .SelectMany(cause => cause.Members).Except(facts.Servers));
         var reported = InterruptionSearch.FindReported(facts, state).ToList();
         var elected = facts.Log.Elections.LastOf(found => found.IsElection)?.At;
         var losses = reported.Where(one => !facts.Log.IsFiltered && (one.IsOngoing || !(one.LastMiss < elected)))

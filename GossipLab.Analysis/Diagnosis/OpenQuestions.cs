@@ -449,7 +449,7 @@ internal static class OpenQuestions
             && !facts.AllOutages.Any(outage => LogCoverage.BeginsLate(facts, outage))
             && facts.Log.Members.All(member => member.HasLog || !member.HasFile);
         return !isWhole ? LongerLogs : "The logs begin with the start of their processes. Add those of further "
-            + "members, if there are any, and look at the machines at that time: exit codes, kernel log and network.";
+            + "members, if there are any, and check the machines at that time: exits, pauses, kernel log and network.";
     }
 
     // The others do not vote for a node that they keep flagged.

@@ -226,7 +226,8 @@ internal static class OwnLines
             .Select(start => $"{facts.NameOf(start.Author)} at {facts.TimeOf(start.At)}").ToList();
         if (untold.Count > 0)
         {
-            yield return $"Started again after a shutdown or a leave: {LogFacts.List(untold)}.";
+            var apart = untold.Count < facts.Restarts.Count ? ", apart from the incidents" : "";
+            yield return $"Started again after a shutdown or a leave{apart}: {LogFacts.List(untold)}.";
         }
 
         bool IsTold(LogEvent start) => incidents.Exists(incident => incident.Members.Contains(start.Author)
@@ -324,9 +325,13 @@ internal static class OwnLines
         {
             LogEventKind.Stopped => $"was shut down at {facts.TimeOf(found.At)}",
             LogEventKind.Started => $"was started again at {facts.TimeOf(found.At)}",
+            _ when FollowsFailedStart(found) => $"failed to start repeatedly, last at {facts.TimeOf(found.At)}",
             _ => $"failed to start at {facts.TimeOf(found.At)}",
         });
         var when = isMeanwhile ? "Meanwhile" : "Then";
         return $"{when} {facts.NameOf(turns[0].Author)} {LogFacts.List([.. steps])}.";
+
+        bool FollowsFailedStart(LogEvent failure) => facts.By(failure.Author, TimeSpan.MinValue, failure.At - Moment)
+            .LastOrDefault().Kind == LogEventKind.StartFailed;
     }
 }

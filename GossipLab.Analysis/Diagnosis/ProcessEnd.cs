@@ -53,4 +53,8 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
         { MayHang: true } => EndKind.StoppedOrHung,
         _ => EndKind.Stopped,
     };
+
+    // One that is cut off misses all others.
+    public bool WasMissedBeforeShutdown(LogFacts facts) => Outage?.From < Shutdown?.At
+        && (!facts.Log.Program.ReportsProbes || Onsets.HasCredibleWitness(facts, Outage));
 }

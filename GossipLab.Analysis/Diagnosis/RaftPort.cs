@@ -184,6 +184,7 @@ internal static class RaftPort
         var between = members is [_] ? $"{facts.NamesOf(members)} and other servers" : facts.NamesOf(members);
         var isOneWay = members.Length > 1 && timeouts.TrueForAll(one => one.Subject == timeouts[0].Subject);
         var target = isOneWay ? $" All of them went to {facts.NameOf(timeouts[0].Subject)}." : "";
+        target += DescribeFurtherVictims(facts, timeouts, last.At);
         var loss = FindLossOfLeadership(facts, members, timeouts[0]);
         var from = (loss ?? FindFirstMiss(facts, timeouts[0]))?.At ?? timeouts[0].At;
         var before = loss is not { } step ? "" : $" The first timeout came at {facts.TimeOf(timeouts[0].At)}, but "
@@ -372,6 +373,18 @@ internal static class RaftPort
         int[] ends = [.. failures.SelectMany(found => new[] { found.Author, found.Subject }).Distinct().Order()];
         var common = Array.FindAll(ends, end => failures.TrueForAll(found => found.Concerns(end)));
         return common.Length > 0 ? common : ends;
+    }
+
+    // Opening the port only between the servers would not help these.
+    private static string DescribeFurtherVictims(LogFacts facts, List<LogEvent> timeouts, TimeSpan until)
+    {
+        var ports = timeouts.Select(found => found.Subject).ToHashSet();
+        var requests = facts.Log.FailedRequests.TakeLast(MaxTimeouts).Where(found => ports.Contains(found.Subject)
+            && found.Kind == LogEventKind.RequestTimeout && found.At >= timeouts[0].At && found.At <= until
+            && !timeouts.Exists(one => one.Concerns(found.Author))
+            && !GossipTrouble.IsBetween(facts, found, MaxPause));
+        int[] authors = [.. requests.Select(found => found.Author).Distinct().Order()];
+        return authors.Length == 0 ? "" : $" Requests of {facts.NamesOf(authors)} timed out at that port too.";
     }
 
     // Requests use the same port. Once its server leads, nobody else connects there for Raft.

@@ -29,6 +29,21 @@ internal static class RaftServers
                 + "needs a leader, and then usually takes up to 30 s."
         select $"{facts.NameOf(last.Subject)} {change} Check that it is a voter before you stop another server.";
 
+    /// <summary>Says that only a server that was taken out of Raft misses the leader; null if that is not so.</summary>
+    public static string? DescribeRemovedPeer(LogFacts facts)
+    {
+        if (facts.Log.VoteChanges.LastOf(found => found.Kind == LogEventKind.PeerRemoved) is not { } removal)
+        {
+            return null;
+        }
+
+        var authors = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderMissing)
+            .Where(found => found.At > removal.At).Select(found => found.Author).Distinct();
+        return !authors.SequenceEqual([removal.Subject]) ? null : $"{facts.NameOf(removal.Subject)} found no leader "
+            + $"after it was removed from Raft at {facts.TimeOf(removal.At)}, which explains that. If the leader does "
+            + "not add it again, restart it.";
+    }
+
     /// <summary>Names the servers that run again after their removal, and still miss the leader; or null.</summary>
     public static string? DescribeOutsiders(LogFacts facts, EndState state)
     {

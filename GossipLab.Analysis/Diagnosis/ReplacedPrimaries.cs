@@ -215,6 +215,10 @@ internal static class ReplacedPrimaries
             : null;
     }
 
+    private static string DescribeService(LogFacts facts, LogEvent start) =>
+        facts.By(start.Author).Last() is { Kind: LogEventKind.Available } last && StaleReplicas.IsOfPrimary(facts, last)
+            ? $" It served as a primary again at {facts.TimeOf(last.At)}, and so can have taken further writes." : "";
+
     private static string When(LogFacts facts, ReplacedPrimary[] same) =>
         facts.Between(same.Min(one => one.Sign.At), same.Max(one => one.Sign.At));
 
@@ -224,7 +228,9 @@ internal static class ReplacedPrimaries
         { } start when facts.Next(start.Author, LogEventKind.Synchronized, start.At) is { } copy =>
             $"only it had them, and it was restarted at {facts.TimeOf(start.At)}. They were gone when it had rejoined "
                 + $"at {facts.TimeOf(copy.At)}.",
-        { } start => $"only it had them, and it was restarted at {facts.TimeOf(start.At)}.",
+        { } start => $"only it had them. It was restarted at {facts.TimeOf(start.At)}, and still has those that it had "
+            + $"saved, until it rejoins.{DescribeService(facts, start)} To keep them, run SAVE there if it runs, and "
+            + $"copy its files. {Wait}",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
             + $"and copy its files. {Wait}",
     };

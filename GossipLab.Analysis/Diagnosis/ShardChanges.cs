@@ -1,7 +1,7 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds replicas that were moved to another shard, and elected there before they had copied its keys.
+/// Finds replicas that were moved to another shard. Their old one lacks them, and the new one can elect them too early.
 /// Seen with Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
 internal static class ShardChanges
@@ -46,6 +46,22 @@ internal static class ShardChanges
             + $"of that shard. It had followed {primary} only since {facts.TimeOf(change.At)}, and had not finished "
             + $"its copy. {fate}");
     }
+
+    /// <summary>Returns a sentence for each such replica whose old primary is down and not replaced.</summary>
+    public static IEnumerable<string> DescribeDeserted(LogFacts facts, EndState state) =>
+        from primary in state.Absent
+        where primary.Kind == Absence.Down && state.MayLackMembers && ReplicaCauses.IsPrimary(facts, primary.Member)
+            && !StaleReplicas.HasSuccessor(facts, primary)
+        from replica in facts.Authors
+        let present = StaleReplicas.FindPrimary(facts, replica, facts.End)
+        where present is not null && present != primary.Member
+        let attempts = facts.By(replica).Where(IsAttempt).ToList()
+        from move in attempts.Zip(attempts.Skip(1)).Where(pair => pair.First.Address != pair.Second.Address).TakeLast(1)
+        where ReplicationPeers.FindAsked(facts, move.First) == primary.Member
+            && !facts.By(replica, move.Second.At - Moment, move.Second.At + Moment)
+                .Any(found => found.Kind == LogEventKind.Mentioned)
+        select $"{facts.NameOf(replica)} cannot replace {facts.NameOf(primary.Member)}: it has been a replica of "
+            + $"{facts.NameOf(present.GetValueOrDefault())} since {facts.TimeOf(move.Second.At)}.";
 
     // After a rotation, no line has the old primary. But a replica that only reconnects continues where it was.
     // One that closes the connection for another primary has none at that moment, and writes the line as a primary.

@@ -17,7 +17,7 @@ internal static class StateRemarks
             .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
             .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
-            .Concat(KnownServers.DescribeMissing(facts, state));
+            .Concat(KnownServers.DescribeMissing(facts, state)).Concat(ShardChanges.DescribeDeserted(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);

@@ -195,7 +195,7 @@ internal static class StoppedProcesses
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
             EndKind.Stopped when ends.Exists(end => end.IsUnheard) => ", if these are the logs of all nodes.",
             EndKind.Stopped => ".",
-            _ when ends.Exists(end => end.Outage?.From < end.Shutdown?.At) =>
+            _ when ends.Exists(end => end.WasMissedBeforeShutdown(facts)) =>
                 ", but had been missed before that. Either the clocks differ, or another fault came first.",
             _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
                 && SawLeave(facts, outage, stop) =>

@@ -116,6 +116,7 @@ internal static class ConsulLog
             OfAuthor("failed to leave raft configuration gracefully", LogEventKind.LeaveTimedOut),
             OfAuthor("found peers.json file", LogEventKind.PeersRecovered),
             OfAuthor("restored user snapshot", LogEventKind.SnapshotRestored),
+            OfAuthor("Installed remote snapshot", LogEventKind.SnapshotInstalled),
             OfAuthor("attempting bootstrap", LogEventKind.Bootstrapped),
             OfAuthor("failed to get previous log", LogEventKind.FirstEntries) with { Condition = IsOfFirstTerm },
             OfAuthor("clearing log suffix", LogEventKind.EntriesDropped) with { Read = ReadDropped },

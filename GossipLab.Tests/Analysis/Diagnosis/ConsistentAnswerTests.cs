@@ -72,4 +72,51 @@ public sealed class ConsistentAnswerTests
         Of("redis-wrong-password-then-shutdown-of-the-primary").Incidents,
         password => Assert.StartsWith("Set masterauth", password.Advice),
         shutdown => Assert.StartsWith("Unless it is meant to be gone, copy its files and start it.", shutdown.Advice));
+
+    // n3 is recovered with peers.json, and its log is missing. n1 and n2 are wiped, and join it.
+    [Fact]
+    public void Wiped_servers_that_get_a_snapshot_have_lost_nothing() =>
+        Assert.Empty(Of("consul-wiped-servers-get-a-snapshot").DataWarnings);
+
+    [Fact]
+    public void What_a_cut_off_client_misses_is_not_blamed_on_a_planned_restart()
+    {
+        var restart = Of("consul-leader-restarts-beside-a-cut-off-client").Incidents[^1];
+
+        Assert.Equal("n1 was shut down and restarted, and missed some pings.", restart.Title);
+        Assert.StartsWith("If you planned it, nothing is wrong.", restart.Advice);
+    }
+
+    [Fact]
+    public void A_blocked_port_of_Raft_names_the_clients_that_need_it() => Assert.Contains(
+        "Requests of n4 and n5 timed out at that port too.", Of("consul-two-followers-close-their-port").Summary);
+
+    // No server leads from 16:10:19 on. After a cut, n4 gets the old report of the election of n2, which is dead.
+    [Fact]
+    public void The_report_of_a_leader_whose_port_refuses_is_old() => Assert.Contains(
+        "n1, n3, n4 and n5 find no leader", Of("consul-tails-with-a-report-of-a-dead-leader").State?.Headline);
+
+    [Fact]
+    public void A_removal_from_Raft_explains_that_its_server_misses_the_leader() => Assert.StartsWith(
+        "n1 found no leader after it was removed from Raft", Of("consul-running-server-is-removed-from-raft").Summary);
+
+    // n1 takes 100 writes behind a cut, and loads them again at its restart.
+    [Fact]
+    public void A_replaced_primary_that_restarts_behind_the_cut_can_still_be_saved()
+    {
+        var warning = Assert.Single(Of("redis-replaced-primary-restarts-with-its-keys").DataWarnings);
+
+        Assert.Contains("still has those that it had saved", warning);
+        Assert.Contains("It served as a primary again at 16:14:16", warning);
+        Assert.Contains("do not repair a cut that lasts", warning);
+    }
+
+    [Fact]
+    public void The_slots_of_a_primary_that_was_replaced_before_its_shutdown_are_served() => Assert.DoesNotContain(
+        "take no requests", Assert.Single(Of("redis-replaced-primary-shuts-down-behind-a-cut").Cautions));
+
+    [Fact]
+    public void A_replica_that_was_moved_is_why_no_failover_comes() => Assert.Contains(
+        "n5 cannot replace n1: it has been a replica of n2 since 16:13:37.",
+        Of("redis-primary-ends-after-its-replica-was-moved").State?.Details);
 }
