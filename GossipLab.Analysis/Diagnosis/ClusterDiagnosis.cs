@@ -51,6 +51,7 @@ public sealed record ClusterDiagnosis
                     .ThenBy(HoursSince)
                     .ThenBy(one => State?.IsOneSided(one) == true || one.IsOvertakenBy(Causes))
                     .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
+                    .ThenByDescending(one => State?.CostsQuorum(one) == true)
                     .ThenByDescending(one => one.Period.LastSeen)
                     .ThenBy(one => one.Period.Status == IncidentStatus.Ongoing
                         && one.Kind is FaultKind.Shutdown or FaultKind.NodeReset),

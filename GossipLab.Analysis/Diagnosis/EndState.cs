@@ -28,6 +28,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>The members behind a cut whose logs all end early, so that nothing shows their state.</summary>
     internal IReadOnlyList<int> Unseen { get; init; } = [];
 
+    private IReadOnlyList<int> ServersWithoutQuorum { get; init; } = [];
+
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
         var explained = causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
@@ -148,9 +150,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         return state with { Text = text, MayLackMembers = true };
     }
 
-    /// <summary>Returns the state with the loss of the quorum before all else.</summary>
-    internal EndState With(LostQuorum quorum) => this with
+    /// <summary>Returns whether an incident keeps a server away while the quorum is lost.</summary>
+    internal bool CostsQuorum(LikelyCause incident) => incident.Affected.Any(ServersWithoutQuorum.Contains);
+
+    /// <summary>Returns the state with the loss of the quorum of some servers before all else.</summary>
+    internal EndState With(LostQuorum quorum, IReadOnlyList<int> servers) => this with
     {
+        ServersWithoutQuorum = servers,
         HasLostQuorum = quorum.IsCertain,
         Headline = $"{quorum.Headline} {Headline}",
         Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),
@@ -291,6 +297,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var member = facts.Log.Members[outage.Member];
         var kind = KindOf(facts, outage, cause, doubted);
         if (kind == Absence.Down && OwnLines.FindFinalShutdown(facts, outage.Member) is null
+            && !(member.HasLog && RaftPort.StillRefuses(facts, outage.Member))
             && (LoneVerdicts.IsDoubtful(facts, outage) || MayHaveRestartedUnseen(facts, outage)))
         {
             kind = Absence.ListedAsFailed;

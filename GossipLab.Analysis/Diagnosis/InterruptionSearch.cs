@@ -69,7 +69,7 @@ internal static class InterruptionSearch
     /// <summary>Returns whether several members, with all servers that write, have long found no leader.</summary>
     public static bool IsOfAllThatWrite(LogFacts facts, Interruption gap, EndState state) =>
         gap is { IsOngoing: true, IsOwnView: true, Members.Count: > 1 } && gap.LastMiss - gap.From > FirstElection
-        && gap.Members.Any(facts.Servers.Contains) && state.Absent.All(one => !gap.Members.Contains(one.Member))
+        && facts.Authors.Any(facts.Servers.Contains) && state.Absent.All(one => !gap.Members.Contains(one.Member))
         && facts.Authors.Intersect(facts.Servers).Except(gap.Members).All(other =>
             facts.Log.Members[other].Last <= gap.From && state.Absent.Any(one => one.Member == other));
 

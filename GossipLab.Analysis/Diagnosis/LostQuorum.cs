@@ -190,12 +190,18 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // No repair of the network helps then: only a leader can add a server again.
     private static string? DescribeTooFewVoters(LogFacts facts, int[] running, TimeSpan since)
     {
-        var removed = facts.Servers.FindAll(server => WasRemovedBy(facts, server, since));
+        var removed = facts.Servers.FindAll(server => WasRemovedBy(facts, server, since) || LacksVote(facts, server));
         int[] idle = [.. running.Intersect(removed)];
         int[] needed = [.. facts.Servers.Except(running).Except(removed)];
         var isTooFew = idle.Length > 0 && needed.Length > 0 && running.Length - idle.Length <= needed.Length;
         return isTooFew ? AdviseOrder(facts, idle, needed) : null;
     }
+
+    // Only the leader that gives the vote reports it.
+    private static bool LacksVote(LogFacts facts, int server) =>
+        facts.Log.VoteChanges.LastOf(found => found.Subject == server) is { Kind: LogEventKind.NonVoterAdded } added
+        && facts.Servers.TrueForAll(other => facts.Log.Members[other].First <= added.At)
+        && !LoneLeaders.IsOverruled(facts, added);
 
     private static string DescribeRemovals(LogFacts facts, int[] running) => running.Length < facts.Servers.Count
         && (!facts.AreAllServersKnown || Array.Exists(running, server => WasEverRemoved(facts, server)))

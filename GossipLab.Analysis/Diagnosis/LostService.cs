@@ -84,7 +84,7 @@ internal static class LostService
             Text = DescribeSlots(facts, one.Member),
         });
 
-    /// <summary>Says which primaries are left without a replica by the nodes that are gone.</summary>
+    /// <summary>Says which primaries are left without a replica by nodes that are gone or moved.</summary>
     public static IEnumerable<string> DescribeUnprotected(LogFacts facts, EndState state)
     {
         if (facts.Log.Program.ReportsProbes || facts.Log.IsFiltered || state.MayLackMembers)
@@ -97,8 +97,10 @@ internal static class LostService
             .Select(one => one.Member).ToList();
         var running = facts.Authors.Except(state.Absent.Select(one => one.Member)).ToList();
         var deserted = down.Select(member => StaleReplicas.FindPrimary(facts, member, LastRoleAt(member)))
+            .Concat(running.Select(member => ShardChanges.FindFormerPrimary(facts, member)))
             .Except(running.Select(member => StaleReplicas.FindPrimary(facts, member, facts.End))).ToHashSet();
-        var alone = running.FindAll(member => down.Count > 0 && ReplicaCauses.IsPrimary(facts, member)
+        var alone = running.FindAll(member => (down.Count > 0 || deserted.Contains(member))
+            && ReplicaCauses.IsPrimary(facts, member)
             && CountReplicas(facts, member) == (deserted.Contains(member) ? 1 : 0));
         if (alone.Count > 0)
         {

@@ -20,11 +20,8 @@ internal static class ShardChanges
             return null;
         }
 
-        // After a failover, or a move of its primary, the other address has the same keys.
         var first = since.Last(found => IsAttempt(found) && found.Address == last.Address);
-        var isSameShard = facts.By(won.Author, first.At - Moment, first.At + Moment)
-            .Any(found => found.Kind is LogEventKind.Mentioned or LogEventKind.AddressChanged);
-        return !isSameShard && (old is not null || DropsItsCopy(facts, first)) ? first : null;
+        return !IsSameShard(facts, first) && (old is not null || DropsItsCopy(facts, first)) ? first : null;
     }
 
     /// <summary>Returns the warning for such a winner; null for another.</summary>
@@ -47,21 +44,35 @@ internal static class ShardChanges
             + $"its copy. {fate}");
     }
 
+    /// <summary>Returns the attempts of a replica before and after its last move; null if it has none.</summary>
+    public static (LogEvent Before, LogEvent After)? FindMove(LogFacts facts, int replica)
+    {
+        var attempts = facts.By(replica).LatestFirst()
+            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Promoted))
+            .Where(IsAttempt).ToList();
+        var since = attempts.TakeWhile(found => found.Address == attempts[0].Address).Count();
+        return since < attempts.Count && !IsSameShard(facts, attempts[since - 1])
+            ? (attempts[since], attempts[since - 1]) : null;
+    }
+
+    /// <summary>Returns the primary that a replica has left for another; null if it has not, or is unknown.</summary>
+    public static int? FindFormerPrimary(LogFacts facts, int replica) =>
+        FindMove(facts, replica) is var (before, _) ? ReplicationPeers.FindAsked(facts, before) : null;
+
     /// <summary>Returns a sentence for each such replica whose old primary is down and not replaced.</summary>
     public static IEnumerable<string> DescribeDeserted(LogFacts facts, EndState state) =>
         from primary in state.Absent
-        where primary.Kind == Absence.Down && state.MayLackMembers && ReplicaCauses.IsPrimary(facts, primary.Member)
-            && !StaleReplicas.HasSuccessor(facts, primary)
+        where primary.Kind == Absence.Down && state.MayLackMembers && !StaleReplicas.HasSuccessor(facts, primary)
         from replica in facts.Authors
-        let present = StaleReplicas.FindPrimary(facts, replica, facts.End)
-        where present is not null && present != primary.Member
-        let attempts = facts.By(replica).Where(IsAttempt).ToList()
-        from move in attempts.Zip(attempts.Skip(1)).Where(pair => pair.First.Address != pair.Second.Address).TakeLast(1)
-        where ReplicationPeers.FindAsked(facts, move.First) == primary.Member
-            && !facts.By(replica, move.Second.At - Moment, move.Second.At + Moment)
-                .Any(found => found.Kind == LogEventKind.Mentioned)
-        select $"{facts.NameOf(replica)} cannot replace {facts.NameOf(primary.Member)}: it has been a replica of "
-            + $"{facts.NameOf(present.GetValueOrDefault())} since {facts.TimeOf(move.Second.At)}.";
+        where FindFormerPrimary(facts, replica) == primary.Member
+        let move = FindMove(facts, replica).GetValueOrDefault().After
+        select $"{facts.NameOf(replica)} cannot replace {facts.NameOf(primary.Member)}: it has followed another "
+            + $"primary since {facts.TimeOf(move.At)}.";
+
+    // After a failover, or a move of its primary, the other address has the same keys.
+    private static bool IsSameShard(LogFacts facts, LogEvent attempt) => facts
+        .By(attempt.Author, attempt.At - Moment, attempt.At + Moment)
+        .Any(found => found.Kind is LogEventKind.Mentioned or LogEventKind.AddressChanged);
 
     // After a rotation, no line has the old primary. But a replica that only reconnects continues where it was.
     // One that closes the connection for another primary has none at that moment, and writes the line as a primary.

@@ -44,7 +44,7 @@ internal static class StaleReplicas
     {
         var isReplaced = incident.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
             && incident.Affected is [var node]
-            && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && HasSuccessor(facts, one));
+            && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && MayBeReplaced(facts, one));
         return !isReplaced || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
         {
             Advice = $"{incident.Advice} If its last writes matter, copy its files before it runs again: it then "
@@ -133,6 +133,12 @@ internal static class StaleReplicas
         .Within(primary.Since.At, facts.End).Any(won => won.Kind == LogEventKind.Promoted
             && facts.By(won.Author, TimeSpan.MinValue, won.At).LastOf(found => found.Kind == LogEventKind.Following)
                 is { } request && ReplicationPeers.Names(facts, request, primary.Member));
+
+    // Partial logs need not tie the winner of an election to its primary.
+    private static bool MayBeReplaced(LogFacts facts, AbsentMember absent) => HasSuccessor(facts, absent)
+        || (ReplicaCauses.IsPrimary(facts, absent.Member) && facts.Within(absent.Since.At, facts.End).Any(found =>
+            UnseenPromotions.IsVoteForUnseenWinner(facts, found)
+            || (found.Kind == LogEventKind.Promoted && FindPrimary(facts, found.Author, found.At - Moment) is null)));
 
     // A primary that rejects the password of its replica runs, and can take writes.
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts

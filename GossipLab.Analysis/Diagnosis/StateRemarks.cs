@@ -58,7 +58,7 @@ internal static class StateRemarks
         var quorum = LostQuorum.Find(facts, causes, state);
         if (quorum is not null)
         {
-            amended = amended.With(quorum);
+            amended = amended.With(quorum, facts.Servers);
         }
 
         var urgent = quorum is null ? FindUrgent(facts, causes, others, state)

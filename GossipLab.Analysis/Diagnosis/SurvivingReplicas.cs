@@ -79,8 +79,14 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
     private static bool HasChangedShard(LogFacts facts, LogEvent request) => request.Address >= 0
         && facts.NodeAt(facts.AddressOf(request)) is { } replica
         && facts.By(replica).LastOf(found => found.Kind == LogEventKind.Synchronized) is { } copy
-        && copy.At > request.At && StaleReplicas.FindPrimary(facts, replica, copy.At) is { } primary
-        && primary != request.Author && StaleReplicas.FindPrimary(facts, replica, facts.End) == primary;
+        && copy.At > request.At && FollowsOther(facts, copy, request.Author);
+
+    // The log of its new primary can be missing.
+    private static bool FollowsOther(LogFacts facts, LogEvent copy, int former) =>
+        StaleReplicas.FindPrimary(facts, copy.Author, copy.At) is { } primary
+            ? primary != former && StaleReplicas.FindPrimary(facts, copy.Author, facts.End) == primary
+            : ShardChanges.FindFormerPrimary(facts, copy.Author) == former
+                && ShardChanges.FindMove(facts, copy.Author)?.After.At < copy.At;
 
     // In a crash loop, a replica has already copied the empty primary after the start before.
     private static bool WasJustEmptied(LogFacts facts, int member, LogEvent start) => facts.Restarts

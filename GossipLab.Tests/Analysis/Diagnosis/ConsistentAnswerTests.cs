@@ -117,6 +117,46 @@ public sealed class ConsistentAnswerTests
 
     [Fact]
     public void A_replica_that_was_moved_is_why_no_failover_comes() => Assert.Contains(
-        "n5 cannot replace n1: it has been a replica of n2 since 16:13:37.",
+        "n5 cannot replace n1: it has followed another primary since 16:13:37.",
         Of("redis-primary-ends-after-its-replica-was-moved").State?.Details);
+
+    // All servers are killed, and n1 and n2 are started again. n4 had listed n3 as failed in a cut, and then died.
+    [Fact]
+    public void A_server_whose_port_refuses_is_down_whoever_accused_it_before() => Assert.StartsWith(
+        "At the end of the logs, 16:28:44, n3 is down (noticed at 16:28:16)",
+        Of("consul-tails-of-a-dead-server-with-an-old-accuser").State?.Headline);
+
+    [Fact]
+    public void Without_a_quorum_the_missing_voter_comes_before_a_dead_client()
+    {
+        var diagnosis = Of("consul-server-without-a-vote-returns-first");
+
+        Assert.Contains("which holds for n2: bring back n3 first.", diagnosis.State?.Details);
+        Assert.StartsWith("n3 stopped", diagnosis.OngoingFirst[0].Title);
+    }
+
+    [Fact]
+    public void Clients_that_miss_the_leader_are_in_the_headline_if_no_log_of_a_server_goes_on() => Assert.EndsWith(
+        "n4 and n5 find no leader, so writes through them fail.",
+        Of("consul-only-clients-miss-the-leader").State?.Headline);
+
+    // The file of n1 has 100 keys that its successor lacks.
+    [Theory]
+    [InlineData("redis-primary-shuts-down-and-its-successor-has-no-log")]
+    [InlineData("redis-tails-of-a-shutdown-with-a-stale-replica")]
+    public void Partial_logs_keep_the_advice_to_copy_the_files_of_a_replaced_primary(string recording) =>
+        Assert.Contains("copy its files before it runs again", Assert.Single(Of(recording).Incidents).Advice);
+
+    [Fact]
+    public void A_replica_that_was_moved_has_no_keys_of_its_former_shard()
+    {
+        var notes = Of("redis-replica-moves-to-a-primary-without-a-log").Notes;
+
+        Assert.DoesNotContain(notes, note => note.Contains("may still be on a replica"));
+        Assert.DoesNotContain(notes, note => note.StartsWith("n5 lost its primary"));
+    }
+
+    [Fact]
+    public void A_primary_whose_only_replica_was_moved_is_named() => Assert.Contains(
+        Of("redis-only-replica-is-moved").Notes, note => note.StartsWith("No known line shows a running replica of n1"));
 }

@@ -63,7 +63,8 @@ public sealed class OperatorViewTests
 
     [Fact]
     public void A_restart_that_is_no_incident_gets_a_note() => Assert.Contains(
-        "Started again after a shutdown or a leave: n3 at 02:35:21.", Of("consul-all-servers-dead").Notes);
+        "Started again after a shutdown or a leave, apart from the incidents: n3 at 02:35:21.",
+        Of("consul-all-servers-dead").Notes);
 
     [Fact]
     public void A_failed_check_for_updates_is_no_problem_of_the_cluster()
