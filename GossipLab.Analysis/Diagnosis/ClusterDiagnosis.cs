@@ -155,7 +155,7 @@ public sealed record ClusterDiagnosis
         var rest = FindRest(facts, [.. causes, .. unexplained], told, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
         var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state));
-        return new ClusterDiagnosis
+        return BlindRepairs.Prevent(facts, new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
             Verdict = VerdictOf(isExplained, question, gap),
@@ -181,7 +181,7 @@ public sealed record ClusterDiagnosis
             OneSided = MinorityVerdicts.Find(facts, causes),
             Restarts = [.. facts.Restarts.Where(start => !ReservedNames.IsOfNamesake(facts, start))],
             Activities = MemberActivity.Of(log),
-        };
+        });
     }
 
     /// <summary>Returns the times of an incident. One that lasts is known to do so only until the last line.</summary>

@@ -223,9 +223,9 @@ internal static class DataLosses
             var last = unsure.MaxBy(load => load.At);
             var latest = unsure.Exists(load => last.At - load.At > MaxReconnect)
                 ? $" The last was {facts.NameOf(last.Author)}." : "";
-            yield return $"{names} copied a primary that had no keys {when}, which is normal in a new or empty shard."
-                + $"{latest} The logs do not tell whether this one had keys before. If it had, they are lost: check "
-                + "DBSIZE in all shards.";
+            yield return $"{names} copied a primary that had no keys {when}. That is harmless only in a new or empty "
+                + $"shard.{latest} The logs do not tell whether this one had keys before. If it had, they are lost: "
+                + "check DBSIZE in all shards.";
         }
 
         foreach (var load in FindCopiesOfUnseen(facts).TakeLast(MaxTold))
@@ -347,7 +347,8 @@ internal static class DataLosses
                 + "replica has only what was on its disk. Check DBSIZE and recent keys. If the old primary is still "
                 + "down, copy its files before you start it."
             : $"{Claim(facts, turns)}: {who} copied a primary that had no keys, "
-                + "after both had restarted. Check DBSIZE, and keep backups from being overwritten.";
+                + "after both had restarted. Check DBSIZE, and keep backups from being overwritten."
+                + DescribeRestore(facts, turns);
     }
 
     private static bool IsChangeOfData(LogEvent found) =>

@@ -130,11 +130,18 @@ internal static class EmptyServers
             yield break;
         }
 
+        if (rest.Length > 0 && MayHaveJoinedOldCluster(facts, starts[0]))
+        {
+            yield return new DataWarning(starts, $"Data may be lost: all servers but {facts.NamesOf(rest)} came back "
+                + $"without the state of Raft. If {facts.NamesOf(rest)} still had it, they got it from there: check "
+                + "the keys before you restore anything.");
+            yield break;
+        }
+
         if (rest.Length > 0)
         {
-            yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}, or was "
-                + "copied from there: the other servers came back without the state of Raft. Keep that data folder, "
-                + "and check the keys before you restore anything.");
+            yield return new DataWarning(starts, $"Data is lost unless it is still on {facts.NamesOf(rest)}: the other "
+                + "servers came back without the state of Raft. Keep that data folder, and check the keys.");
             yield break;
         }
 
@@ -142,6 +149,12 @@ internal static class EmptyServers
             + $"each came back without the state of Raft, {facts.Between(starts[^1].At, starts[0].At)}. They then form "
             + "a new cluster without the keys and ACLs of the old one. Restore a snapshot.");
     }
+
+    // A leader follows, and no line shows a new cluster.
+    private static bool MayHaveJoinedOldCluster(LogFacts facts, LogEvent start) =>
+        facts.Log.Elections.Any(found => found.IsElection && found.At > start.At)
+        && !facts.Log.Side.Of(LogEventKind.Bootstrapped).Concat(facts.Log.Side.Of(LogEventKind.FirstEntries))
+            .Any(found => found.At > start.At);
 
     // A cluster that has just been formed has no snapshot to send.
     private static bool HasReceivedState(LogFacts facts, LogEvent start) => facts.Log.Side

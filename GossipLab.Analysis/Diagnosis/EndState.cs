@@ -28,7 +28,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>The members behind a cut whose logs all end early, so that nothing shows their state.</summary>
     internal IReadOnlyList<int> Unseen { get; init; } = [];
 
-    private IReadOnlyList<int> ServersWithoutQuorum { get; init; } = [];
+    private IReadOnlyList<int> VotersWithoutQuorum { get; init; } = [];
 
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
@@ -150,13 +150,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         return state with { Text = text, MayLackMembers = true };
     }
 
-    /// <summary>Returns whether an incident keeps a server away while the quorum is lost.</summary>
-    internal bool CostsQuorum(LikelyCause incident) => incident.Affected.Any(ServersWithoutQuorum.Contains);
+    /// <summary>Returns whether an incident keeps a voter away while the quorum is lost.</summary>
+    internal bool CostsQuorum(LikelyCause incident) => incident.Affected.Any(VotersWithoutQuorum.Contains);
 
-    /// <summary>Returns the state with the loss of the quorum of some servers before all else.</summary>
-    internal EndState With(LostQuorum quorum, IReadOnlyList<int> servers) => this with
+    /// <summary>Returns the state with the loss of the quorum of some voters before all else.</summary>
+    internal EndState With(LostQuorum quorum, IReadOnlyList<int> voters) => this with
     {
-        ServersWithoutQuorum = servers,
+        VotersWithoutQuorum = voters,
         HasLostQuorum = quorum.IsCertain,
         Headline = $"{quorum.Headline} {Headline}",
         Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),

@@ -292,7 +292,9 @@ internal sealed class IncidentSearch(LogFacts facts)
             advice = $"Check the network between the primaries at {facts.TimeOf(loss.At)}, and just before.";
         }
 
-        if (Removals.FindForced(facts, outages[^1]) is { } removal && !Removals.FollowsOwnLeave(facts, removal))
+        var witnessedUntil = outages[^1].FindEndOfWitnesses(facts.Log);
+        if (witnessedUntil is null && Removals.FindForced(facts, outages[^1]) is { } removal
+            && !Removals.FollowsOwnLeave(facts, removal))
         {
             title += $" {Removals.Describe(facts, removal)}";
         }
@@ -301,6 +303,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         var period = new IncidentPeriod(outages[0].From, isOpen ? null : end)
         {
             MayEndEarlier = hasLostListers,
+            LastSeen = witnessedUntil,
         };
         if (!isOpen && outages[^1].IsEndUnreported)
         {

@@ -69,7 +69,7 @@ internal static class InterruptionSearch
     /// <summary>Returns whether several members, with all servers that write, have long found no leader.</summary>
     public static bool IsOfAllThatWrite(LogFacts facts, Interruption gap, EndState state) =>
         gap is { IsOngoing: true, IsOwnView: true, Members.Count: > 1 } && gap.LastMiss - gap.From > FirstElection
-        && facts.Authors.Any(facts.Servers.Contains) && state.Absent.All(one => !gap.Members.Contains(one.Member))
+        && facts.Authors.Any(facts.Servers.Contains) && !HasAbsentWitness(facts, gap, state)
         && facts.Authors.Intersect(facts.Servers).Except(gap.Members).All(other =>
             facts.Log.Members[other].Last <= gap.From && state.Absent.Any(one => one.Member == other));
 
@@ -80,6 +80,14 @@ internal static class InterruptionSearch
     /// <summary>Returns whether a client knows no server at the end of the logs.</summary>
     public static bool LacksServer(LogFacts facts) =>
         FindGaps(facts, facts.Log.ServerSearches).Any(gap => gap.IsOngoing);
+
+    // Those that others miss may be cut off from a leader. A client adds nothing to the word of the servers.
+    private static bool HasAbsentWitness(LogFacts facts, Interruption gap, EndState state)
+    {
+        var servers = gap.Members.Intersect(facts.Servers).ToList();
+        var witnesses = servers.Count > 0 ? servers : gap.Members;
+        return state.Absent.Any(one => witnesses.Contains(one.Member));
+    }
 
     private static IEnumerable<InterruptionReport> FindGaps(LogFacts facts, IReadOnlyList<LogEvent> lines) =>
         lines.Where(found => found.Kind != LogEventKind.LeadershipLost).GroupBy(found => found.Author)

@@ -164,6 +164,11 @@ public sealed class LogOutage
     /// <summary>Returns whether it is a suspicion that has led to no verdict for long. No line need end one.</summary>
     internal bool HasLapsed(TimeSpan time) => !IsFailed && time - To > ProblemPeriod.Pause;
 
+    /// <summary>Returns the last line of its listers, if the member ran on after that until another outage.</summary>
+    internal TimeSpan? FindEndOfWitnesses(ClusterLog log) => IsOpen && Next is not null && _listers.Count <= MaxFew
+        && log.Program.ReportsProbes && ListedUntil(log) is var last && last < Next.From
+        && log.Members[Member].Last > last + NewFault ? last : null;
+
     // A member can restart or wake up within its side of a partition. That is no return to the other side.
     private static void WaitForListers(ClusterLog log, List<LogOutage> outages)
     {

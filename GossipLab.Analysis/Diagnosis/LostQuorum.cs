@@ -138,6 +138,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
     private static bool WasRemovedBy(LogFacts facts, int server, TimeSpan time) => facts
         .About(server, TimeSpan.MinValue, time)
+        .Where(found => found.Kind == LogEventKind.Left || found.Author != server) // It lists itself at each start.
         .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
         is { Kind: LogEventKind.Left } leave && !UnfinishedLeaves.FindLasting(facts).Contains(server)
         && !facts.Log.VoteChanges.Any(found => found.Kind == LogEventKind.VoterAdded && found.Subject == server
@@ -217,7 +218,8 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // Connections then time out in both directions, and at every port.
     private static string? DescribeCut(LogFacts facts, IReadOnlyList<LikelyCause> causes, int[] running)
     {
-        var cuts = causes.Where(cause => cause is { Kind: FaultKind.Partition, Period.Status: IncidentStatus.Ongoing });
+        var cuts = causes.Where(cause => cause.Kind == FaultKind.Partition)
+            .Select(cut => FarSides.WithRepair(facts, cut));
         int[] apart = [.. running.Intersect(cuts.SelectMany(cut => cut.Affected))];
         return apart.Length == 0 || apart.Length == running.Length ? null
             : $" The network divides the servers, and cuts off {facts.NamesOf(apart)}: repair that first.";

@@ -189,7 +189,9 @@ internal static class NewIdentities
 
     private static bool WasCopied(LogFacts facts, LogEvent start) =>
         facts.Next(start.Author, LogEventKind.ReplicaConnected, start.At) is { } request
-        && DataLosses.Find(facts).Any(load => load.At >= request.At && load.At - request.At <= 2 * StartDuration);
+        && facts.Within(request.At, request.At + 2 * StartDuration).Any(load =>
+            load.Kind == LogEventKind.LoadedNothing && load.Author != start.Author
+            && DataLosses.IsWarnedOf(facts, load.At));
 
     // A former member can take the place only of an id without a log, which can be its own old one.
     private static List<(int New, int Old)> FindSuccessors(LogFacts facts, EndState state) =>

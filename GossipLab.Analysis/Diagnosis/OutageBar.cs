@@ -74,6 +74,12 @@ public sealed record OutageBar(
             }
 
             var to = EndOf(outage, cause, absent, state);
+            if (kind == OutageBarKind.Failed && outage.FindEndOfWitnesses(diagnosis.Log) is { } last)
+            {
+                kind = OutageBarKind.OneSided;
+                to = last;
+            }
+
             int[] witnesses = [.. outage.Accusers.Union(outage.Listers).Order()];
             var bar = new OutageBar(outage.Member, kind, outage.From, to, witnesses);
             var parts = diagnosis.Log.IsFiltered && outage.IsOpen ? AsFiltered(bar, outage) : Divide(bar, absent);

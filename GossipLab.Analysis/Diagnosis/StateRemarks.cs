@@ -58,7 +58,8 @@ internal static class StateRemarks
         var quorum = LostQuorum.Find(facts, causes, state);
         if (quorum is not null)
         {
-            amended = amended.With(quorum, facts.Servers);
+            var voters = facts.Servers.FindAll(server => !LostQuorum.WasRemovedBefore(facts, server));
+            amended = amended.With(quorum, voters);
         }
 
         var urgent = quorum is null ? FindUrgent(facts, causes, others, state)
@@ -289,11 +290,16 @@ internal static class StateRemarks
     // Without its own log, the last word on such a member is its leave.
     private static string? DescribeRefusedReturn(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
-        var refused = state.Absent.Where(one => one.Kind == Absence.Left && causes.Exists(cause =>
-            cause.Kind == FaultKind.KeyMismatch && cause.Affected.Contains(one.Member)
-            && cause.To - one.Since.At > Recent)).Select(one => one.Member).ToList();
-        return refused.Count == 0 ? null
-            : $"Since then, the address of {facts.NamesOf(refused)} has used another key or label.";
+        return Describe(FaultKind.KeyMismatch, "has used another key or label")
+            ?? Describe(FaultKind.Rejected, "has tried to join, and was rejected");
+
+        string? Describe(FaultKind kind, string what)
+        {
+            var refused = state.Absent.Where(one => one.Kind == Absence.Left && causes.Exists(cause =>
+                cause.Kind == kind && cause.Affected.Contains(one.Member)
+                && cause.To - one.Since.At > Recent)).Select(one => one.Member).ToList();
+            return refused.Count == 0 ? null : $"Since then, the address of {facts.NamesOf(refused)} {what}.";
+        }
     }
 
     // A headline that names only the missing members reads as if nothing else were wrong.

@@ -254,7 +254,7 @@ internal static class RedisLog
             + "is the last resort. That needs the votes of a majority of the primaries: if it cannot get them, use "
             + "TAKEOVER. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
-            + "Until then it gets no data, and may be unable to take over.",
+            + "Until then it gets no data, so a failover either does not come, or loses writes.",
         [FaultKind.PlannedFailover] =
             "If nobody of you ran CLUSTER FAILOVER, look for an operator or a maintenance job that does.",
     };

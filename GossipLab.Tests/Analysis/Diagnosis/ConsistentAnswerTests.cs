@@ -158,5 +158,5 @@ public sealed class ConsistentAnswerTests
 
     [Fact]
     public void A_primary_whose_only_replica_was_moved_is_named() => Assert.Contains(
-        Of("redis-only-replica-is-moved").Notes, note => note.StartsWith("No known line shows a running replica of n1"));
+        Of("redis-only-replica-is-moved").Notes, note => note.Contains("shows a running replica of n1."));
 }

@@ -94,7 +94,7 @@ public sealed class ServiceStateTests
 
     [Fact]
     public void An_empty_copy_from_an_unknown_primary_gets_its_time_and_no_alarm() => Assert.StartsWith(
-        "n1 copied a primary that had no keys at 04:22:15, which is normal in a new or empty shard.",
+        "n1 copied a primary that had no keys at 04:22:15. That is harmless only in a new or empty shard.",
         Diagnose(LogsOf(EmptyShard, name => name == "n1")).Notes[0]);
 
     // This shard was always empty. One whose empty replica has taken over leaves the same tails, and has lost all keys.

@@ -1,0 +1,60 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What an answer tells its reader to do first. Recorded with Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class RepairOrderTests
+{
+    // n2 is removed behind a cut, and restarts there. The cut ends when the leader n1 is killed.
+    [Fact]
+    public void A_network_that_is_repaired_is_not_to_be_repaired_first() => Assert.EndsWith(
+        "which holds for n2: bring back n1 first.",
+        Of("consul-leader-killed-as-a-removed-server-is-reached").State?.Details);
+
+    [Fact]
+    public void The_incident_of_a_voter_comes_before_that_of_a_removed_server() =>
+        Assert.Equal("n3 stopped.", Of("consul-removed-server-hangs-and-a-voter-ends").OngoingFirst[0].Title);
+
+    // n4 lists n2 as failed behind a cut, and is killed. n2 works until it freezes at 16:39:54.
+    [Fact]
+    public void The_verdict_of_a_witness_that_has_ended_does_not_last_into_a_later_failure()
+    {
+        var diagnosis = Of("consul-tails-of-a-freeze-after-an-old-verdict");
+
+        Assert.Contains("last seen at 16:38:42", diagnosis.Describe(diagnosis.Incidents[0]));
+        Assert.All(OutageBar.Of(diagnosis).Where(bar => bar.Kind == OutageBarKind.Failed),
+            bar => Assert.True(bar.From >= diagnosis.Incidents[^1].Period.From));
+    }
+
+    [Fact]
+    public void Servers_without_a_leader_are_in_the_headline_although_a_client_is_missed() => Assert.Contains(
+        "n1, n2, n3 and n5 find no leader", Of("consul-tails-of-all-servers-without-a-leader").State?.Headline);
+
+    [Fact]
+    public void A_member_that_has_left_and_is_rejected_now_is_not_only_said_to_have_left() => Assert.EndsWith(
+        "n5 has tried to join, and was rejected.",
+        Of("consul-client-without-a-log-returns-in-another-datacenter").State?.Headline);
+
+    [Fact]
+    public void Wiped_servers_may_have_their_data_from_a_leader_whose_log_is_missing()
+    {
+        var lines = LinesOf("sequences/consul-leader-killed-beside-a-cut-off-client");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => line.Author != "n2")));
+
+        Assert.StartsWith("Data may be lost: all servers but n2", Assert.Single(diagnosis.DataWarnings));
+    }
+
+    [Fact]
+    public void A_copy_that_has_happened_is_not_to_be_prevented() => Assert.StartsWith(
+        "A replica has already copied it", Of("redis-restarted-replica-copies-a-wiped-primary").Incidents[0].Advice);
+
+    // With whole logs, each of these answers names the node that has the last copy.
+    [Theory]
+    [InlineData("redis-replica-returns-without-its-primary")]
+    [InlineData("valkey-takeover-behind-a-cut")]
+    [InlineData("valkey-shard-hangs-without-full-coverage")]
+    public void Tails_that_cannot_tell_who_has_the_keys_say_to_save_all_before_a_repair(string recording) =>
+        Assert.Contains(TailsOf(recording, 15).Cautions, caution => caution.Contains("copy the data files"));
+}
