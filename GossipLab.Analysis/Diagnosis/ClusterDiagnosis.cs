@@ -155,7 +155,7 @@ public sealed record ClusterDiagnosis
         var rest = FindRest(facts, [.. causes, .. unexplained], told, isQuiet && isExplained);
         var others = unexplained.Concat(isExplained ? [] : harmless);
         var dated = causes.ConvertAll(one => Date(facts, Reservations.Add(facts, one), state));
-        return BlindRepairs.Prevent(facts, new ClusterDiagnosis
+        return DestructiveRepairs.Prevent(facts, new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
             Verdict = VerdictOf(isExplained, question, gap),

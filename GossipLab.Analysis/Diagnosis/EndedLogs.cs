@@ -19,7 +19,8 @@ internal static class EndedLogs
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident)
     {
         if (incident is not { Kind: FaultKind.Partition or FaultKind.Unknown, Affected: [var member], Outages: [_, ..] }
-            || facts.Log.Members[member].Last is not { } last || facts.End - last <= MaxQuietInCut
+            || facts.Log.Members[member].Last is not { } last
+            || (facts.End - last <= MaxQuietInCut && !(incident.Kind == FaultKind.Unknown && last < incident.From))
             || OwnLines.FindFinalShutdown(facts, member) is not null || ReportedExits.IsDown(facts, member))
         {
             return incident;

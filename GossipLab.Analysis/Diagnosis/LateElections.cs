@@ -55,6 +55,11 @@ internal sealed class LateElections
         return log with { Elections = [.. log.Elections.Where(found => !search.IsLate(found))] };
     }
 
+    /// <summary>Returns the name with which the report of an election ends; null for another line.</summary>
+    public static string? NameOfWinner(ClusterLog log, LogEvent report) =>
+        report is { Kind: LogEventKind.LeaderElected, Line: >= 0 }
+            ? log.Texts[report.Line].Split(Separators, StringSplitOptions.RemoveEmptyEntries).LastOrDefault() : null;
+
     private bool IsLate(LogEvent report)
     {
         if (FindWinner(report) is not { } winner)
@@ -102,10 +107,8 @@ internal sealed class LateElections
     private bool IsRepeated(int winner, LogEvent report) => Reports.Of(report.Author, report.At, report.At + Ending)
         .Any(found => found.At > report.At && FindWinner(found) == winner);
 
-    // The line ends with the name of the winner.
-    private int? FindWinner(LogEvent report) => report is { Kind: LogEventKind.LeaderElected, Line: >= 0 }
-        && _log.Texts[report.Line].Split(Separators, StringSplitOptions.RemoveEmptyEntries) is [.., var name]
-        && _members.TryGetValue(name, out var winner) ? winner : null;
+    private int? FindWinner(LogEvent report) =>
+        NameOfWinner(_log, report) is { } name && _members.TryGetValue(name, out var winner) ? winner : null;
 
     // Its own log has the end of its term, and goes on for long enough to have a new one. If that log ends before the
     // report, it may have been copied early, and only a member that has just returned gets an old report.

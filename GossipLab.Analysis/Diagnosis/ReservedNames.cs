@@ -102,6 +102,12 @@ internal static class ReservedNames
             condition = $"Only if that recurs while {name} runs: {condition}";
         }
 
+        var missing = facts.Servers.FindAll(server => server != agent && IsAway(facts, server));
+        if (facts.Servers.Contains(agent) && missing.Count > 0 && (accepted ?? left) is null)
+        {
+            condition = $"First bring back {facts.NamesOf(missing)}: a further leave can cost the quorum. {condition}";
+        }
+
         var cause = new LikelyCause(FaultKind.Rejected, [agent])
         {
             Title = $"The servers refused to register {name} and its services: the name is reserved for another node "
@@ -130,4 +136,8 @@ internal static class ReservedNames
             + $"{name}, which another agent has.",
         Advice = AdviseNamesake(log),
     };
+
+    private static bool IsAway(LogFacts facts, int server) => OwnLines.FindFinalShutdown(facts, server) is not null
+        || facts.OutagesOf(server).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }
+            && Onsets.HasCredibleWitness(facts, outage));
 }

@@ -283,7 +283,12 @@ internal static class SilentMembers
         // That a leader is missed after a report does not confirm the report.
         var news = facts.Log.Elections.Where(found => found.At > last + Settling && found.At <= latest.At)
             .Where(found => latest.At - found.At < CatchingUp).ToList();
-        return latest.At > last + 2 * Settling && news.Count > 1 && !WasSeenSince(facts, member, latest.At)
+        var reported = elections.Where(found => found.Author == member && last - found.At <= CatchingUp)
+            .Select(found => LateElections.NameOfWinner(facts.Log, found)).ToList();
+        var isOld = news.TrueForAll(found => LateElections.NameOfWinner(facts.Log, found) is { } winner
+            && reported.Contains(winner) && winner != facts.NameOf(found.Author));
+        return !isOld && latest.At > last + 2 * Settling && news.Count > 1
+            && !WasSeenSince(facts, member, latest.At)
             && news.Exists(found => found.Kind != LogEventKind.LeaderElected || informed.Contains(found.Author))
             && !facts.AllOutages.Any(outage => outage.Member == latest.Author && outage.IsFailed
                 && outage.From < latest.At && latest.At - outage.End < CatchingUp)
@@ -336,7 +341,8 @@ internal static class SilentMembers
         LogEventKind.Failed or LogEventKind.DeclaredFailed when found.Subject != member =>
             facts.Log.Events.Any(one => one.Kind == LogEventKind.Available)
             && !MajorityLosses.ListsAsFailed(facts.By(member), found.Subject)
-            && !IsMissed(facts, found.Author, found.At) && !MayKnowAlready(facts, member, found),
+            && !IsMissed(facts, found.Author, found.At) && !MayKnowAlready(facts, member, found)
+            && !HasSavedFlag(facts, member, found.Subject),
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
             facts.End - found.At > Recoveries.Spreading && !IsMissed(facts, found.Author, found.At)
             && MajorityLosses.ListsAsFailed(facts.By(member), found.Subject) && !StaysCutOff(facts, found),
@@ -361,6 +367,14 @@ internal static class SilentMembers
         facts.Next(member, LogEventKind.Started, TimeSpan.MinValue) is null
         && !facts.By(member).Any(found => found.Kind == LogEventKind.Joined && found.Subject == verdict.Subject)
         && !IsNewToMost(facts, verdict);
+
+    // A node saves its flags, and has them again after a restart.
+    private static bool HasSavedFlag(LogFacts facts, int member, int flagged) => facts.By(member)
+        .LastOf(found => found.Subject == flagged && (IsVerdict(found) || IsClearing(facts, found))) is { } last
+        && IsVerdict(last) && facts.Next(member, LogEventKind.Resumed, last.At) is not null;
+
+    private static bool IsClearing(LogFacts facts, LogEvent found) =>
+        found.Kind == LogEventKind.Joined && IsReported(facts, found);
 
     // A node that starts finds out for itself what the others may have reported before their logs begin.
     private static bool IsNewToMost(LogFacts facts, LogEvent verdict)

@@ -32,7 +32,7 @@ public sealed class ExcerptClueTests
         var diagnosis = Of("redis-tails-of-a-wiped-shard");
 
         Assert.StartsWith("Data may be lost: n5 at 10:39:52", Assert.Single(diagnosis.DataWarnings));
-        Assert.StartsWith("n4 copied", Assert.Single(diagnosis.Notes, note => note.Contains("normal in a new")));
+        Assert.StartsWith("n4 copied", Assert.Single(diagnosis.Notes, note => note.Contains("harmless only in")));
     }
 
     // n1 is killed and starts without its keys within seconds, so that nobody misses it.

@@ -118,7 +118,7 @@ public sealed class RecoveryTests
     [Fact]
     public void An_empty_copy_at_the_start_of_a_log_may_be_a_loss() => Assert.Contains(
         Between("valkey-unflagged-restart-at-new-address", from: "18:25:12").Notes,
-        note => note.StartsWith("n5 copied a primary that had no keys at 18:25:17, which is normal in"));
+        note => note.StartsWith("n5 copied a primary that had no keys at 18:25:17. That is harmless only"));
 
     [Fact]
     public void A_failover_counts_from_the_verdict_on_its_primary() => Assert.Contains(

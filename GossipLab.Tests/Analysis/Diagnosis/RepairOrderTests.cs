@@ -57,4 +57,27 @@ public sealed class RepairOrderTests
     [InlineData("valkey-shard-hangs-without-full-coverage")]
     public void Tails_that_cannot_tell_who_has_the_keys_say_to_save_all_before_a_repair(string recording) =>
         Assert.Contains(TailsOf(recording, 15).Cautions, caution => caution.Contains("copy the data files"));
+
+    // n1 has restarted without keys. The repair of the password, or of the cut, emptied n5.
+    [Theory]
+    [InlineData("redis-refused-replica-has-the-only-copy")]
+    [InlineData("redis-cut-off-replica-has-the-only-copy")]
+    [InlineData("redis-tails-of-a-cut-off-replica-and-a-kill")]
+    public void A_repair_that_can_destroy_the_last_copy_comes_after_its_rescue(string recording) =>
+        Assert.StartsWith("First save the data, as the note says.", Of(recording).OngoingFirst[0].Advice);
+
+    [Fact]
+    public void A_voter_is_to_leave_only_when_the_other_servers_are_back() => Assert.StartsWith(
+        "First bring back n3", Of("consul-voter-is-refused-while-a-server-is-down").Incidents[^1].Advice);
+
+    [Fact]
+    public void A_failure_without_a_cause_asks_first_whether_a_silent_member_runs() => Assert.Contains(
+        "look whether its process runs", Of("consul-client-killed-after-a-block-of-udp").OngoingFirst[0].Advice);
+
+    // All servers are wiped, and the clients bring them the reports of earlier elections. n5 has saved the flag of n1.
+    [Theory]
+    [InlineData("consul-old-elections-reach-a-new-cluster")]
+    [InlineData("redis-restarted-node-has-saved-a-flag")]
+    public void A_member_owes_no_line_about_what_it_knew_already(string recording) =>
+        Assert.DoesNotContain("may be down", Of(recording).State?.Headline);
 }

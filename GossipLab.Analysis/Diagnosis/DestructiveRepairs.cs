@@ -1,0 +1,66 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Keeps an invariant for all rules of programs with replicas: no advice leads to a repair that can destroy the last
+/// copy of some keys, without saying to save them first.
+/// </summary>
+internal static class DestructiveRepairs
+{
+    private const string SaveFirst = "First save the data, as the note says.";
+
+    // The rules that tell which node has the last copy need lines that partial logs lack.
+    private const string Caution = "These logs are incomplete, so they do not tell which node has the latest keys. A "
+        + "node that returns can drop its own, or empty its replica. Before you start one or repair the network, copy "
+        + "the data files of those that are missing, after SAVE where that works.";
+
+    private static readonly string[] Rescues = ["copy its files", "the data files", "run SAVE", "First save"];
+
+    /// <summary>Returns a diagnosis in which each repair that is still to be done mentions the rescue.</summary>
+    public static ClusterDiagnosis Prevent(LogFacts facts, ClusterDiagnosis diagnosis)
+    {
+        if (facts.Log.Program.IsOfReplica is null)
+        {
+            return diagnosis;
+        }
+
+        var warned = NeedsCaution(facts, diagnosis)
+            ? diagnosis with { Cautions = [.. diagnosis.Cautions, Caution], Notes = [Caution, .. diagnosis.Notes] }
+            : diagnosis;
+        return !warned.Notes.Any(HasRescue) ? warned : warned with
+        {
+            Causes = [.. warned.Causes.Select(WithRescue)],
+            Others = [.. warned.Others.Select(WithRescue)],
+        };
+    }
+
+    private static bool NeedsCaution(LogFacts facts, ClusterDiagnosis diagnosis)
+    {
+        var isPartial = diagnosis.Coverage is not null || facts.Log.Members.Any(member => !member.HasLog);
+        var open = diagnosis.Incidents.Where(IsOpen).ToList();
+        var isTold = diagnosis.Notes.Any(HasRescue)
+            || (open.Count > 0 && open.TrueForAll(one => HasRescue(one.Advice)));
+        return isPartial && !isTold && diagnosis.State is { } state
+            && state.Absent.Any(one => MayHaveLastKeys(facts, state, one));
+    }
+
+    // Without a cause, the advice is only where to look.
+    private static LikelyCause WithRescue(LikelyCause incident) =>
+        IsOpen(incident) && !HasRescue(incident.Advice)
+        && (incident.Kind != FaultKind.Unknown || incident.Outages is [])
+            ? incident with { Advice = $"{SaveFirst} {incident.Advice}" } : incident;
+
+    private static bool IsOpen(LikelyCause incident) =>
+        incident.Period.Status != IncidentStatus.Over && !incident.IsHarmless;
+
+    private static bool HasRescue(string text) =>
+        Array.Exists(Rescues, words => text.Contains(words, StringComparison.OrdinalIgnoreCase));
+
+    // The return of a replica changes nothing while its primary is known to run.
+    private static bool MayHaveLastKeys(LogFacts facts, EndState state, AbsentMember absent)
+    {
+        var hasRunningPrimary = StaleReplicas.FindPrimary(facts, absent.Member, facts.End) is { } primary
+            && facts.Log.Members[primary].HasLog && state.Absent.All(one => one.Member != primary);
+        return absent.Kind is not (Absence.Left or Absence.LeftEarlier or Absence.Replaced)
+            && !absent.IsOld(facts.End) && !hasRunningPrimary;
+    }
+}
