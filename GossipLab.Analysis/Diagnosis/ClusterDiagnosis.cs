@@ -380,6 +380,7 @@ public sealed record ClusterDiagnosis
         .. OwnLines.DescribeRestarts(facts, faults),
         .. UnseenFailures.DescribeReturns(facts, faults),
         .. OwnLines.DescribeAbortedShutdowns(facts),
+        .. FailedRequests.DescribeLastStall(facts, faults, state),
     ];
 
     // Incidents that are over must not read as if all were well now.

@@ -8,10 +8,10 @@ internal static class DestructiveRepairs
 {
     private const string SaveFirst = "First save the data, as the note says.";
 
-    // The rules that tell which node has the last copy need lines that partial logs lack.
-    private const string Caution = "These logs are incomplete, so they do not tell which node has the latest keys. A "
-        + "node that returns can drop its own, or empty its replica. Before you start one or repair the network, copy "
-        + "the data files of those that are missing, after SAVE where that works.";
+    // The rules that tell which node has the last copy need lines that logs can lack.
+    private const string Caution = "These logs do not tell which node has the latest keys. A node that returns can "
+        + "drop its own, or empty its replica. Before you start one or repair the network, copy the data files of "
+        + "those that are missing, after SAVE where that works.";
 
     private static readonly string[] Rescues = ["copy its files", "the data files", "run SAVE", "First save"];
 
@@ -39,9 +39,13 @@ internal static class DestructiveRepairs
         var open = diagnosis.Incidents.Where(IsOpen).ToList();
         var isTold = diagnosis.Notes.Any(HasRescue)
             || (open.Count > 0 && open.TrueForAll(one => HasRescue(one.Advice)));
-        return isPartial && !isTold && diagnosis.State is { } state
+        return !isTold && diagnosis.State is { } state && (isPartial || HasEndedPrimary(facts, state))
             && state.Absent.Any(one => MayHaveLastKeys(facts, state, one));
     }
+
+    private static bool HasEndedPrimary(LogFacts facts, EndState state) => state.MayLackMembers
+        && state.Absent.Any(one => one.Kind is Absence.Down or Absence.ListedAsFailed
+            && ReplicaCauses.IsPrimary(facts, one.Member));
 
     // Without a cause, the advice is only where to look.
     private static LikelyCause WithRescue(LikelyCause incident) =>

@@ -20,7 +20,7 @@ internal static class EndedLogs
     {
         if (incident is not { Kind: FaultKind.Partition or FaultKind.Unknown, Affected: [var member], Outages: [_, ..] }
             || facts.Log.Members[member].Last is not { } last
-            || (facts.End - last <= MaxQuietInCut && !(incident.Kind == FaultKind.Unknown && last < incident.From))
+            || (facts.End - last <= MaxQuietInCut && !IsMissedAfter(last))
             || OwnLines.FindFinalShutdown(facts, member) is not null || ReportedExits.IsDown(facts, member))
         {
             return incident;
@@ -28,6 +28,9 @@ internal static class EndedLogs
 
         var first = $"The log of {facts.NameOf(member)} ends at {facts.TimeOf(last)}: look whether its process runs.";
         return incident with { Advice = $"{first} {incident.Advice}" };
+
+        bool IsMissedAfter(TimeSpan time) => incident.Kind == FaultKind.Unknown && time < incident.From
+            && IsListedByMost(facts, incident.Outages[^1]) && Onsets.HasCredibleWitness(facts, incident.Outages[^1]);
     }
 
     /// <summary>Returns whether the log of a member ends before credible witnesses miss it for good.</summary>

@@ -73,6 +73,30 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 || incident.Members.Any(facts.AllServers.Contains));
     }
 
+    /// <summary>Tells of a last request that a running server has not answered, unless an incident has it.</summary>
+    /// <remarks>Open connections stall before new ones time out. A forwarded request has a nested error.</remarks>
+    public static IEnumerable<string> DescribeLastStall(LogFacts facts, List<LikelyCause> incidents, EndState state)
+    {
+        var elected = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired)?.At;
+        var stalls =
+            from found in facts.Log.FailedRequests.TakeLast(MaxAttempts)
+            where found is { Kind: LogEventKind.RequestStalled, Line: >= 0 } && facts.End - found.At <= MaxPause
+            where !(found.At < elected) && !facts.AllServers.Contains(found.Author)
+            where !facts.Log.Registrations.Any(one => one.Author == found.Author && one.At > found.At)
+            from server in FindTargets(facts, found)
+            where facts.Log.Members[server].HasLog && facts.Log.Texts[found.Line].Split("rpc error making").Length <= 2
+            where !state.Absent.Any(one => one.Member == found.Author || one.Member == server)
+            where !new[] { found.Author, server }.Any(member => WasAway(facts, member, found.At)
+                || WasAway(facts, member, found.At - MaxPause) || incidents.Exists(one => IsOpenFor(one, member)))
+            select $"A request of {facts.NameOf(found.Author)} to {facts.NameOf(server)} got no answer at "
+                + $"{facts.TimeOf(found.At)}, although the gossip misses neither. That can be the first sign of a "
+                + $"further fault, such as a blocked port: try a write through {facts.NameOf(found.Author)}.";
+        return stalls.TakeLast(1);
+
+        bool IsOpenFor(LikelyCause incident, int member) => incident.Period.Until is null
+            && incident.Members.Contains(member) && !(facts.End - incident.Period.LastSeen > MaxPause);
+    }
+
     /// <summary>Returns it as an incident without a cause.</summary>
     public LikelyCause ToIncident(LogFacts facts)
     {
@@ -298,10 +322,30 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         attempt.Kind == LogEventKind.RequestTimeout && block.Members.Any(attempt.Concerns)
         && attempt.At >= block.From - Margin && attempt.At <= block.To + Margin;
 
-    private static bool IsExplained(LogFacts facts, LogEvent attempt) =>
-        GossipTrouble.IsBetween(facts, attempt, Margin, FindRestartBefore(facts, attempt)?.At + Starting)
-        || WasAway(facts, attempt.Author, attempt.At)
-        || FindOwners(facts, attempt).Any(server => WasAway(facts, server, attempt.At));
+    private static bool IsExplained(LogFacts facts, LogEvent attempt)
+    {
+        var rejoin = FindRejoin(facts, attempt);
+        var restart = FindRestartBefore(facts, attempt) ?? rejoin;
+        return GossipTrouble.IsBetween(facts, attempt, Margin, restart?.At + Starting)
+            || (rejoin is null && WasAway(facts, attempt.Author, attempt.At))
+            || FindOwners(facts, attempt).Any(server => WasAway(facts, server, attempt.At));
+    }
+
+    // An agent that has started and met its server again has only new connections.
+    private static LogEvent? FindRejoin(LogFacts facts, LogEvent attempt)
+    {
+        if (attempt.Kind != LogEventKind.RequestTimeout
+            || facts.Restarts.LastOf(one => one.Author == attempt.Author && one.At < attempt.At) is not { } start)
+        {
+            return null;
+        }
+
+        var hasMet = facts.By(attempt.Author, start.At - Starting, start.At + Starting)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Subject == attempt.Subject);
+        var isMissed = facts.OutagesOf(attempt.Author)
+            .Any(one => Covers(one, attempt.At) && (one.IsOpen || one.End > start.At + Starting));
+        return hasMet && !isMissed && facts.Next(attempt.Author, LogEventKind.Stopped, start.At) is null ? start : null;
+    }
 
     // The others miss a member while it restarts. That does not explain an attempt that began afterward.
     private static LogEvent? FindRestartBefore(LogFacts facts, LogEvent attempt) => facts

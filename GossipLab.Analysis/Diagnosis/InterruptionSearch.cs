@@ -25,6 +25,7 @@ internal static class InterruptionSearch
         Interruption.InOrder(FindReported(facts, state)
             .Concat(LastEvidence.FindUnservedShards(facts, state))
             .Concat(LostService.FindUnservedSlots(facts, state))
+            .Concat(NewIdentities.FindUnservedSlots(facts, state))
             .Concat(ShardDowntimes.Find(facts))
             .Concat(TotalOutages.FindLasting(facts))
             .Concat(FailedRequests.Find(facts, []).Select(one => one.ToInterruption(facts))));

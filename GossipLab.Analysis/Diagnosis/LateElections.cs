@@ -146,7 +146,8 @@ internal sealed class LateElections
         && !Returns.Of(report.Author, report.At - Ending, report.At + Moment).Any();
 
     // A member that returns learns of the members that run together with the reports that it has missed.
-    private bool StaysFailedForAuthor(int winner, LogEvent report) => !(_log.Members[winner].Last > report.At)
+    private bool StaysFailedForAuthor(int winner, LogEvent report) =>
+        (!(_log.Members[winner].Last > report.At) || _log.Members[winner].First > report.At + MaxQuiet)
         && Listings.Of(winner, TimeSpan.MinValue, report.At + Ending)
             .LastOf(found => found.Author == report.Author) is { IsFailure: true } failure && failure.At < report.At;
 }

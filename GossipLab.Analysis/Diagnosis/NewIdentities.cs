@@ -187,6 +187,24 @@ internal static class NewIdentities
         };
     }
 
+    /// <summary>Returns the effect of each primary that is back under a new id, and not replaced.</summary>
+    /// <remarks>Redis 8.8.0 never flags the old id, so no node reports this outage.</remarks>
+    public static IEnumerable<Interruption> FindUnservedSlots(LogFacts facts, EndState state) =>
+        from start in FindStarts(facts)
+        where !state.MayLackMembers && FindJoin(facts, start) is null && MayOwnSlots(facts, start)
+        where facts.By(start.Author, TimeSpan.MinValue, start.At - StartDuration / 2)
+            .LastOf(found => found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Following)
+            is { Kind: LogEventKind.ReplicaConnected }
+        where !facts.Within(start.At - ProblemPeriod.Pause, facts.End).Any(found =>
+            found.Kind == LogEventKind.Promoted || UnseenPromotions.IsVoteForUnseenWinner(facts, found))
+        select new Interruption([start.Author], start.At, Until: null, IsOngoing: true)
+        {
+            Basis = TimeBasis.Latest,
+            Text = $"{facts.NameOf(start.Author)} was a primary, and has had a new id without slots since "
+                + $"{facts.TimeOf(start.At)}. No known line shows a failover, so requests to its slots fail, unless "
+                + "they were assigned again.",
+        };
+
     private static bool WasCopied(LogFacts facts, LogEvent start) =>
         facts.Next(start.Author, LogEventKind.ReplicaConnected, start.At) is { } request
         && facts.Within(request.At, request.At + 2 * StartDuration).Any(load =>

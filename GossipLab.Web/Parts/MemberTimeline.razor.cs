@@ -59,6 +59,7 @@ public sealed partial class MemberTimeline
         MemberMarkKind.Suspected => (8, 12),
         MemberMarkKind.CutOff or MemberMarkKind.LeaderMissed => (1, 18),
         MemberMarkKind.OneSided or MemberMarkKind.Unknown or MemberMarkKind.Impaired => (1, 18),
+        MemberMarkKind.NoLeader or MemberMarkKind.DataLoss => (6, 8),
         MemberMarkKind.SecondPool => (9, 10),
         MemberMarkKind.Gap => (9, 2),
         MemberMarkKind.Refutation => (0, 8),

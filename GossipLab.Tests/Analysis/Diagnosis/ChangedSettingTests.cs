@@ -16,7 +16,7 @@ public sealed class ChangedSettingTests
 
     [Fact]
     public void A_node_that_is_cut_off_at_that_time_is_sent_to_its_certificate_before_the_network() =>
-        Assert.StartsWith("Compare the certificates", Of(NewAuthority).OngoingFirst[0].Advice);
+        Assert.Contains("says. Compare the certificates", Of(NewAuthority).OngoingFirst[0].Advice);
 
     [Fact]
     public void One_node_that_clears_a_flag_does_not_point_to_the_link_of_another() =>

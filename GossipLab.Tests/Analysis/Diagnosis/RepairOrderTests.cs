@@ -80,4 +80,32 @@ public sealed class RepairOrderTests
     [InlineData("redis-restarted-node-has-saved-a-flag")]
     public void A_member_owes_no_line_about_what_it_knew_already(string recording) =>
         Assert.DoesNotContain("may be down", Of(recording).State?.Headline);
+
+    // The port of n2 is blocked from 17:16:54 on, and n2 is elected. The dead n3 is started at 17:17:44.
+    [Fact]
+    public void A_restart_does_not_explain_that_its_new_connections_time_out()
+    {
+        var effect = Of("consul-restarted-server-cannot-reach-the-leader").Interruptions[0];
+
+        Assert.True(effect.IsOngoing);
+        Assert.EndsWith("n2 is the leader, so writes through n3 fail.", effect.Text);
+    }
+
+    [Fact]
+    public void A_dead_server_does_not_explain_a_request_that_another_leaves_unanswered() => Assert.Contains(
+        Of("consul-request-stalls-beside-a-dead-server").Notes, note => note.StartsWith("A request of n4 to n2"));
+
+    [Fact]
+    public void An_old_election_ends_no_outage_if_the_tail_of_its_winner_begins_later() => Assert.Contains(
+        "then found one by 17:13:55",
+        Assert.Single(Of("consul-tails-with-an-old-election-before-a-restart").Interruptions).Text);
+
+    [Fact]
+    public void An_outage_of_a_whole_shard_says_to_save_its_files_also_without_a_cause() => Assert.Contains(
+        Of("redis-successor-is-killed-after-a-cut").Cautions, caution => caution.Contains("copy the data files"));
+
+    [Fact]
+    public void The_slots_of_a_wiped_primary_are_an_effect_that_lasts() => Assert.Contains(
+        Of("redis-wiped-primary-has-no-slots").Interruptions,
+        one => one.IsOngoing && one.Text.Contains("requests to its slots fail"));
 }

@@ -61,7 +61,9 @@ internal static class DiagnoseText
     public const string Suspected = "suspected";
     public const string Failed = "listed as failed";
     public const string DataLoss = "Data loss?";
+    public const string DataMayBeLost = "data may be lost";
     public const string NoLeader = "No leader";
+    public const string NoServerLeads = "no server leads";
     public const string LeaderMissed = "Leader missed";
     public const string LeaderMissedBySome = "some members found no leader or no server";
     public const string Away = "down, left or not rejoined";

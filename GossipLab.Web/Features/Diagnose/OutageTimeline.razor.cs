@@ -12,6 +12,7 @@ public sealed partial class OutageTimeline
 
     private static readonly (MemberMarkKind Kind, string Text)[] Meanings =
     [
+        (MemberMarkKind.DataLoss, DiagnoseText.DataMayBeLost), (MemberMarkKind.NoLeader, DiagnoseText.NoServerLeads),
         (MemberMarkKind.LeaderMissed, DiagnoseText.LeaderMissedBySome),
         (MemberMarkKind.Failed, DiagnoseText.Failed), (MemberMarkKind.CutOff, DiagnoseText.CutOff),
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
