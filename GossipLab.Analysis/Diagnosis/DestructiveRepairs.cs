@@ -13,7 +13,8 @@ internal static class DestructiveRepairs
         + "drop its own, or empty its replica. Before you start one or repair the network, copy the data files of "
         + "those that are missing, after SAVE where that works.";
 
-    private static readonly string[] Rescues = ["copy its files", "the data files", "run SAVE", "First save"];
+    private static readonly string[] Rescues =
+        ["copy its files", "copy them", "the data files", "run SAVE", "first save"];
 
     /// <summary>Returns a diagnosis in which each repair that is still to be done mentions the rescue.</summary>
     public static ClusterDiagnosis Prevent(LogFacts facts, ClusterDiagnosis diagnosis)

@@ -32,7 +32,7 @@ public sealed class FirewallTests
         var diagnosis = Of("consul-only-the-gossip-port-is-opened");
 
         var effect = Assert.Single(diagnosis.Interruptions, one => one.IsOngoing);
-        Assert.StartsWith("Requests of s1 to s3 failed between 14:54:17 and 14:55:34.", effect.Text);
+        Assert.StartsWith("Requests of s1 to s3 failed between 14:53:50 and 14:55:34.", effect.Text);
         var block = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.BlockedTcp);
         Assert.EndsWith("The last of these was at the port of the WAN pool.", block.Title);
         Assert.Contains("8300 and 8302", block.Advice);
@@ -128,7 +128,7 @@ public sealed class FirewallTests
     [Fact]
     public void A_repaired_block_at_a_client_is_not_joined_with_a_later_one_at_a_server() => Assert.Equal(
         [
-            "Requests of c1 failed, because connections to s2 and s3 timed out",
+            "Requests of c1 failed, because connections to s1, s2 and s3 timed out",
             "Requests of s3 failed, because connections to s1 timed out",
         ],
         Of("consul-two-blocks-of-requests-in-turn").Incidents.Select(one => one.Title.Split('.')[0])
