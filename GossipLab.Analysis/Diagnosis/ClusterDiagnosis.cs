@@ -354,6 +354,7 @@ public sealed record ClusterDiagnosis
     {
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(HiddenShutdowns.FindUnnamed(facts, state, [.. causes, .. others]));
+        others.AddRange(UnjoinedMembers.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));

@@ -25,7 +25,9 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
             && !(lines[0].Kind == LogEventKind.SameId && LacksServer(facts, member, found.At))
             && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
-        return new Exclusion(member, lines[0].At, join?.At);
+        var correction = lines[0].Kind == LogEventKind.OtherDatacenter
+            ? FindCorrection(facts, member, lines[^1]) : null;
+        return new Exclusion(member, lines[0].At, join?.At ?? correction);
 
         // A process that starts copies the list of another, also while the member is not accepted.
         bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
@@ -48,4 +50,10 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
     /// <summary>Returns whether a problem concerns the member in this time.</summary>
     public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)
         && found.At >= (found.Subject == Member ? From - Restart : From);
+
+    // After a quick restart the others still list it, and report no join. They take its new tags, or it registers.
+    private static TimeSpan? FindCorrection(LogFacts facts, int member, LogEvent last) => facts.Log.Updates
+        .Where(found => found.Subject == member && found.Author != member)
+        .Concat(facts.Log.Side.Of(LogEventKind.Registered).Where(found => found.Author == member))
+        .Where(found => found.At > last.At + Start).Min(found => (TimeSpan?)found.At);
 }

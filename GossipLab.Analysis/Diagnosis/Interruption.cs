@@ -13,6 +13,9 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
     /// <summary>Whether it tells only what its members saw, and not what held for the cluster.</summary>
     internal bool IsOwnView { get; init; }
 
+    /// <summary>Whether some of its members were affected for only a part of its time.</summary>
+    internal bool IsUneven { get; init; }
+
     /// <summary>Time of the last line in which a member finds no leader or no server; null if it has none.</summary>
     public TimeSpan? LastMiss { get; internal init; }
 

@@ -158,7 +158,6 @@ internal static class OverloadedMembers
         // A process that stands still for seconds at a time also answers late, but it accuses nobody.
         var mayFreeze = asAccuser is [];
         var state = mayFreeze ? "overloaded, or frozen at times" : "overloaded";
-        var pauses = mayFreeze ? " Also look for pauses of its machine, and for swapping." : "";
         var (subject, s) = isOne ? ($"{names} is {state}: it", "s") : ($"{names} are {state}: they", "");
         var cause = new LikelyCause(FaultKind.OverloadedMember, members)
         {
@@ -169,7 +168,8 @@ internal static class OverloadedMembers
                 _ => $"{subject} answer{s} too late, and also accuse{s} other members.",
             },
             Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
-                + "virtual machine). Give it more CPU or less work; longer timeouts only hide it." + pauses,
+                + "virtual machine). Give it more CPU or less work; longer timeouts only hide it. Also look for "
+                + "pauses of its machine, and for swapping.",
             Rivals = facts.Events.Any(found => found.Kind == LogEventKind.LateWrite
                 && members.Contains(found.Author))
                 ? [FaultKind.FrozenProcess] : [FaultKind.PacketLoss, FaultKind.FrozenProcess],

@@ -13,7 +13,7 @@ internal static class Partitions
 
     private const int MaxIncidents = 20;
     private const int MaxComplete = 12;
-    private const int MaxInTurn = 3;
+    private const int MaxInTurn = 6;
     private const int MaxFailuresOfPair = 2;
     private const int ProbesToMeet = 4;
     private const double Most = 0.8;

@@ -166,7 +166,7 @@ internal static class RefusalPeriods
         };
 
         string Describe(Interruption one) => $"{facts.NamesOf(one.Members)} refused commands for "
-            + LogFacts.Duration(one.Until.GetValueOrDefault() - one.From);
+            + (one.IsUneven ? "up to " : "") + LogFacts.Duration(one.Until.GetValueOrDefault() - one.From);
     }
 
     // A node under a new id waits until it is added, which other sentences tell.

@@ -30,6 +30,7 @@ internal static class RefusalSearch
         {
             Text = DescribeRefusal(facts, same, silent),
             Basis = TimeBasis.Exact,
+            IsUneven = !IsShared(same),
         });
         return RefusalPeriods.Merge(facts, described)
             .Concat(FindLastRefusals(facts, doubted))
@@ -275,10 +276,16 @@ internal static class RefusalSearch
         var length = LogFacts.Duration(until - from);
         var when = facts.TimeOf(until) == facts.TimeOf(from)
             ? $"at {facts.TimeOf(from)}" : $"from {facts.TimeOf(from)} to {facts.TimeOf(until)}";
-        var isShared = ended.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);
         var most = ended.Select(report => report.Last).Order().ElementAt(ended.Count / 2);
         var early = until - most > SameStart ? $" (most only until {facts.TimeOf(most)})" : "";
-        return isShared ? $"for {length}, {when}" : $"for some or all of the {length} {when}{early}";
+        return IsShared(ended) ? $"for {length}, {when}" : $"for some or all of the {length} {when}{early}";
+    }
+
+    private static bool IsShared(List<InterruptionReport> same)
+    {
+        var from = same.Min(report => report.First.At);
+        var until = EndOf(same);
+        return same.TrueForAll(report => report.First.At - from <= Moment && until - report.Last <= Moment);
     }
 
     private static bool IsCertain(List<InterruptionReport> same)

@@ -223,8 +223,8 @@ internal static class StaleReplicas
         }
 
         return facts.OutagesOf(won.Author).LastOrDefault(own => own.First.Kind != LogEventKind.Unheard
-            && own.From < primary.From - MinLead && own.End <= won.At && !HasMetAgain(facts, primary, own)
-            && !facts.By(won.Author, own.From, won.At).Any(found => found.Kind
+            && own.From < primary.From - MinLead && own.End <= won.At + MinLead
+            && !HasMetAgain(facts, primary, own) && !facts.By(won.Author, own.From, won.At).Any(found => found.Kind
                 is LogEventKind.Synchronized or LogEventKind.Started));
     }
 

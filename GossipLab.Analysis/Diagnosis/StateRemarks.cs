@@ -29,6 +29,10 @@ internal static class StateRemarks
         {
             remarks = remarks.Append(servers);
         }
+        else if (DescribeRemovedServers(facts, causes, state) is { } removed)
+        {
+            remarks = remarks.Append(removed);
+        }
 
         if (facts.Log.IsFiltered)
         {
@@ -131,6 +135,17 @@ internal static class StateRemarks
             && rest.Length < facts.Servers.Count
             ? $"Of {facts.Servers.Count} servers, that leaves {facts.NamesOf(rest)}. Writes need a majority of the "
                 + "voters, so bring the others back before you stop a further one." : null;
+    }
+
+    // The advice on the end of a server says so itself.
+    private static string? DescribeRemovedServers(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var absent = state.Absent.Where(one => facts.Servers.Contains(one.Member)).ToList();
+        var isOnly = absent is [{ Kind: Absence.Removed or Absence.NotRejoined, Member: var server }]
+            && facts.Servers.Count == RaftServers.UsualMinimum
+            && !causes.Exists(cause => Consistency.IsEnd(cause) && cause.Affected.Contains(server));
+        return isOnly ? $"Stop no other server until {facts.NameOf(absent[0].Member)} is back and votes: writes need a "
+            + "majority of the voters." : null;
     }
 
     private static IEnumerable<string> DescribeEmptyLogs(LogFacts facts, EndState state)

@@ -84,7 +84,7 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
     // The log of its new primary can be missing.
     private static bool FollowsOther(LogFacts facts, LogEvent copy, int former) =>
         StaleReplicas.FindPrimary(facts, copy.Author, copy.At) is { } primary
-            ? primary != former && StaleReplicas.FindPrimary(facts, copy.Author, facts.End) == primary
+            ? primary != former && StaleReplicas.FindPrimary(facts, copy.Author, facts.End) != former
             : ShardChanges.FindFormerPrimary(facts, copy.Author) == former
                 && ShardChanges.FindMove(facts, copy.Author)?.After.At < copy.At;
 

@@ -10,9 +10,29 @@ internal static class UnjoinedMembers
     /// <summary>Returns those whose attempts to join have failed, unless they are among the known ones.</summary>
     public static List<AbsentMember> Find(LogFacts facts, List<AbsentMember> known) =>
     [
-        .. from member in FindAlone(facts).Except(known.Select(one => one.Member))
+        .. from member in FindAlone(facts).Union(FindSelfJoined(facts)).Except(known.Select(one => one.Member))
            let start = facts.By(member).Last(found => found.Kind == LogEventKind.Started)
            select new AbsentMember(member, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
+    ];
+
+    /// <summary>Returns an incident for each that has joined only itself, unless it has one that is not over.</summary>
+    public static List<LikelyCause> FindIncidents(LogFacts facts, EndState state, List<LikelyCause> incidents) =>
+    [
+        .. from absent in state.Absent.IntersectBy(FindSelfJoined(facts), one => one.Member)
+           where absent.Kind == Absence.NotRejoined
+           where !incidents.Exists(one => one.Period.Until is null && one.Members.Contains(absent.Member))
+           let name = facts.NameOf(absent.Member)
+           select new LikelyCause(FaultKind.Unknown, [absent.Member])
+           {
+               Title = $"{name} reached no other member at its start. It joined only itself, and then tries its "
+                   + "contacts no more.",
+               Advice = $"Tell {name} to join another member, or restart it. If that fails, look at its network.",
+               From = absent.Since.At,
+               To = facts.End,
+               Period = new IncidentPeriod(absent.Since.At, Until: null),
+               For = [new("Its join lists no other member.", facts.LinesOf(facts.By(absent.Member)
+                   .Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(1)))],
+           },
     ];
 
     /// <summary>Says which of them have stopped writing, although they would try again.</summary>
@@ -81,4 +101,14 @@ internal static class UnjoinedMembers
     private static IEnumerable<int> FindAlone(LogFacts facts) => facts.Joins.All
         .Where(attempts => attempts is { IsAlone: true, IsFromStart: true } && !facts.Log.Program.HidesJoinSuccess)
         .Select(attempts => attempts.Last.Author).Distinct();
+
+    // A member that is among its own contacts takes that for a success, and tries the others no more.
+    private static IEnumerable<int> FindSelfJoined(LogFacts facts) =>
+        from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
+        where facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false } && !facts.Log.IsFiltered
+        where Reservations.HasStartedAlone(facts, start.Author, start.At - StoppedProcesses.Ending)
+        let success = facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At)
+        where success?.At > start.At + StoppedProcesses.Ending && facts.Log.Members[start.Author].First < start.At
+        where !facts.About(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
+        select start.Author;
 }
