@@ -25,13 +25,21 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
             && !(lines[0].Kind == LogEventKind.SameId && LacksServer(facts, member, found.At))
             && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
-        var correction = lines[0].Kind == LogEventKind.OtherDatacenter
-            ? FindCorrection(facts, member, lines[^1]) : null;
-        return new Exclusion(member, lines[0].At, join?.At ?? correction);
+        return new Exclusion(member, lines[0].At, join?.At ?? FindCorrection(facts, member, lines));
 
         // A process that starts copies the list of another, also while the member is not accepted.
         bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
             .Any(own => own.Kind == LogEventKind.Started);
+    }
+
+    /// <summary>Returns when a member that some lines reject for its data center had the right one; or null.</summary>
+    /// <remarks>After a quick restart, nobody reports a join. The others take its new tags, or it registers.</remarks>
+    public static TimeSpan? FindCorrection(LogFacts facts, int member, IReadOnlyList<LogEvent> lines)
+    {
+        var last = lines.LastOf(found => found.Kind == LogEventKind.OtherDatacenter)?.At;
+        return facts.Log.Updates.Where(found => found.Subject == member && found.Author != member)
+            .Concat(facts.Log.Side.Of(LogEventKind.Registered).Where(found => found.Author == member))
+            .Where(found => found.At > last + Start).Min(found => (TimeSpan?)found.At);
     }
 
     /// <summary>Returns whether a client knows no server. A rejected one can still meet other clients.</summary>
@@ -50,10 +58,4 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
     /// <summary>Returns whether a problem concerns the member in this time.</summary>
     public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)
         && found.At >= (found.Subject == Member ? From - Restart : From);
-
-    // After a quick restart the others still list it, and report no join. They take its new tags, or it registers.
-    private static TimeSpan? FindCorrection(LogFacts facts, int member, LogEvent last) => facts.Log.Updates
-        .Where(found => found.Subject == member && found.Author != member)
-        .Concat(facts.Log.Side.Of(LogEventKind.Registered).Where(found => found.Author == member))
-        .Where(found => found.At > last.At + Start).Min(found => (TimeSpan?)found.At);
 }

@@ -158,7 +158,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         }
 
         var joins = cause.Members.Select(member => FindJoin(facts, cause, member)).ToList();
-        var last = joins.Contains(null) ? null : joins.Max(join => join?.At);
+        var last = joins.Contains(null)
+            ? Exclusion.FindCorrection(facts, cause.Members[0], cause.Problems) : joins.Max(join => join?.At);
 
         // If silence shows the end too, a join long after the last return belongs to another fault.
         var isLate = Recovery == Recovery.ReturnOrSilence

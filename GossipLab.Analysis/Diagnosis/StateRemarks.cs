@@ -23,15 +23,9 @@ internal static class StateRemarks
             remarks = remarks.Prepend(suspected);
         }
 
-        // An incident of a server has this advice itself.
-        if (!causes.Exists(cause => cause.Period.Until is null && cause.Members.Any(facts.Servers.Contains))
-            && DescribeLeftServers(facts, state) is { } servers)
+        if (DescribeMargin(facts, causes, state) is { } margin)
         {
-            remarks = remarks.Append(servers);
-        }
-        else if (DescribeRemovedServers(facts, causes, state) is { } removed)
-        {
-            remarks = remarks.Append(removed);
+            remarks = remarks.Append(margin);
         }
 
         if (facts.Log.IsFiltered)
@@ -117,6 +111,13 @@ internal static class StateRemarks
     private static string[] DescribeWitnesses(LogFacts facts, List<LikelyCause> causes, EndState state) =>
         (MinorityVerdicts.Describe(facts, causes, state) ?? DividedViews.DescribeMutual(facts, causes, state))
             is { } doubt ? [doubt] : [];
+
+    // An incident of a server has the advice on those that have left itself.
+    private static string? DescribeMargin(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var hasIncident = causes.Exists(one => one.Period.Until is null && one.Members.Any(facts.Servers.Contains));
+        return (hasIncident ? null : DescribeLeftServers(facts, state)) ?? DescribeRemovedServers(facts, causes, state);
+    }
 
     // An orderly leave is no incident, but it uses up the margin of the quorum.
     private static string? DescribeLeftServers(LogFacts facts, EndState state)

@@ -85,7 +85,7 @@ public sealed class AfterCutTests
     // n1 is cut off for 72 s and replaced by n5 at once. Then n5 is killed, and all others refuse commands.
     [Fact]
     public void A_refusal_of_a_moment_does_not_stand_for_a_long_outage_of_nearly_all() => Assert.Contains(
-        "n2, n3, n4 and n6 refused commands for 33.3 s",
+        "n2, n3, n4 and n6 refused commands for up to 33.3 s",
         Assert.Single(Of("valkey-successor-is-killed-during-a-cut").Interruptions).Text);
 
     // n1 is cut off, killed at 10:36:40, and started two minutes later. The others have a leader meanwhile.

@@ -53,7 +53,8 @@ public sealed class FaultBesidePartitionTests
     [Theory]
     [InlineData("consul-starts-cut-off", "n6 is listed as failed (noticed at 11:45:03). n6 still ran after being "
         + "listed as failed as of its last line at 11:45:23.")]
-    [InlineData("consul-left-and-starts-alone", "n1 was started again, but has not rejoined (since 11:41:49).")]
+    [InlineData("consul-left-and-starts-alone", "n1 was started again, but has not rejoined (since 11:41:49). Stop no "
+        + "other server until n1 is back and votes: writes need a majority of the voters.")]
     public void A_start_is_no_return_until_the_others_report_one(string log, string state) =>
         Assert.EndsWith(state, Of(log).State?.Text);
 
@@ -113,7 +114,7 @@ public sealed class FaultBesidePartitionTests
 
     [Fact]
     public void A_node_that_serves_again_is_no_longer_cut_off_although_no_log_clears_it() =>
-        Assert.EndsWith("11:41:49, n3 is flagged as failed (noticed at 11:41:45).",
+        Assert.StartsWith("At the end of the logs, 11:41:49, n3 is flagged as failed (noticed at 11:41:45). Data may",
             Of("redis-return-without-witness").State?.Text);
 
     [Fact]
