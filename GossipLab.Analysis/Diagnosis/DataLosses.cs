@@ -73,8 +73,8 @@ internal static class DataLosses
                 ? ", unless somebody asked for that failover before its log begins" : "";
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
                 + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any."
-                + DescribeUnseenCopy(facts, won)
-                + $"{DescribeEarlier(facts, takeovers[..^1])}{DescribeRescue(facts, won)}");
+                + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won)
+                + DescribeRescue(facts, won));
         }
 
         notes.AddRange(UnseenPromotions.DescribeWithoutLog(facts));
@@ -99,14 +99,15 @@ internal static class DataLosses
             ? facts.Between(signs[0], signs[^1]) : $"at about {LogFacts.List(firsts.ConvertAll(facts.TimeOf))}";
         var takeovers = FindUnwarnedTakeovers(facts).ConvertAll(won => won.At)
             .FindAll(at => !signs.Exists(sign => (sign - at).Duration() <= MaxReconnect));
-        var failover = takeovers.Count switch
+        var failovers = takeovers.Count switch
         {
-            0 => "",
-            1 => $", and in the failover at {facts.TimeOf(takeovers[0])}",
-            <= MaxTold => $", and in the failovers at {LogFacts.List([.. takeovers.Select(facts.TimeOf).Distinct()])}",
-            _ => $", and in {takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
+            0 => null,
+            1 => $"the failover at {facts.TimeOf(takeovers[0])}",
+            <= MaxTold => $"the failovers at {LogFacts.List([.. takeovers.Select(facts.TimeOf).Distinct()])}",
+            _ => $"{takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
         };
-        return $"Data may have been lost {times}{failover}. That can include writes from long before.";
+        var unknown = failovers is null ? "" : $" No line tells whether {failovers} lost any.";
+        return $"Data may have been lost {times}. That can include writes from long before.{unknown}";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
@@ -123,7 +124,7 @@ internal static class DataLosses
     private static string DescribeUnseenCopy(LogFacts facts, LogEvent won) =>
         facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
             .Any(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost)
-            ? "" : " Nor does one show that it had any keys: check its DBSIZE.";
+            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no line shows a copy: check its DBSIZE.";
 
     // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
     private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>

@@ -93,7 +93,7 @@ internal static class LastingFailures
 
     // An agent that is among its own contacts counts that as a success, also behind a cut. Seen with Consul 1.7.3.
     private static LogEvent? FindJoinOfItself(LogFacts facts, LogEvent start) =>
-        facts.By(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
+        facts.By(start.Author, start.At, facts.End).Any(found => !found.IsSecondPool && FailedJoins.IsCompany(found))
             ? null : facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At);
 
     private static string DescribeFutile(LogFacts facts, LogEvent start)

@@ -52,7 +52,7 @@ internal static class LoneSuspicions
         var missed = facts.NamesOf([.. own.Select(found => found.Subject).Distinct().Order()]);
         return new LikelyCause(FaultKind.Unknown, [own[0].Author])
         {
-            Title = $"Only {name} got no answer from {missed}, as far as these logs show. No cause was found.",
+            Title = $"{name} got no answer from {missed}, which no other log misses. No cause was found.",
             Advice = $"Look at the network between {name} and those members, and at the load of {name}.",
             IsStated = true,
             From = own[0].At,

@@ -233,8 +233,13 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var origin = timeouts.DistinctBy(found => found.Author).ToList() is [var only]
             ? $" Only {facts.NameOf(only.Author)} reports them, so the fault can be on its side." : "";
         int[] unreached = [.. timeouts.Select(found => found.Subject).Distinct().Order()];
-        return unreached.Length == 0 ? null
-            : $" Connections to {facts.NamesOf(unreached)} time out at the port of Raft: repair that first.{origin}";
+        return (unreached, RaftPort.FindEnds(timeouts)) switch
+        {
+            ([], _) => null,
+            ([_, _, ..], [var common]) when unreached.Contains(common) =>
+                $" Connections of Raft to and from {facts.NameOf(common)} time out: repair its network first.",
+            _ => $" Connections to {facts.NamesOf(unreached)} time out at the port of Raft: repair that first.{origin}",
+        };
     }
 
     // A peer that is known only by its address is not among the servers that are counted.

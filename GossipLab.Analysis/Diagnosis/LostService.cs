@@ -12,6 +12,9 @@ internal static class LostService
         + "on a replica that has the keys (DBSIZE): it can lack the last writes, and the primary then drops them. "
         + "If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
 
+    private const string WithoutVote = "A leader has removed it from the voters, so its start alone does not restore "
+        + "the majority. Bring back the other servers first, or repair their network if they run. Then start it.";
+
     private const int MaxListed = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
@@ -289,6 +292,10 @@ internal static class LostService
         var copy = facts.DataWarnings.Exists(loss => loss.At > cause.From) ? "Copy the data folders first. " : "";
         return cause switch
         {
+            { Kind: FaultKind.StoppedProcess, Period.Until: null, Members: [var former] }
+                when isLost && hasServer
+                && (FindRemoval(facts, former) > cause.From || LostQuorum.WasRemovedBefore(facts, former)) =>
+                $"{copy}{WithoutVote} {cause.Advice}",
             _ when isLost && hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its "
                 + $"data: writes need a majority of the servers. {cause.Advice}",
             _ when hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its data, and stop "
@@ -302,9 +309,7 @@ internal static class LostService
                 + $"restart it, and stop no other meanwhile: writes need a majority of the servers. {cause.Advice}",
             { Kind: not FaultKind.Shutdown } => cause.Advice,
             { Period.Until: null, Members: [var only] } when isLost && hasServer
-                && (FindRemoval(facts, only) is not null || LostQuorum.WasRemovedBefore(facts, only)) =>
-                "A leader has removed it from the voters, so its start alone does not restore the majority. Bring back "
-                    + "the other servers first, or repair their network if they run. Then start it.",
+                && (FindRemoval(facts, only) is not null || LostQuorum.WasRemovedBefore(facts, only)) => WithoutVote,
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
                 + $"leader or no server, and no known line ends that. Start {them} again: writes need a majority of "
                 + "the voters, and a server that was removed is none.",
@@ -322,6 +327,9 @@ internal static class LostService
             _ when hasServer && facts.Vacancies.Exists(vacancy => IsLossOfMajority(facts, vacancy, cause)) => "Even if "
                 + "you planned the shutdown, the leader stepped down meanwhile, as it does without a majority. Check "
                 + "that all other servers run and vote before you stop one: a server can return without its vote.",
+            _ when hasServer && FindNonVoter(facts, cause) is { } waiting => "Even if you planned the shutdown, "
+                + $"{facts.NameOf(waiting)} had no vote when another server was stopped, so no majority was left. "
+                + "Check that all other servers vote before you stop one.",
             _ => cause.Advice,
         };
 
@@ -329,6 +337,17 @@ internal static class LostService
             && gap.IsOwnView && gap.LastMiss - gap.From > MaxElection
             && gap.From <= cause.Period.Until && gap.LastMiss >= cause.Period.From + MaxElection;
     }
+
+    // Of three servers, one that got its vote only after the shutdown of another had begun.
+    private static int? FindNonVoter(LogFacts facts, LikelyCause shutdown) => (
+        from down in shutdown.Downtimes
+        where facts.AreAllServersKnown && facts.Servers.Count == RaftServers.UsualMinimum
+            && facts.Servers.Contains(down.Member)
+        from server in facts.Servers.Except([down.Member])
+        let changes = facts.Log.VoteChanges.Where(found => found.Subject == server).ToList()
+        where changes.LastOf(found => found.At < down.From) is { Kind: LogEventKind.NonVoterAdded }
+            && changes.Exists(found => found.At > down.From && found.Kind == LogEventKind.VoterAdded)
+        select (int?)server).FirstOrDefault();
 
     private static string? AdviseAfterRecovery(LogFacts facts, List<LikelyCause> causes, LikelyCause cause)
     {

@@ -65,7 +65,7 @@ public sealed class ConsistentAnswerTests
     [Fact]
     public void A_winner_whose_tail_shows_no_copy_may_have_no_keys() => Assert.Contains(
         Of("redis-tails-of-a-takeover-without-a-copy").Notes,
-        note => note.Contains("n5 when it took over") && note.Contains("Nor does one show that it had any keys"));
+        note => note.Contains("n5 when it took over") && note.Contains("n5 may have had no keys at all"));
 
     [Fact]
     public void What_remains_to_be_repaired_gets_advice_for_now() => Assert.Collection(

@@ -57,7 +57,7 @@ public sealed class OverstatedFaultTests
     {
         var diagnosis = Of("valkey-failover-after-a-shutdown-in-sync");
 
-        Assert.DoesNotContain("in the failover", diagnosis.State?.Headline);
+        Assert.DoesNotContain("the failover", diagnosis.State?.Headline);
         Assert.DoesNotContain(diagnosis.Notes, note => note.Contains("Writes that had not reached n6"));
     }
 }

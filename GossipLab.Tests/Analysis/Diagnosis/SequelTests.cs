@@ -43,4 +43,27 @@ public sealed class SequelTests
     [Fact]
     public void The_longest_refusal_of_a_group_is_not_that_of_each_node() => Assert.Contains(
         Of("redis-replica-refuses-through-two-outages").Interruptions, one => one.Text.Contains("for up to 53.1 s"));
+
+    // n3 is stopped at 17:40:27, and n2 gets its vote at 17:40:55.
+    [Fact]
+    public void A_restart_while_another_server_has_no_vote_is_not_called_harmless() => Assert.Contains(
+        Of("consul-server-restarts-while-another-has-no-vote").Incidents,
+        one => one.Advice.Contains("n2 had no vote when another"));
+
+    [Fact]
+    public void The_start_of_a_dead_server_without_a_vote_is_not_offered_as_the_repair() => Assert.StartsWith(
+        "A leader has removed it from the voters",
+        Of("consul-removed-server-is-dead-beside-a-cut").Causes.Single(one => one.Title.StartsWith("n2")).Advice);
+
+    [Fact]
+    public void Timeouts_to_and_from_one_server_are_blamed_on_that_one() => Assert.Contains(
+        "to and from n3 time out", Of("consul-tails-of-timeouts-with-one-server").State?.Details);
+
+    [Fact]
+    public void A_replica_behind_a_cut_is_to_save_before_its_files_are_copied() => Assert.Contains(
+        "First run SAVE on n6", Assert.Single(Of("redis-cut-off-replica-has-its-keys-in-memory").Cautions));
+
+    [Fact]
+    public void A_server_that_meets_the_others_only_in_the_WAN_pool_is_still_to_join() => Assert.Contains(
+        "tell it to join", Of("consul-lone-server-meets-only-the-wan-pool").OngoingFirst[0].Advice);
 }

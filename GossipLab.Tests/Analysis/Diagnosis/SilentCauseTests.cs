@@ -44,7 +44,7 @@ public sealed class SilentCauseTests
         var diagnosis = Of("consul-client-cut-off-from-the-servers-only");
 
         Assert.Contains("n2 may still be suspected by n4", diagnosis.State!.Headline);
-        Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("Only n4 got no answer from n1 and n2"));
+        Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("n4 got no answer from n1 and n2, which"));
     }
 
     [Fact]

@@ -83,7 +83,7 @@ public sealed class UnderstatedFaultTests
     {
         const string Recording = "redis-harmless-failover-after-one-with-a-loss";
 
-        Assert.Contains("and in the failover at 13:57:23.", CopiedAt(Recording, "13:58:05").State?.Headline);
+        Assert.Contains("whether the failover at 13:57:23", CopiedAt(Recording, "13:58:05").State?.Headline);
         Assert.Contains("n5 when it took over at 13:57:23", Assert.Single(Of(Recording).Notes));
     }
 
