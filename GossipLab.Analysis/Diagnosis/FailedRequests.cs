@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>A time in which requests of agents got no connection to a server, but the gossip missed neither.</summary>
@@ -25,6 +27,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 
     // A request on an open connection fails only when its keepalive does, after up to 40 s more.
     private static readonly TimeSpan MaxStall = TimeSpan.FromSeconds(90);
+
+    private static readonly PhraseSearch Forwarded = new(ProgramCatalog.Logs.SelectMany(log => log.ForwardedMarks));
 
     private int[] Authors => [.. Attempts.Select(found => found.Author).Distinct().Order()];
 
@@ -74,7 +78,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     }
 
     /// <summary>Tells of a last request that a running server has not answered, unless an incident has it.</summary>
-    /// <remarks>Open connections stall before new ones time out. A forwarded request has a nested error.</remarks>
+    /// <remarks>Open connections stall before new ones time out.</remarks>
     public static IEnumerable<string> DescribeLastStall(LogFacts facts, List<LikelyCause> incidents, EndState state)
     {
         var elected = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired)?.At;
@@ -84,7 +88,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
             where !(found.At < elected) && !facts.AllServers.Contains(found.Author)
             where !facts.Log.Registrations.Any(one => one.Author == found.Author && one.At > found.At)
             from server in FindTargets(facts, found)
-            where facts.Log.Members[server].HasLog && facts.Log.Texts[found.Line].Split("rpc error making").Length <= 2
+            where facts.Log.Members[server].HasLog && !Forwarded.IsIn(facts.Log.Texts[found.Line])
             where !state.Absent.Any(one => one.Member == found.Author || one.Member == server)
             where !new[] { found.Author, server }.Any(member => WasAway(facts, member, found.At)
                 || WasAway(facts, member, found.At - MaxPause) || incidents.Exists(one => IsOpenFor(one, member)))

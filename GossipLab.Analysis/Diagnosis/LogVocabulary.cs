@@ -60,6 +60,9 @@ internal sealed record LogVocabulary
     /// <summary>Returns a structured line in the default form, or null for other lines; default none.</summary>
     public Func<ReadOnlySpan<char>, string?>? ToText { get; init; }
 
+    /// <summary>Texts in the error of a request that has failed after a server had passed it on.</summary>
+    public IReadOnlyList<string> ForwardedMarks { get; init; } = [];
+
     /// <summary>Texts in the lines of an agent that is no server.</summary>
     public IReadOnlyList<string> ClientMarks { get; init; } = [];
 

@@ -103,7 +103,8 @@ internal static class ReservedNames
         }
 
         var missing = facts.Servers.FindAll(server => server != agent && IsAway(facts, server));
-        if (facts.Servers.Contains(agent) && missing.Count > 0 && (accepted ?? left) is null)
+        if (facts.Servers.Contains(agent) && facts.Servers.Count == RaftServers.UsualMinimum && missing.Count > 0
+            && (accepted ?? left) is null)
         {
             condition = $"First bring back {facts.NamesOf(missing)}: a further leave can cost the quorum. {condition}";
         }

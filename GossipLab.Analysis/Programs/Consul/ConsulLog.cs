@@ -24,6 +24,7 @@ internal static class ConsulLog
             || line.Contains("[ERROR] agent", StringComparison.Ordinal),
         SecondPoolMarks = [".wan: ", ".wan\""],
         InUseMarks = ["address already in use"],
+        ForwardedMarks = ["rpc error making call: rpc error"],
         ClientMarks = ["agent.client."],
         ServerMarks = ["agent.server."],
         EarlyStartMarks = ["agent.server."],

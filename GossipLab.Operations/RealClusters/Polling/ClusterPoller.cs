@@ -94,7 +94,10 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         var (first, firstAnswer) = answers.FirstOrDefault(one => one.Answer.Problem is null, answers[0]);
         if (TakeMembers(firstAnswer) is { } refusal)
         {
-            return refusal with { Text = $"{first}: {refusal.Text}" };
+            // A server of HTTP waits for the end of the line.
+            var mayBeOtherPort = Rules.UsesSwim && firstAnswer.Problem?.Kind == ReachProblemKind.TimedOut;
+            var hint = mayBeOtherPort ? ". Check also that this is the port of the gossip, and not that of HTTP" : "";
+            return refusal with { Text = $"{first}: {refusal.Text}{hint}" };
         }
 
         foreach (var (contact, answer) in answers.Length > 1 ? answers : [])

@@ -59,10 +59,7 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         var poller = new ClusterPoller(query, time) { IsGossipOnly = request.IsGossipOnly && query.Rules.UsesSwim };
         if (await poller.FindMembersAsync([.. contacts.OfType<string>()], cancel) is { } refusal)
         {
-            // A server of HTTP waits for the end of the line.
-            var mayBeOtherPort = query.Rules.UsesSwim && poller.ContactProblem?.Kind == ReachProblemKind.TimedOut;
-            var hint = mayBeOtherPort ? " Check also that this is the port of the gossip, and not that of HTTP." : "";
-            return (null, $"{refusal.Text}.{hint}");
+            return (null, $"{refusal.Text}.");
         }
 
         var hosts = Enumerable.Range(0, poller.Cluster.Count)

@@ -36,6 +36,17 @@ public sealed class ClusterPollerTests
         Assert.Equal([VerdictKind.Healthy, VerdictKind.Unknown, VerdictKind.Healthy], verdicts);
     }
 
+    // The HTTP port of Consul 1.7.3 accepts the question, and never answers.
+    [Fact]
+    public async Task A_contact_that_never_answers_may_be_another_port()
+    {
+        var poller = new ClusterPoller(new OneMember { SlowAnswers = 100 }, new FakeTimeProvider());
+
+        var refusal = await poller.FindMembersAsync(["127.0.0.1:8500"], TestContext.Current.CancellationToken);
+
+        Assert.EndsWith("the port of the gossip, and not that of HTTP", refusal?.Text);
+    }
+
     [Fact]
     public async Task A_slow_first_answer_is_asked_for_again_and_a_verdict_expires_when_watching_stalls()
     {
