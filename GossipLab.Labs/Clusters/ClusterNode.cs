@@ -108,6 +108,9 @@ public sealed record ClusterNode(NodeId Id)
     /// <summary>Number of other nodes that believe the node dead.</summary>
     public int BelievingDead { get; init; }
 
+    /// <summary>Of these, the one that has believed so for longest; null for none, and for real nodes.</summary>
+    public NodeId? FirstBelievingDead { get; init; }
+
     /// <summary>Number of other nodes that removed the node from their member lists.</summary>
     public int NotListing { get; init; }
 

@@ -197,6 +197,7 @@ public sealed class LabViewBuilder
             Incarnation = node.Detector?.Incarnation.Number,
             Suspecting = run.Beliefs.Suspecting(id),
             BelievingDead = run.Beliefs.BelievingDead(id),
+            FirstBelievingDead = run.Beliefs.FindFirstBelievingDead(id, run.Cluster.NodeCount),
             NotListing = run.Beliefs.Forgetting(id),
             Believed = run.Lens is { } lens ? ObservedBeliefs.Of(NodeMark.Believed(run, lens, id)) : null,
         };

@@ -54,6 +54,16 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     public int BelievingDead(NodeId subject) =>
         subject.Index < _bySubject.Count ? _bySubject[subject.Index].BelievingDead : 0;
 
+    /// <summary>Returns the running node that has believed a member dead for longest; null if none does.</summary>
+    /// <param name="subject">The member.</param>
+    /// <param name="nodeCount">Number of nodes in the cluster.</param>
+    public NodeId? FindFirstBelievingDead(NodeId subject, int nodeCount) => BelievingDead(subject) == 0 ? null : (
+        from observer in Enumerable.Range(0, nodeCount)
+        let belief = BeliefOf(observer, subject.Index)
+        where belief.State == MemberState.Dead && isRunning(new NodeId(observer))
+        orderby belief.Since
+        select (NodeId?)new NodeId(observer)).FirstOrDefault();
+
     /// <summary>
     /// Returns the number of running nodes that forgot a member: they believed it dead or left for so long that they
     /// dropped it from their tables. They neither probe it nor gossip to it.

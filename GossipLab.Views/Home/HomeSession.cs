@@ -36,15 +36,15 @@ internal sealed class HomeSession(Lab lab, VisitorRuns runs, TimeProvider time, 
     /// <summary>Follows a new view of the lab.</summary>
     public void Note(LabView view)
     {
-        if (!IsTouring && view.Subject.Member != Death?.Member)
+        var member = view.Subject.Member ?? FindJustKilled(view);
+        if (!IsTouring && member != Death?.Member)
         {
             Death = null;
         }
 
-        if (Death is null && !lab.IsShared
-            && view is { RunningRule: { Tone: Tone.Dead } rule, Subject.Member: { } member })
+        if (Death is null && !lab.IsShared && member is { } dead && FindBeliever(view, dead) is { } believer)
         {
-            Death = new DeathBelief(rule.Node, member, view.Now);
+            Death = new DeathBelief(believer, dead, view.Now);
         }
 
         if (!IsTouring && Death is { } death && view.Find(death.Member) is { IsUp: true, BelievingDead: 0 })
@@ -135,6 +135,16 @@ internal sealed class HomeSession(Lab lab, VisitorRuns runs, TimeProvider time, 
             lab.SendAsync(new Pause(), new SetPace(_pace)).Observe(); // The lab screen must not get the tour's pace.
         }
     }
+
+    // The scenario can set its value just after the visitor's kill. The caption then follows that value.
+    private static NodeId? FindJustKilled(LabView view) =>
+        view.Scenario.Commands.Except(view.InitialScenario.Commands).Select(timed => timed.Command).LastOrDefault()
+            is KillNode kill ? kill.Node : null;
+
+    // The node that the caption has named comes first.
+    private static NodeId? FindBeliever(LabView view, NodeId member) =>
+        view is { RunningRule: { Tone: Tone.Dead } rule, Subject.Member: not null }
+            ? rule.Node : view.Find(member)?.FirstBelievingDead;
 
     private void Say(string words)
     {
