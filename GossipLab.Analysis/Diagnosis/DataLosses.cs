@@ -166,11 +166,23 @@ internal static class DataLosses
 
     // A process that had writes which its successor lacks needs a new copy.
     private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>
-        StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is { } former
+        (StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) ?? FindSteppedDown(facts, won)) is { } former
         && facts.By(former, won.At - MaxReconnect, won.At).All(found => found.Kind != LogEventKind.Started)
         && facts.By(former, won.At, facts.End)
             .FirstOf(found => IsChangeOfData(found) || found.Kind is LogEventKind.LoadedNothing or LogEventKind.Resumed)
             is { Kind: LogEventKind.Synchronized };
+
+    // Only a primary learns of its successor as a primary, and then follows it. After a failure it can have restarted.
+    private static int? FindSteppedDown(LogFacts facts, LogEvent won)
+    {
+        var near = facts.Within(won.At - Moment, won.At + Moment).ToList();
+        var followers = near.FindAll(found => found.Kind == LogEventKind.Mentioned
+            && StaleReplicas.IsOfPrimary(facts, found)
+            && near.Exists(next => next.Kind == LogEventKind.Following && next.Author == found.Author));
+        return near.Count(found => found.Kind == LogEventKind.Promoted) == 1 && MayLackRequest(facts, won)
+            && !facts.Log.Events.Any(found => found.IsFailure || found.Kind == LogEventKind.Joined)
+            && followers.DistinctBy(found => found.Author).ToList() is [var only] ? only.Author : null;
+    }
 
     private static bool MayLackRequest(LogFacts facts, LogEvent won) =>
         LogCoverage.BeginsAfter(facts.Log.Members[won.Author], won.At - MaxRequest)
@@ -370,7 +382,8 @@ internal static class DataLosses
         var isTold = IsNear(told, load.At);
         var isPlanned = facts.Restarts.LastOf(start => start.Author == member && start.At <= load.At) is { } restart
             && facts.Starts.ShutdownBefore(restart) is not null;
-        var isLater = !isNew && !isTold && !isPlanned && HasHistory(facts, load) && !HaveSourcesRunOn(facts, load);
+        var isLater = !isNew && !isTold && !isPlanned && ClusterCreation.FollowsFault(facts, load.At)
+            && !HaveSourcesRunOn(facts, load);
         return isLater || facts.By(member).First() == load ? load : null;
     }
 
@@ -386,10 +399,6 @@ internal static class DataLosses
             .By(served.Author, TimeSpan.MinValue, served.At)
             .LastOf(found => found.Kind is LogEventKind.Resumed or LogEventKind.Identified or LogEventKind.Synchronized)
             is { Kind: not LogEventKind.Resumed });
-
-    private static bool HasHistory(LogFacts facts, LogEvent load) => facts.Within(TimeSpan.MinValue, load.At)
-        .Any(found => found.IsFailure
-            || found.Kind is LogEventKind.Resumed or LogEventKind.PrimaryLost or LogEventKind.PrimaryRefused);
 
     // A former primary copies all data when it returns after a failover. That alone suggests no loss.
     private static bool HasReason(LogFacts facts, LogEvent load)
@@ -413,7 +422,8 @@ internal static class DataLosses
     private static bool IsOfNewCluster(LogFacts facts, LogEvent load)
     {
         var near = facts.Within(load.At - MaxReconnect, load.At + Moment);
-        return near.Any(found => found.Kind == LogEventKind.ReplicationBegun) && !HasHistory(facts, load);
+        return ClusterCreation.IsAt(facts, load.At) || (near.Any(found => found.Kind == LogEventKind.ReplicationBegun)
+            && !ClusterCreation.FollowsFault(facts, load.At));
     }
 
     // A replica that has won an election has the keys of its shard until it restarts. So the shard had none.

@@ -73,10 +73,11 @@ internal static class FrozenProcesses
         var freezes = all
             .Where(outage => left.Contains(outage.Member))
             .Where(outage => outage.Accusers.Count >= minAccusers
-                || ((outage.IsWithinSide || HasFrozenWitness(facts, outage)) && IsStated(facts, outage)))
+                || (IsStated(facts, outage)
+                    && (outage.IsWithinSide || HasFrozenWitness(facts, outage) || HasOnlyWitness(facts, outage))))
             .GroupBy(outage => outage.Member)
             .Where(outages => IsRare([.. outages]) || facts.OutagesOf(outages.Key)
-                .Where(one => one is { IsOpen: false, First.IsSecondPool: false })
+                .Where(one => one is { IsOpen: false, First.IsSecondPool: false } && MayBeOfSlowProcess(one))
                 .All(one => IsProved(facts, one) || EndsWithStart(facts, one)))
             .Select(outages => (Count: outages.Count(), Frozen: outages.Where(one => IsFrozen(facts, one)).ToList()))
             .Where(one => 2 * one.Frozen.Count > one.Count).Select(one => one.Frozen)
@@ -107,6 +108,14 @@ internal static class FrozenProcesses
     // A member that fails again and again within minutes is slow, and silent by chance.
     private static bool IsRare(LogOutage[] outages) => outages.Length <= 2
         || (outages[^1].From - outages[0].From) / (outages.Length - 1) > MinDistance;
+
+    // The machine of a slow process accepts connections. A verdict without that sign has another cause.
+    private static bool MayBeOfSlowProcess(LogOutage outage) => outage.IsListening || !outage.IsFailed;
+
+    // The logs of the other members begin later.
+    private static bool HasOnlyWitness(LogFacts facts, LogOutage outage) => !outage.First.IsSecondPool
+        && facts.Authors.All(other => other == outage.Member || outage.Accusers.Contains(other)
+            || LogCoverage.BeginsAfter(facts.Log.Members[other], outage.From));
 
     private static bool EndsWithStart(LogFacts facts, LogOutage outage) =>
         facts.Next(outage.Member, LogEventKind.Started, outage.From)?.At <= outage.End;

@@ -91,15 +91,10 @@ internal static class LastingFailures
         && loss.At - start.At <= MajorityLosses.Together + Ending
         && facts.Next(start.Author, LogEventKind.Available, loss.At) is null ? loss : null;
 
-    // An agent that is among its own contacts counts that as a success, also behind a cut. Seen with Consul 1.7.3.
-    private static LogEvent? FindJoinOfItself(LogFacts facts, LogEvent start) =>
-        facts.By(start.Author, start.At, facts.End).Any(found => !found.IsSecondPool && FailedJoins.IsCompany(found))
-            ? null : facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At);
-
     private static string DescribeFutile(LogFacts facts, LogEvent start)
     {
         var text = $", and no known line ends that, although it was started again at {facts.TimeOf(start.At)}.";
-        if (FindJoinOfItself(facts, start) is { } join)
+        if (UnjoinedMembers.FindJoinOfItself(facts, start) is { } join)
         {
             return $"{text} It joined only itself at {facts.TimeOf(join.At)}, and then tries its contacts no more.";
         }
@@ -155,7 +150,7 @@ internal static class LastingFailures
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var futile = FindFutileStart(facts, outage);
         var rest = futile is { } start ? DescribeFutile(facts, start) : $", and has not come back.{silence} {fate}";
-        var rejoin = futile is { } own && FindJoinOfItself(facts, own) is not null
+        var rejoin = futile is { } own && UnjoinedMembers.FindJoinOfItself(facts, own) is not null
             ? " If they do, tell it to join another member, or restart it." : "";
         return new LikelyCause(FaultKind.Unknown, [member])
         {

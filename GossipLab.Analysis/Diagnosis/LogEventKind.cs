@@ -381,6 +381,9 @@ public enum LogEventKind
     /// <summary>The author ends, and has compared the offsets of its connected replicas with its own.</summary>
     ReplicasCompared,
 
+    /// <summary>The author learns that a primary without slots, as every new node is, has become a replica.</summary>
+    ReplicaAssigned,
+
     /// <summary>The author cannot write to its append-only file.</summary>
     AppendFailed,
 

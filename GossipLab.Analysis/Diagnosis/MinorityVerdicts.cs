@@ -10,11 +10,12 @@ internal static class MinorityVerdicts
     private static readonly TimeSpan Near = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(3);
 
-    /// <summary>Returns the failures without a cause whose witnesses may be the ones that are cut off.</summary>
+    /// <summary>Returns the failures whose witnesses may be the ones that are cut off.</summary>
     public static HashSet<LogOutage> Find(LogFacts facts, List<LikelyCause> causes) =>
     [
         .. facts.AllOutages.Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
             .Except(causes.SelectMany(cause => cause.Outages)).Where(outage => IsOneSided(facts, outage)),
+        .. facts.AllOutages.Where(outage => IsOfFormerProcess(facts, outage)),
     ];
 
     /// <summary>Returns an absence with the answer to the same question.</summary>
@@ -112,6 +113,23 @@ internal static class MinorityVerdicts
     private static bool IsOneSided(LogFacts facts, LogOutage outage) =>
         MayBeCutOff(facts, [.. outage.Listers.Union(outage.Accusers)], outage.Member, outage.From)
         && (!IsOfProcess(facts, outage) || HasRunUntilNext(facts, outage));
+
+    // A member runs again and has met others, but those that still missed its old process reach their verdict.
+    private static bool IsOfFormerProcess(LogFacts facts, LogOutage outage)
+    {
+        if (outage is not { FirstFailure.At: var verdict, IsOpen: false, First.IsSecondPool: false }
+            || !facts.Log.Program.ReportsProbes || outage.IsListening
+            || 2 * outage.Listers.Count > facts.MemberCount)
+        {
+            return false;
+        }
+
+        var start = facts.By(outage.Member, verdict - Near / 2, outage.End).LastOf(OwnLines.IsStartOrStop);
+        return start is { Kind: LogEventKind.Started, At: var at } && at < verdict
+            && facts.About(outage.Member, at, verdict).Any(found => found.Kind == LogEventKind.Joined
+                && found.Author != outage.Member && !outage.Listers.Contains(found.Author)
+                && !outage.Accusers.Contains(found.Author));
+    }
 
     // The signs of its end then belong to the later outage.
     private static bool HasRunUntilNext(LogFacts facts, LogOutage outage) => outage.Next is { } next

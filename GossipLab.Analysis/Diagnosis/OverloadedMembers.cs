@@ -150,7 +150,8 @@ internal static class OverloadedMembers
         var isOne = members.Length == 1;
         var was = isOne ? "was" : "were";
         var asAccuser = Observe(facts, times => $"As accuser: {names} suspected others {times}.",
-            found => FindAccusation(facts, found) is var (by, of) && members.Contains(by) && !members.Contains(of));
+            found => FindAccusation(facts, found) is var (by, of) && members.Contains(by) && !members.Contains(of)
+                && !IsSharedAccusation(facts, found, of, members));
         var asAccused = Observe(facts, times => $"As accused: {names} {was} suspected {times}.",
             found => FindAccusation(facts, found) is var (by, of) && members.Contains(of) && by != of);
         int[] missing = [.. members.Where(member => !facts.Log.Members[member].HasLog)];
@@ -187,6 +188,11 @@ internal static class OverloadedMembers
             Recurrence = new(Recovery.Silence, $"{names} {was} {state}, and handled probes too late."),
         };
     }
+
+    // If others miss the same member then, that has a fault of its own.
+    private static bool IsSharedAccusation(LogFacts facts, LogEvent accusation, int accused, int[] members) => facts
+        .About(accused, accusation.At - UntilVerdict, accusation.At + UntilVerdict)
+        .Any(found => found.Kind == LogEventKind.Suspicion && !members.Contains(found.Author));
 
     // If the log of the accuser is missing, the refutation of the accused one tells.
     private static (int Accuser, int Accused)? FindAccusation(LogFacts facts, LogEvent found) => found.Kind switch

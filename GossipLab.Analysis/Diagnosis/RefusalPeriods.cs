@@ -56,7 +56,9 @@ internal static class RefusalPeriods
         var ends = facts.Authors
             .Select(member => facts.By(member).FirstOf(found => MajorityLosses.IsRefusal(found) || found.Kind
                 is LogEventKind.Available or LogEventKind.Started or LogEventKind.Identified or LogEventKind.Resumed))
-            .OfType<LogEvent>().Where(found => found.Kind == LogEventKind.Available).OrderBy(found => found.At);
+            .OfType<LogEvent>()
+            .Where(found => found.Kind == LogEventKind.Available && !ClusterCreation.IsAt(facts, found.At))
+            .OrderBy(found => found.At);
         foreach (var same in LogFacts.Split(ends, SameStart).TakeLast(MaxListed))
         {
             int[] members = [.. same.Select(found => found.Author).Order()];

@@ -24,7 +24,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.LeaveTimedOut, LogEventKind.ReplicaAhead, LogEventKind.AppendFileWritten,
         LogEventKind.SnapshotRestored, LogEventKind.Bootstrapped, LogEventKind.FirstEntries,
         LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
-        LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled,
+        LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

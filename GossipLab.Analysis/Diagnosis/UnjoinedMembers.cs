@@ -35,6 +35,15 @@ internal static class UnjoinedMembers
            },
     ];
 
+    /// <summary>Returns the successful join of a process that has met nobody since its start; otherwise null.</summary>
+    /// <remarks>
+    /// An agent that is among its own contacts takes that for a success, also behind a cut, and tries the others no
+    /// more. Seen with Consul 1.7.3.
+    /// </remarks>
+    public static LogEvent? FindJoinOfItself(LogFacts facts, LogEvent start) =>
+        facts.By(start.Author, start.At, facts.End).Any(found => !found.IsSecondPool && FailedJoins.IsCompany(found))
+            ? null : facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At);
+
     /// <summary>Says which of them have stopped writing, although they would try again.</summary>
     public static IEnumerable<string> DescribeSilent(LogFacts facts, List<AbsentMember> absent)
     {
@@ -102,12 +111,12 @@ internal static class UnjoinedMembers
         .Where(attempts => attempts is { IsAlone: true, IsFromStart: true } && !facts.Log.Program.HidesJoinSuccess)
         .Select(attempts => attempts.Last.Author).Distinct();
 
-    // A member that is among its own contacts takes that for a success, and tries the others no more.
+    // One that joins only itself at once has no other contacts.
     private static IEnumerable<int> FindSelfJoined(LogFacts facts) =>
         from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
         where facts.Log.Program is { ReportsProbes: true, HidesJoinSuccess: false } && !facts.Log.IsFiltered
         where Reservations.HasStartedAlone(facts, start.Author, start.At - StoppedProcesses.Ending)
-        let success = facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At)
+        let success = FindJoinOfItself(facts, start)
         where success?.At > start.At + StoppedProcesses.Ending && facts.Log.Members[start.Author].First < start.At
         where !facts.About(start.Author, start.At, facts.End).Any(FailedJoins.IsCompany)
         select start.Author;

@@ -169,6 +169,7 @@ internal static class RedisLog
             OfAuthor("Manual failover timed out", LogEventKind.FailoverTimedOut),
             OfAuthor("Lagging replica ", LogEventKind.ReplicaLagging) with { Read = ReadAddress },
             OfAuthor("replicas are in sync when shutting down", LogEventKind.ReplicasCompared),
+            OfAuthor("removed all 0 slot(s) it used to own", LogEventKind.ReplicaAssigned),
             new("Cluster forget ", LogEventKind.Forgotten) { Read = ReadForgotten },
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),

@@ -170,6 +170,9 @@ public sealed class SingleViewTests
         const string Recording = "redis-one-requested-failover";
 
         Assert.DoesNotContain(Of(Recording).Notes, note => note.Contains("Writes that had not reached"));
-        Assert.Contains(TailsOf(Recording, 12).Notes, note => note.Contains("unless somebody asked for that failover"));
+        var withoutOldPrimary = LinesOf($"sequences/{Recording}").Where(line => line.Author != "n3")
+            .GroupBy(line => line.Author).SelectMany(own => own.TakeLast(12));
+        var notes = Diagnose(TextOf(withoutOldPrimary)).Notes;
+        Assert.Contains(notes, note => note.Contains("unless somebody asked for that failover"));
     }
 }
