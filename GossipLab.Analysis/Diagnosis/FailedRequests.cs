@@ -8,6 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
 {
     private const int MaxAttempts = 200;
+    private const int MaxPairs = 8;
     private const string OverBySilence = "It counts as over because an agent sends a request every 15 to 30 s, and "
         + "none has failed in this way for minutes. A port can still be blocked if the requests go to another server.";
 
@@ -121,7 +122,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "
                 + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
-                + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
+                + DescribeFirstTarget(facts) + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}{further}: the port in the quoted lines has to "
                 + "be open for TCP at both ends. Check also that the servers run. A test write through each agent "
                 + "shows whether it works.",
@@ -164,11 +165,11 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var others = FindStalled(facts) is [_, ..] stalled
             ? $" Requests of {facts.NamesOf(stalled)} on open connections failed at that time too." : "";
         var first = DescribeFirstTarget(facts);
-        var failure = first.Length == 0 ? $"to {NameTargets(facts)} failed {facts.Between(From, last)}"
-            : $"failed {facts.Between(From, last)}, last to {NameTargets(facts)}";
+        var failure = first.Length == 0 ? $"{NamePairs(facts)} failed {facts.Between(From, last)}"
+            : $"{facts.NamesOf(Authors)} failed {facts.Between(From, last)}, last to {NameTargets(facts)}";
         return new Interruption(Authors, From, FindRepair(facts), isOngoing)
         {
-            Text = $"Requests of {facts.NamesOf(Authors)} {failure}.{others} {end}{writes}{first}",
+            Text = $"Requests of {failure}.{others} {end}{writes}{first}",
         };
     }
 
@@ -198,6 +199,19 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     // A server also asks itself over the network, for its health.
     private string NameTargets(LogFacts facts) =>
         Authors is [_] && Authors.SequenceEqual(Servers) ? "its own port" : facts.NamesOf(Servers);
+
+    // One list of each would read as if a server that is in both had failed to reach itself.
+    private string NamePairs(LogFacts facts)
+    {
+        if (Authors.Length is 1 or > MaxPairs || !Authors.Intersect(Servers).Any())
+        {
+            return $"{facts.NamesOf(Authors)} to {NameTargets(facts)}";
+        }
+
+        var groups = Authors.GroupBy(
+            author => (this with { Attempts = Attempts.FindAll(found => found.Author == author) }).NameTargets(facts));
+        return string.Join(", and of ", groups.Select(same => $"{facts.NamesOf([.. same])} to {same.Key}"));
+    }
 
     // Only an agent that goes on to run, and to know its servers, would have reported further failures.
     private TimeSpan? FindEnd(LogFacts facts)

@@ -266,7 +266,13 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         }
 
         var rest = servers.Except(gone.Select(one => one.Member)).ToList();
-        var witnesses = rest.Count > 0 ? rest.Except(away) : facts.Authors.Except(servers);
+        var clients = facts.Authors.Except(servers);
+        var witnesses = rest switch
+        {
+            [] => clients,
+            _ when rest.Intersect(facts.Authors).Any() => rest.Except(away),
+            _ => clients.Except(state.Absent.Select(one => one.Member)),
+        };
         if (rest.Exists(server => RaftServers.Leads(facts, server)) || FindLastMiss(facts, witnesses) is not { } miss
             || gone.Exists(one => one.Since.At > miss.At))
         {

@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Decides for each member of an incident whether it lasts. One that is out does not speak for all.</summary>
 internal static class MemberReturns
 {
+    private static readonly TimeSpan MinSecondCut = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the outages of those members of an incident that had failed, and are back.</summary>
@@ -29,6 +30,16 @@ internal static class MemberReturns
         if (cause.Kind is FaultKind.PartialPartition or FaultKind.BlockedRaft)
         {
             return cause;
+        }
+
+        if (DescribeSecondCut(facts, cause) is { } second)
+        {
+            int[] returned = [.. Of(cause).Select(outage => outage.Member).Distinct().Order()];
+            return cause with
+            {
+                Title = $"{cause.Title} {second}",
+                Returned = cause.Period.Until is null ? returned : [],
+            };
         }
 
         var returns = Of(cause).FindAll(outage => cause.HasManySides
@@ -63,6 +74,19 @@ internal static class MemberReturns
             Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
         };
     }
+
+    // The flag of a primary outlasts a repair by up to twice the timeout. So two cuts can share one outage.
+    private static string? DescribeSecondCut(LogFacts facts, LikelyCause cut) => (
+        from outage in cut.Outages
+        where cut.Kind == FaultKind.Partition && !facts.Log.Program.ReportsProbes && cut.Members.Contains(outage.Member)
+        let states = facts.By(outage.Member, outage.From, outage.IsOpen ? facts.End : outage.End - MinSecondCut)
+            .Where(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority or LogEventKind.Started)
+        from pair in states.Zip(states.Skip(1))
+        where pair is { First.Kind: LogEventKind.Available, Second.Kind: LogEventKind.LostMajority }
+            && pair.Second.At - pair.First.At > MinSecondCut && !states.Any(OwnLines.IsStartOrStop)
+        select $"{facts.NameOf(outage.Member)} had the majority again at {facts.TimeOf(pair.First.At)}, and lost it "
+            + $"once more at {facts.TimeOf(pair.Second.At)}: the first cut was repaired, and another fault followed.")
+        .LastOrDefault();
 
     // A member that ends during a cut returns only with its next start, which can be long after the repair.
     private static LikelyCause WithEarlierRepair(LogFacts facts, LikelyCause cut, List<LogOutage> returns)

@@ -134,12 +134,18 @@ internal static class Onsets
         .Where(outage => !(NewIdentities.FindReturn(facts, outage) < before))
         .Where(outage => !StaleVerdicts.HasRunLater(facts, outage))
         .Where(outage => !facts.Log.Program.ReportsProbes
-            || outage.Listers.Any(lister => facts.Log.Members[lister].Last >= before - Noticing))
+            || outage.Listers.Any(lister => RunsUntil(facts, lister, before)))
         .Select(outage => FindAfterGap(facts, outage) ?? FindCredible(facts, outage, outage.From))
         .FirstOrDefault(at => at < before - Noticing);
 
     /// <summary>Returns a time at which the fault of a member had begun, but that is not its start.</summary>
     public static StatedTime Bound(LogFacts facts, int member, TimeSpan at) => new(at, BoundOf(facts, [member], at));
+
+    // One that the others begin to miss only later has run until then, and would have reported a return.
+    private static bool RunsUntil(LogFacts facts, int witness, TimeSpan time) =>
+        facts.Log.Members[witness].Last >= time - Noticing
+        || (facts.OutagesOf(witness).FirstOrDefault(own => own is { IsOpen: true, First.IsSecondPool: false }) is
+            { IsListening: true } freeze && freeze.From > time + Noticing);
 
     // A new verdict in a log that begins after all earlier witnesses have fallen silent can follow an unseen return.
     private static TimeSpan? FindAfterGap(LogFacts facts, LogOutage outage)

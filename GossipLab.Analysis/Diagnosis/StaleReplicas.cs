@@ -262,8 +262,8 @@ internal static class StaleReplicas
         var name = facts.NameOf(won.Author);
         var writes = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) is { } copy
             ? $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}"
-            : "only it has them, and only in memory unless it has saved. Copy its files before it runs again: it then "
-                + "drops its data";
+            : "only it has them: in its files if it has saved, otherwise in memory while it runs. Copy its files "
+                + "before it runs again: it then drops its data";
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. "
             + $"If that one still took writes, {writes}.");
     }

@@ -72,8 +72,17 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             || requests.Exists(request => !HasChangedShard(facts, request))
             || !before.Exists(found => found.Kind == LogEventKind.Identified);
         return mayHaveReplica && !facts.Authors.Where(member => member != start.Author)
-            .Any(member => IsReplicaOf(facts, member, start) == true || WasJustEmptied(facts, member, start));
+            .Any(member => IsReplicaOf(facts, member, start) == true || WasJustEmptied(facts, member, start)
+                || HasWaitedEmpty(facts, member, start));
     }
+
+    // The primary of an empty replica has refused it until this start, and no other node was down just then.
+    private static bool HasWaitedEmpty(LogFacts facts, int member, LogEvent start) =>
+        LastCopies.HasStartedEmpty(facts, member) && IsReplicaOf(facts, member, start) is null
+        && facts.By(member, start.At - Shortly, start.At + Reconnect)
+            .LastOf(found => found.Kind == LogEventKind.PrimaryRefused) is { } refusal
+        && (refusal.At - start.At).Duration() <= 2 * Moment
+        && !facts.Restarts.Any(one => one.Author != start.Author && (one.At - start.At).Duration() <= 4 * Moment);
 
     // The replica that connected then has since copied another primary.
     private static bool HasChangedShard(LogFacts facts, LogEvent request) => request.Address >= 0

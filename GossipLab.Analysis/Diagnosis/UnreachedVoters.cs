@@ -129,8 +129,8 @@ internal static class UnreachedVoters
             Title = $"The Raft peer {NameOf(facts, voter, refusals[0])} had stopped by "
                 + $"{facts.TimeOf(refusals[0].At)}: it refuses connections, and has not joined since "
                 + $"{facts.NameOf(refusals[^1].Author)} was started.",
-            Advice = "Start that server. If it is gone for good or has another address now, remove this one from the "
-                + "peers of Raft, if they still list it. A voter that is down counts for the size of the majority.",
+            Advice = "A voter that is down counts for the size of the majority, so this one has to run again. If it is "
+                + "gone for good or has another address now, remove it from the peers of Raft once they have a leader.",
             IsStated = true,
             From = refusals[0].At,
             To = refusals[^1].At,

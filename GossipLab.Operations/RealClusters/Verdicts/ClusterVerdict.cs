@@ -164,6 +164,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts is { Outage: not null, IsOutageUnanimous: false } && members.Count(one => one.Answers) > 1 =>
                 (VerdictKind.Down, "Some members cannot serve all requests."),
             _ when facts is { Outage: not null, Refusing: 0 } => (VerdictKind.Down, "A part of the cluster is down."),
+            { Silent.Count: > 1 } when facts.Outage is not null =>
+                (VerdictKind.Down, "The members that answer cannot serve all requests."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
             _ when facts.RefusesWrites => (VerdictKind.Down, RefusedWrites),
             _ when facts.MayRefuseWrites => (VerdictKind.Unknown, "A primary may refuse writes."),
@@ -198,8 +200,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private string?[] NotesOf(IReadOnlyList<MemberReading> members, ClusterFacts facts, int missing) =>
     [
         SilenceNote(members),
-        LoneViewNote(members),
-        RivalNote(members, facts),
+        LoneViewNote(members) ?? MinorityNote(members, facts),
+        RivalNote(members, facts) ?? RescueNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         DataLossNote(facts),
         facts.Doubt,
@@ -305,6 +307,23 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? LoneViewNote(IReadOnlyList<MemberReading> members) =>
         members.Where(member => member.Answers).ToList() is [var only] && members.Count(one => one.HasFailed) > 1
             ? $"Only {only.Name} answers, and may itself be cut off: check from another machine too." : null;
+
+    // Those that do not answer can have replaced the primaries that do.
+    private static string? MinorityNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
+        facts.Outage is not null && members.Count(member => !member.Answers) is > 1 and var others
+        && 2 * others >= members.Count
+            ? "The others can work behind a cut: check from another machine before you force a failover." : null;
+
+    // The obvious repair can destroy the last copy of some keys.
+    private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
+    {
+        _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
+        { Outage: not null } => "Before you start a node or repair the network, copy the data files of its shard: a "
+            + "primary that returns without its keys empties its replica.",
+        { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A primary that was replaced drops the writes that its "
+            + "successor lacks when it returns: if one is among the failed members, save and copy its data first.",
+        _ => null,
+    };
 
     // Answers are of different moments, so a slot that moves in a healthy cluster can count twice.
     private static string? RivalNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch

@@ -16,7 +16,9 @@ public sealed class HiddenEffectTests
         var effect = Of("consul-port-of-the-leader-is-dropped-beside-a-kill").Interruptions[0];
 
         Assert.True(effect.IsOngoing);
-        Assert.StartsWith("Requests of s1, s2 and s3 to s2 failed between 23:27:59 and 23:29:37.", effect.Text);
+        Assert.StartsWith(
+            "Requests of s1 and s3 to s2, and of s2 to its own port failed between 23:27:59 and 23:29:37.",
+            effect.Text);
         Assert.EndsWith("s2 is the leader, so writes through s1 and s3 fail.", effect.Text);
     }
 
@@ -27,7 +29,9 @@ public sealed class HiddenEffectTests
         var effect = Of("consul-port-of-the-leader-is-rejected").Interruptions[0];
 
         Assert.True(effect.IsOngoing);
-        Assert.StartsWith("Requests of c2, s1, s2 and s3 to s1 failed between 01:32:11 and 01:32:47.", effect.Text);
+        Assert.StartsWith(
+            "Requests of c2, s2 and s3 to s1, and of s1 to its own port failed between 01:32:11 and 01:32:47.",
+            effect.Text);
     }
 
     [Fact]

@@ -38,4 +38,27 @@ public sealed class VerdictNoteTests
     [Fact]
     public void Members_that_serve_the_other_slots_are_not_all_down() => Assert.Equal("A part of the cluster is down.",
         ClusterVerdict.Of([Answering], new ClusterFacts { Outage = "No slots.", IsOutageUnanimous = true }).Headline);
+
+    // Two of six nodes are cut off, and the other four serve all slots.
+    [Fact]
+    public void A_minority_that_refuses_requests_does_not_show_that_the_cluster_is_down()
+    {
+        var silent = Enumerable.Range(0, 4).Select(index => new MemberReading($"n{index}", MemberCondition.Silent));
+        var facts = new ClusterFacts { Outage = "No majority.", IsOutageUnanimous = true, Refusing = 2 };
+
+        var verdict = ClusterVerdict.Of([Answering, Answering with { Name = "n5" }, .. silent], facts);
+
+        Assert.Equal("The members that answer cannot serve all requests.", verdict.Headline);
+        Assert.Contains("The others can work behind a cut", verdict.Text);
+    }
+
+    [Fact]
+    public void A_failed_node_gets_the_advice_to_save_its_data_before_the_repair()
+    {
+        MemberReading[] members = [Answering, new("n1", MemberCondition.Down)];
+        var replaced = new ClusterFacts { AreAllSlotsServed = true, Unprotected = ["n4"] };
+
+        Assert.Contains("save and copy its data first", ClusterVerdict.Of(members, replaced).Text);
+        Assert.Contains("copy the data files", ClusterVerdict.Of(members, new() { Outage = "No slots." }).Text);
+    }
 }
