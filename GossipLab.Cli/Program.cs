@@ -8,22 +8,24 @@ namespace GossipLab.Cli;
 /// </summary>
 internal static class Program
 {
+    // It is never disposed: a second signal can arrive while the program ends.
+    private static readonly CancellationTokenSource Interrupt = new();
+
     private static async Task<int> Main(string[] words)
     {
-        using var interrupt = new CancellationTokenSource();
         Console.CancelKeyPress += (_, pressed) =>
         {
             pressed.Cancel = true;
-            interrupt.Cancel();
+            Interrupt.Cancel();
         };
         using var termination = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal =>
         {
             signal.Cancel = true;
-            interrupt.Cancel();
+            Interrupt.Cancel();
         });
         var terminal = new Terminal(Console.Out, Console.Error, IsLive: !Console.IsErrorRedirected);
         var opensDashboard = words is [] or ["--port" or "--no-browser", ..] && DashboardCommand.IsIncluded;
         var command = opensDashboard ? [DashboardCommand.Name, .. words] : words;
-        return await CommandLine.RunAsync(command, terminal, interrupt.Token);
+        return await CommandLine.RunAsync(command, terminal, Interrupt.Token);
     }
 }

@@ -63,7 +63,7 @@ internal static class Consequences
         if (untold.Count > 0 && incidents.Count > 0)
         {
             var total = facts.Log.Events.Count(found => found.Kind == LogEventKind.Promoted);
-            var others = total > untold.Count ? $" The logs have at least {LogFacts.Count(total, "failover")}." : "";
+            var others = total > untold.Count ? $" In all, there were at least {total} failovers." : "";
             yield return $"Took over as a primary: {DataLosses.ListWithTimes(facts, untold)}.{others}";
         }
 

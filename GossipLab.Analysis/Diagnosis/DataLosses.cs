@@ -23,18 +23,16 @@ internal static class DataLosses
         var loads = Find(facts).ToList();
         if (loads.Count > 0)
         {
-            var text = $"{Claim(facts, loads)}: {ListWithTimes(facts, loads)} dropped all "
-                + "keys and copied a primary that had none, so the primary has lost them too."
+            var what = "dropped all keys and copied a primary that had none, so the primary has lost them too."
                 + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten."
                 + DescribeRestore(facts, loads);
-            warnings.Add(new DataWarning(loads, text));
+            warnings.Add(WarnOfEmptyShard(facts, loads, what));
         }
 
         var turns = facts.Authors.SelectMany(member => FindAfterRestarts(facts, member).TakeLast(1))
             .Where(turn => !loads.Exists(load => load.Author == turn.Author && turn.At - load.At < ProblemPeriod.Pause))
             .ToList();
-        warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => same.ToList())
-            .Select(same => new DataWarning(same, DescribeAfterRestarts(facts, same))));
+        warnings.AddRange(turns.GroupBy(turn => turn.Kind).Select(same => DescribeAfterRestarts(facts, [.. same])));
         warnings.AddRange(RestartedPrimaries.Describe(facts, [.. loads, .. turns]));
         if (facts.Survivors.Count > 0)
         {
@@ -72,7 +70,7 @@ internal static class DataLosses
             var condition = MayLackRequest(facts, won)
                 ? ", unless somebody asked for that failover before its log begins" : "";
             notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
-                + $"{facts.TimeOf(won.At)} are lost{condition}. No known line tells whether there were any."
+                + $"{facts.TimeOf(won.At)} are lost{condition}. {DescribeLead(facts, won)}"
                 + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won)
                 + DescribeRescue(facts, won));
         }
@@ -107,11 +105,18 @@ internal static class DataLosses
             _ => $"{takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
         };
         var unknown = failovers is null ? "" : $" No line tells whether {failovers} lost any.";
-        return $"Data may have been lost {times}. That can include writes from long before.{unknown}";
+        var extent = facts.DataWarnings.Exists(warning => warning.IsOfWholeShard)
+            ? "A shard lost all its keys, if it had any." : "That can include writes from long before.";
+        return $"Data may have been lost {times}. {extent}{unknown}";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
     public static bool IsWarnedOf(LogFacts facts, TimeSpan at) => IsNear(facts.DataWarnings, at);
+
+    private static string DescribeLead(LogFacts facts, LogEvent won) => facts.Log.Side
+        .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At)
+            ? "The old primary was ahead (\"Requested offset for second ID\"), by writes or only by its pings."
+            : "No known line tells whether there were any.";
 
     private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
     {
@@ -280,9 +285,13 @@ internal static class DataLosses
         select $"{facts.NameOf(restore.Author)} restored a snapshot on request at {facts.TimeOf(restore.At)}. What was "
             + "written between that snapshot and then is gone.";
 
-    /// <summary>Returns the first words of a warning about starts or copies without keys.</summary>
-    public static string Claim(LogFacts facts, List<LogEvent> lines) =>
-        IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
+    /// <summary>Returns a warning about starts or copies without keys, with what their authors did.</summary>
+    public static DataWarning WarnOfEmptyShard(LogFacts facts, List<LogEvent> lines, string what)
+    {
+        var isFinal = IsFinal(facts, lines);
+        var claim = isFinal ? "Data is lost, unless the shard was empty before" : "Data may be lost";
+        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}") { IsOfWholeShard = isFinal };
+    }
 
     /// <summary>Returns whether no replica or file seems to have kept what some starts or copies lack.</summary>
     public static bool IsFinal(LogFacts facts, List<LogEvent> lines) => !NewIdentities.FindWithKeys(facts).Any()
@@ -352,17 +361,13 @@ internal static class DataLosses
             facts.By(served.Author, TimeSpan.MinValue, served.At).LastOf(IsChangeOfData) is { } start
             && facts.Restarts.Contains(start));
 
-    private static string DescribeAfterRestarts(LogFacts facts, List<LogEvent> turns)
-    {
-        var who = ListWithTimes(facts, turns);
-        return turns[0].Kind == LogEventKind.Promoted
-            ? $"Data may be lost: {who} took over after a restart, without having copied the primary since. Such a "
-                + "replica has only what was on its disk. Check DBSIZE and recent keys. If the old primary is still "
-                + "down, copy its files before you start it."
-            : $"{Claim(facts, turns)}: {who} copied a primary that had no keys, "
-                + "after both had restarted. Check DBSIZE, and keep backups from being overwritten."
-                + DescribeRestore(facts, turns);
-    }
+    private static DataWarning DescribeAfterRestarts(LogFacts facts, List<LogEvent> turns) =>
+        turns[0].Kind == LogEventKind.Promoted
+            ? new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
+                + "without having copied the primary since. Such a replica has only what was on its disk. Check DBSIZE "
+                + "and recent keys. If the old primary is still down, copy its files before you start it.")
+            : WarnOfEmptyShard(facts, turns, "copied a primary that had no keys, after both had restarted. Check "
+                + $"DBSIZE, and keep backups from being overwritten.{DescribeRestore(facts, turns)}");
 
     private static bool IsChangeOfData(LogEvent found) =>
         found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized;

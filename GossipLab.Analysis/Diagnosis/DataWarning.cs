@@ -11,4 +11,7 @@ internal sealed record DataWarning(TimeSpan At, string Text)
 
     /// <summary>The times of all lines that it is about.</summary>
     public IReadOnlyList<TimeSpan> Times { get; } = [At];
+
+    /// <summary>Whether a shard has no keys left, and no replica or file seems to have kept them.</summary>
+    public bool IsOfWholeShard { get; init; }
 }

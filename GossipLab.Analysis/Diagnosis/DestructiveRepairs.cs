@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Keeps an invariant for all rules of programs with replicas: no advice leads to a repair that can destroy the last
-/// copy of some keys, without saying to save them first.
+/// Keeps an invariant for all rules: no advice leads to a repair that can destroy the last copy of some keys, without
+/// saying to save them first.
 /// </summary>
 internal static class DestructiveRepairs
 {
@@ -14,17 +14,12 @@ internal static class DestructiveRepairs
         + "those that are missing, after SAVE where that works.";
 
     private static readonly string[] Rescues =
-        ["copy its files", "copy them", "the data files", "run SAVE", "first save"];
+        ["copy its files", "copy them", "the data files", "copy the data folder", "run SAVE", "first save"];
 
     /// <summary>Returns a diagnosis in which each repair that is still to be done mentions the rescue.</summary>
     public static ClusterDiagnosis Prevent(LogFacts facts, ClusterDiagnosis diagnosis)
     {
-        if (facts.Log.Program.IsOfReplica is null)
-        {
-            return diagnosis;
-        }
-
-        var warned = NeedsCaution(facts, diagnosis)
+        var warned = facts.Log.Program.IsOfReplica is not null && NeedsCaution(facts, diagnosis)
             ? diagnosis with { Cautions = [.. diagnosis.Cautions, Caution], Notes = [Caution, .. diagnosis.Notes] }
             : diagnosis;
         return !warned.Notes.Any(HasRescue) ? warned : warned with

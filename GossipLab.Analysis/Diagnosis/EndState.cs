@@ -28,6 +28,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>The members behind a cut whose logs all end early, so that nothing shows their state.</summary>
     internal IReadOnlyList<int> Unseen { get; init; } = [];
 
+    /// <summary>The servers that run, but that lines show without a vote in Raft.</summary>
+    internal IReadOnlyList<int> NonVoters { get; init; } = [];
+
     private IReadOnlyList<int> VotersWithoutQuorum { get; init; } = [];
 
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
@@ -44,7 +47,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                     .Select(outage => (Outage: outage,
                         Absence: AbsenceOf(facts, outage, explained.GetValueOrDefault(outage), doubted)))
                     .Where(one => one.Absence is not null)
-                    .OrderBy(one => !Onsets.HasCredibleWitness(facts, one.Outage)).Select(one => one.Absence)
+                    .OrderBy(one => !Onsets.HasCredibleWitness(facts, one.Outage))
+                    .ThenBy(one => one.Outage.FindEndOfWitnesses(facts.Log) is not null).Select(one => one.Absence)
                     .Append(Leaves.Find(facts, causes, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
                 .OfType<AbsentMember>().Select(one => LastLines.Check(facts, Leaves.WithPlannedRestart(facts, one))),
         ];

@@ -16,6 +16,9 @@ public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, Tim
     /// <summary>Whether some of its members were affected for only a part of its time.</summary>
     internal bool IsUneven { get; init; }
 
+    /// <summary>The median of the times for which its members were affected; null if that is not known.</summary>
+    internal TimeSpan? UsualLength { get; init; }
+
     /// <summary>Time of the last line in which a member finds no leader or no server; null if it has none.</summary>
     public TimeSpan? LastMiss { get; internal init; }
 

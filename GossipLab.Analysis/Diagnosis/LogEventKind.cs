@@ -366,6 +366,9 @@ public enum LogEventKind
     /// <summary>A node connects to the author with changes from the former primary that the author lacks.</summary>
     ReplicaAhead,
 
+    /// <summary>The same, but the node is ahead by a number of bytes that pings can fill as well as changes.</summary>
+    ReplicaMayBeAhead,
+
     /// <summary>The author, a leader, takes the subject out of the catalog, because the gossip lacks it.</summary>
     Reaped,
 

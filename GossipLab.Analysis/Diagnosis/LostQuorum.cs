@@ -191,7 +191,8 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // No repair of the network helps then: only a leader can add a server again.
     private static string? DescribeTooFewVoters(LogFacts facts, int[] running, TimeSpan since)
     {
-        var removed = facts.Servers.FindAll(server => WasRemovedBy(facts, server, since) || LacksVote(facts, server));
+        var removed = facts.Servers.FindAll(server =>
+            WasRemovedBy(facts, server, since) || WasRemovedBefore(facts, server) || LacksVote(facts, server));
         int[] idle = [.. running.Intersect(removed)];
         int[] needed = [.. facts.Servers.Except(running).Except(removed)];
         var isTooFew = idle.Length > 0 && needed.Length > 0 && running.Length - idle.Length <= needed.Length;

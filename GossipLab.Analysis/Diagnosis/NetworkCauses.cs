@@ -121,8 +121,13 @@ internal static class NetworkCauses
             [_] => $"UDP between {facts.NamesOf(members)} and the others {@is} blocked, while TCP {@is} open.",
             _ when facts.OnlyAuthor >= 0 => $"{facts.NameOf(answers[0].Subject)} {replies} over TCP only: UDP "
                 + $"between it and the author of this log {@is} blocked.",
+            [_, _] when !facts.Log.Members.Any(IsThirdWitness) =>
+                $"UDP {@is} blocked between {facts.NamesOf(members)}, or at one of them, while TCP {@is} open.",
             _ => $"UDP between {facts.NamesOf(members)} {@is} blocked, while TCP {@is} open.",
         };
+
+        bool IsThirdWitness(LogMember other) => other.HasLog && !LogCoverage.BeginsAfter(other, answers[0].At)
+            && !members.Any(member => facts.Log.Members[member] == other);
 
         bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns))
             && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;

@@ -29,6 +29,9 @@ public enum OutageBarKind
 
     /// <summary>It is part of an incident in which nobody need miss it, such as a blocked port.</summary>
     Impaired,
+
+    /// <summary>It is a server that is back in the gossip, and no line has given it a vote in Raft again.</summary>
+    WithoutVote,
 }
 
 /// <summary>A time in which a member was missed or away, as a timeline shows it.</summary>
@@ -107,6 +110,7 @@ public sealed record OutageBar(
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
         bars.AddRange(FindUnknown(diagnosis.Log, state));
+        bars.AddRange(FindNonVoters(diagnosis.Log, state, known));
         bars.AddRange(FindImpairments(diagnosis, state));
         bars.AddRange(FindGaps(diagnosis, state, bars.ToLookup(bar => bar.Member)));
         return [.. bars.SelectMany(bar => DivideAtVerdict(bar, outages[bar.Member])).OrderBy(bar => bar.From)];
@@ -210,7 +214,19 @@ public sealed record OutageBar(
         let end = incident.Period.LastSeen ?? incident.Period.Until ?? state.At
         let to = incident.Period.MayEndEarlier && incident.To > incident.Period.From ? incident.To : end
         from member in incident.Members
-        select new OutageBar(member, OutageBarKind.Impaired, incident.Period.From, to, []);
+        let bar = new OutageBar(member, OutageBarKind.Impaired, incident.Period.From, to, [])
+        let isOpen = incident.Period.Until is null && to < state.At && !incident.Returned.Contains(member)
+            && state.Absent.All(one => one.Member != member)
+        from part in isOpen ? [bar, bar with { Kind = OutageBarKind.Unknown, From = to, To = state.At }] : new[] { bar }
+        select part;
+
+    // A server that is back in the gossip still does not count for the majority.
+    private static IEnumerable<OutageBar> FindNonVoters(ClusterLog log, EndState state, ILookup<int, OutageBar> bars) =>
+        from server in state.NonVoters
+        let removals = log.VoteChanges.Where(found => found.Kind == LogEventKind.PeerRemoved && found.Subject == server)
+        let returns = bars[server].Where(bar => bar.Kind is not OutageBarKind.MissedByImpaired && bar.To < state.At)
+        from since in returns.Select(bar => bar.To).Concat(removals.Select(found => found.At)).Order().TakeLast(1)
+        select new OutageBar(server, OutageBarKind.WithoutVote, since, state.At, []);
 
     // From a shutdown to the next start.
     private static IEnumerable<OutageBar> FindShutdowns(ClusterDiagnosis diagnosis)

@@ -17,11 +17,7 @@ internal static class RaftServers
 
     /// <summary>Says which servers take part in the gossip, but were last told that they have no vote.</summary>
     public static IEnumerable<string> DescribeNonVoters(LogFacts facts, EndState state) =>
-        from last in facts.Log.VoteChanges.LatestFirst().DistinctBy(found => found.Subject)
-        where last.Kind != LogEventKind.VoterAdded && last.Subject < facts.MemberCount
-            && state.Absent.All(one => one.Member != last.Subject) && !LoneLeaders.IsOverruled(facts, last)
-            && !facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeadershipAcquired
-                && found.Author == last.Subject && found.At > last.At)
+        from last in FindLostVotes(facts, state)
         let change = last.Kind == LogEventKind.PeerRemoved
             ? $"was removed from Raft on request (remove-peer) at {facts.TimeOf(last.At)}, and no known line adds it "
                 + "again. The leader does that within a minute if the server still runs."
@@ -72,6 +68,21 @@ internal static class RaftServers
         return idle.Length == 0 ? incident
             : incident with { Title = $"{incident.Title} {facts.NamesOf(idle)} may still have no vote in Raft." };
     }
+
+    /// <summary>Returns the servers that take part in the gossip, but for which any line denies a vote.</summary>
+    public static IEnumerable<int> FindWithoutVote(LogFacts facts, EndState state) => FindLostVotes(facts, state)
+        .Select(last => last.Subject).Union(RaftPort.FindNonVoters(facts)).Union(FindOutsiders(facts, state))
+        .Union(facts.Servers.Where(server => facts.Vacancies is [.., { Election: null }]
+            && LostQuorum.WasRemovedBefore(facts, server)))
+        .Except(state.Absent.Select(one => one.Member));
+
+    private static IEnumerable<LogEvent> FindLostVotes(LogFacts facts, EndState state) =>
+        from last in facts.Log.VoteChanges.LatestFirst().DistinctBy(found => found.Subject)
+        where last.Kind != LogEventKind.VoterAdded && last.Subject < facts.MemberCount
+            && state.Absent.All(one => one.Member != last.Subject) && !LoneLeaders.IsOverruled(facts, last)
+            && !facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeadershipAcquired
+                && found.Author == last.Subject && found.At > last.At)
+        select last;
 
     private static List<int> FindOutsiders(LogFacts facts, EndState state)
     {

@@ -167,8 +167,14 @@ internal static class RefusalPeriods
                 + $"that overlap. In one of them, {Describe(widest)}.{rest}",
         };
 
-        string Describe(Interruption one) => $"{facts.NamesOf(one.Members)} refused commands for "
-            + (one.IsUneven ? "up to " : "") + LogFacts.Duration(one.Until.GetValueOrDefault() - one.From);
+        string Describe(Interruption one)
+        {
+            var length = one.Until.GetValueOrDefault() - one.From;
+            var bound = one.IsUneven ? "up to " : "";
+            var most = one.UsualLength is { } usual && length - usual > SameStart
+                ? $" (most for no more than {LogFacts.Duration(usual)} at a time)" : "";
+            return $"{facts.NamesOf(one.Members)} refused commands for {bound}{LogFacts.Duration(length)}{most}";
+        }
     }
 
     // A node under a new id waits until it is added, which other sentences tell.

@@ -31,6 +31,7 @@ internal static class RefusalSearch
             Text = DescribeRefusal(facts, same, silent),
             Basis = TimeBasis.Exact,
             IsUneven = !IsShared(same),
+            UsualLength = same.Select(report => report.Last - report.First.At).Order().ElementAt(same.Count / 2),
         });
         return RefusalPeriods.Merge(facts, described)
             .Concat(FindLastRefusals(facts, doubted))
@@ -277,8 +278,16 @@ internal static class RefusalSearch
         var when = facts.TimeOf(until) == facts.TimeOf(from)
             ? $"at {facts.TimeOf(from)}" : $"from {facts.TimeOf(from)} to {facts.TimeOf(until)}";
         var most = ended.Select(report => report.Last).Order().ElementAt(ended.Count / 2);
-        var early = until - most > SameStart ? $" (most only until {facts.TimeOf(most)})" : "";
-        return IsShared(ended) ? $"for {length}, {when}" : $"for some or all of the {length} {when}{early}";
+        var starts = ended.GroupBy(report => report.First.Author).Select(own => own.Min(report => report.First.At));
+        var usual = starts.Order().ElementAt((starts.Count() - 1) / 2);
+        var part = (usual - from > SameStart, until - most > SameStart) switch
+        {
+            (true, true) => $" (most only from {facts.TimeOf(usual)} to {facts.TimeOf(most)})",
+            (true, false) => $" (most only from {facts.TimeOf(usual)} on)",
+            (false, true) => $" (most only until {facts.TimeOf(most)})",
+            _ => "",
+        };
+        return IsShared(ended) ? $"for {length}, {when}" : $"for some or all of the {length} {when}{part}";
     }
 
     private static bool IsShared(List<InterruptionReport> same)

@@ -231,6 +231,9 @@ internal static class ReplacedPrimaries
         { } start => $"only it had them. It was restarted at {facts.TimeOf(start.At)}, and still has those that it had "
             + $"saved, until it rejoins.{DescribeService(facts, start)} To keep them, run SAVE there if it runs, and "
             + $"copy its files. {Wait}",
+        null when facts.Next(primary.Node, LogEventKind.Following, primary.Sign.At) is { } turn =>
+            $"only it had them. It became a replica at {facts.TimeOf(turn.At)}, and drops them with its copy, which "
+                + $"usually takes seconds. If that has not come yet, run SAVE there, and copy its files. {Wait}",
         null => "only it has them, and it drops them when it rejoins. To keep them, run SAVE there if it still runs, "
             + $"and copy its files. {Wait}",
     };

@@ -101,6 +101,10 @@ internal static class ReservedNames
         {
             condition = $"Only if that recurs while {name} runs: {condition}";
         }
+        else if ((accepted ?? left) is null)
+        {
+            condition = $"This concerns only the catalog. If {name} still logs that refusal: {condition}";
+        }
 
         var missing = facts.Servers.FindAll(server => server != agent && IsAway(facts, server));
         if (facts.Servers.Contains(agent) && facts.Servers.Count == RaftServers.UsualMinimum && missing.Count > 0

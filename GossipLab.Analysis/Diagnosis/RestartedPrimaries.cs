@@ -41,9 +41,8 @@ internal static class RestartedPrimaries
 
         if (LastOfEach(untold[LogEventKind.LoadedNothing]) is [_, ..] empty)
         {
-            yield return new DataWarning(empty,
-                $"{DataLosses.Claim(facts, empty)}: {DataLosses.ListWithTimes(facts, empty)} "
-                + "restarted without saved keys, and went on as primary. A replica drops its own keys "
+            yield return DataLosses.WarnOfEmptyShard(facts, empty,
+                "restarted without saved keys, and went on as primary. A replica drops its own keys "
                 + "when it connects. Check DBSIZE, and keep backups from being overwritten.");
         }
 

@@ -25,6 +25,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.SnapshotRestored, LogEventKind.Bootstrapped, LogEventKind.FirstEntries,
         LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
         LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
+        LogEventKind.ReplicaMayBeAhead,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

@@ -206,10 +206,7 @@ internal static class RedisLog
             OfAuthor(" timeout: no data nor PING received", LogEventKind.ReplicationDropped),
             OfAuthor(" asks for synchronization", LogEventKind.ReplicaConnected) with { Read = ReadAddressBefore },
             OfAuthor("Trying a partial resynchronization", LogEventKind.ReplicationResumed) with { Read = ReadOffset },
-            OfAuthor("Requested offset for second ID was ", LogEventKind.ReplicaAhead) with
-            {
-                Condition = RedisOffsets.DifferByChanges,
-            },
+            OfAuthor("Requested offset for second ID was ", LogEventKind.ReplicaAhead) with { Read = ReadLead },
             OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
             OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
             OfAuthor("Loading RDB produced by", LogEventKind.Loading),
@@ -435,6 +432,9 @@ internal static class RedisLog
         var address = LogAddress.At(after);
         return address.Contains(':') ? message with { Address = address } : message;
     }
+
+    private static LogMessage ReadLead(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        RedisOffsets.DifferByChanges(after) ? message : message with { Kind = LogEventKind.ReplicaMayBeAhead };
 
     // A node that has neither got nor made any change asks for the offset 1.
     private static LogMessage ReadOffset(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

@@ -176,7 +176,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when facts.DataLosses.Count > 0 => (VerdictKind.Unknown, "The members agree, but data may be lost."),
             _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
             _ when facts.Unlinked.Count > 0 =>
-                (VerdictKind.Unknown, "The members agree, but a failover now could lose writes."),
+                (VerdictKind.Unknown, "The members agree, but a replica and its primary may have different keys."),
             _ when IsLeaderUnasked(facts) => (VerdictKind.Unknown, "No server tells where to ask for the leader."),
             _ => (VerdictKind.Healthy, HealthyHeadline(all, facts)),
         };
@@ -317,9 +317,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     // The obvious repair can destroy the last copy of some keys.
     private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
     {
-        _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
+        { Unlinked: [_, ..] } when AllAnswer(members) => "Compare DBSIZE of both, and save the one with more, before "
+            + "you repair the link or fail over: either step drops what only one of them has.",
+        _ when AllAnswer(members) => null,
         { Outage: not null } => "Before you start a node or repair the network, copy the data files of its shard: a "
             + "primary that returns without its keys empties its replica.",
+        _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
         { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A primary that was replaced drops the writes that its "
             + "successor lacks when it returns: if one is among the failed members, save and copy its data first.",
         _ => null,

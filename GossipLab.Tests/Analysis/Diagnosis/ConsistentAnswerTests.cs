@@ -139,11 +139,10 @@ public sealed class ConsistentAnswerTests
     public void Clients_that_miss_the_leader_are_in_the_headline_if_no_log_of_a_server_goes_on()
     {
         const string Recording = "consul-only-clients-miss-the-leader";
-        var clients = LinesOf($"sequences/{Recording}").Where(line => line.Author is "n4" or "n5");
 
         Assert.StartsWith("The servers seem to have lost their quorum: writes fail.", Of(Recording).State?.Headline);
         Assert.EndsWith(
-            "n4 and n5 find no leader, so writes through them fail.", Diagnose(TextOf(clients)).State?.Headline);
+            "n4 and n5 find no leader, so writes through them fail.", TailsOf(Recording, 15).State?.Headline);
     }
 
     // The file of n1 has 100 keys that its successor lacks.

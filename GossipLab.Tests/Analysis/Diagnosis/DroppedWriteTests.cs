@@ -131,7 +131,7 @@ public sealed class DroppedWriteTests
     // Only the failover loses a write.
     [Fact]
     public void The_headline_does_not_call_a_loss_the_last_if_a_failover_follows() => Assert.EndsWith(
-        "at 01:22:04. That can include writes from long before. No line tells whether the failover at 01:23:03 lost "
+        "at 01:22:04. A shard lost all its keys, if it had any. No line tells whether the failover at 01:23:03 lost "
             + "any.",
         Of("redis-failover-after-an-empty-start").State?.Headline);
 

@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -45,4 +46,63 @@ public sealed class LaterFaultTests
     [Fact]
     public void An_empty_replica_is_not_offered_as_the_last_copy() => Assert.StartsWith(
         "Data is lost, unless", Assert.Single(Of("redis-empty-primary-with-an-empty-refused-replica").DataWarnings));
+
+    [Fact]
+    public void The_headline_tells_a_wiped_shard_from_some_lost_writes()
+    {
+        const string Wipe = "A shard lost all its keys, if it had any.";
+
+        Assert.Contains(Wipe, Of("redis-empty-primary-with-an-empty-refused-replica").State?.Headline);
+        Assert.DoesNotContain(Wipe, Of("redis-second-cut-while-still-flagged").State?.Headline);
+    }
+
+    // n4 lists n2 as failed behind a cut, and is killed there. n2 is frozen at 19:40:33.
+    [Fact]
+    public void The_verdict_of_an_ended_witness_does_not_date_a_later_failure() => Assert.Contains(
+        "n2 is listed as failed (noticed at 19:40:35", Of("consul-tails-of-a-freeze-after-a-dead-accuser").State?.Text);
+
+    [Theory]
+    [InlineData("consul-freeze-while-another-server-has-no-vote", "n1")]
+    [InlineData("consul-left-server-returns-without-a-leader", "n3")]
+    public void A_server_that_is_back_without_its_vote_has_a_bar_and_no_check_mark(string recording, string server)
+    {
+        var diagnosis = Of(recording);
+
+        var bars = OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == server).ToList();
+        Assert.Equal((OutageBarKind.WithoutVote, diagnosis.State?.At), (bars[^1].Kind, bars[^1].To));
+        Assert.Equal(TimelineEnding.Unknown, TimelineEndings.OfMember(diagnosis, bars[^1].Member, bars));
+    }
+
+    [Fact]
+    public void A_return_to_the_gossip_gives_no_vote_while_nobody_leads() => Assert.Contains(
+        "which holds for n3: bring back n2 first.", Of("consul-left-server-returns-without-a-leader").State?.Text);
+
+    [Fact]
+    public void The_bar_of_a_blocked_port_goes_on_as_unknown() => Assert.Equal(
+        [OutageBarKind.Impaired, OutageBarKind.Unknown],
+        OutageBar.Of(Of("consul-blocked-port-lasts-beside-a-killed-leader")).Where(bar => bar.Member == 0)
+            .Select(bar => bar.Kind));
+
+    [Fact]
+    public void The_folder_of_a_server_with_the_last_writes_is_saved_before_its_start() => Assert.StartsWith(
+        "First save the data", Of("consul-wiped-voter-elects-while-the-leader-is-down").OngoingFirst[0].Advice);
+
+    // Only n3 refuses commands from the first cut until the failover of the second.
+    [Fact]
+    public void The_long_refusal_of_one_node_is_not_that_of_all() => Assert.Contains(
+        "for up to 54.4 s (most for no more than 1.1 s at a time)",
+        Of("redis-one-node-refuses-between-two-cuts").Interruptions[0].Text);
+
+    // 20 writes are lost. Their 653 bytes could also be 44 pings and a request for the offset.
+    [Fact]
+    public void A_lead_that_pings_could_fill_is_told()
+    {
+        var lines = LinesOf("sequences/redis-one-node-refuses-between-two-cuts").Where(line => line.Author != "n1");
+
+        Assert.Contains(Diagnose(TextOf(lines)).Notes, note => note.Contains("by writes or only by its pings"));
+    }
+
+    [Fact]
+    public void An_old_primary_that_follows_its_successor_may_have_dropped_its_writes() => Assert.Contains(
+        "It became a replica at 19:42:13", Of("redis-copy-after-a-forced-rescue-is-under-way").DataWarnings[0]);
 }

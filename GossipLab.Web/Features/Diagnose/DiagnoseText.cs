@@ -71,6 +71,7 @@ internal static class DiagnoseText
     public const string MissedByImpaired = "missed only by cut-off or faulty members";
     public const string OneSided = "failed for a few, who may be cut off";
     public const string StateUnknown = "state unknown";
+    public const string WithoutVote = "runs, but may have no vote";
     public const string Impaired = "in another incident, such as a blocked port";
     public const string LastsAtEnd = "lasts at the end of the logs";
     public const string OverAtEnd = "over by the end of the logs";

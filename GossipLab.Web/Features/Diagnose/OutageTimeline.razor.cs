@@ -18,7 +18,7 @@ public sealed partial class OutageTimeline
         (MemberMarkKind.Suspected, DiagnoseText.Suspected), (MemberMarkKind.SecondPool, DiagnoseText.SecondPool),
         (MemberMarkKind.Away, DiagnoseText.Away), (MemberMarkKind.MissedByImpaired, DiagnoseText.MissedByImpaired),
         (MemberMarkKind.OneSided, DiagnoseText.OneSided), (MemberMarkKind.Unknown, DiagnoseText.StateUnknown),
-        (MemberMarkKind.Impaired, DiagnoseText.Impaired),
+        (MemberMarkKind.Impaired, DiagnoseText.Impaired), (MemberMarkKind.WithoutVote, DiagnoseText.WithoutVote),
         (MemberMarkKind.Restart, DiagnoseText.Restarted), (MemberMarkKind.Refutation, DiagnoseText.Refuted),
         (MemberMarkKind.Gap, DiagnoseText.Gap),
     ];
@@ -30,8 +30,8 @@ public sealed partial class OutageTimeline
     private static readonly OutageBarKind[] Layers =
     [
         OutageBarKind.MissedByImpaired, OutageBarKind.OneSided, OutageBarKind.Impaired, OutageBarKind.CutOff,
-        OutageBarKind.Unknown, OutageBarKind.Away, OutageBarKind.SecondPool, OutageBarKind.Suspected,
-        OutageBarKind.Failed,
+        OutageBarKind.Unknown, OutageBarKind.WithoutVote, OutageBarKind.Away, OutageBarKind.SecondPool,
+        OutageBarKind.Suspected, OutageBarKind.Failed,
     ];
 
     private IReadOnlyList<MemberTimelineRow> _rows = [];
@@ -96,6 +96,7 @@ public sealed partial class OutageTimeline
         OutageBarKind.OneSided => MemberMarkKind.OneSided,
         OutageBarKind.Unknown => MemberMarkKind.Unknown,
         OutageBarKind.Impaired => MemberMarkKind.Impaired,
+        OutageBarKind.WithoutVote => MemberMarkKind.WithoutVote,
         _ => MemberMarkKind.Failed,
     };
 

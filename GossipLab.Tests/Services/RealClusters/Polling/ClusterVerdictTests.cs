@@ -250,8 +250,8 @@ public sealed class ClusterVerdictTests
     {
         _answer = _answer with { IsLinkDown = true };
 
-        Assert.Equal("Unknown: The members agree, but a failover now could lose writes. Replicas whose link to their "
-            + "primary is down: n0, n1.", TextOf(Round([])));
+        Assert.Matches("^Unknown: The members agree, but a replica and its primary may have different keys. Compare "
+            + "DBSIZE .* Replicas whose link to their primary is down: n0, n1.$", TextOf(Round([])));
     }
 
     [Theory]
