@@ -79,6 +79,10 @@ internal static class DataLosses
         return notes;
     }
 
+    /// <summary>Returns why logs with such a note are not healthy; null if they have none.</summary>
+    public static string? FindDoubt(LogFacts facts) => DescribeUnsure(facts).Count == 0 ? null
+        : "Nobody was declared failed, but these logs do not rule out a loss of data: see the note.";
+
     /// <summary>Returns the sentence for the headline if there is a warning about lost data; otherwise null.</summary>
     public static string? Summarize(LogFacts facts)
     {
@@ -288,9 +292,9 @@ internal static class DataLosses
     /// <summary>Returns a warning about starts or copies without keys, with what their authors did.</summary>
     public static DataWarning WarnOfEmptyShard(LogFacts facts, List<LogEvent> lines, string what)
     {
-        var isFinal = IsFinal(facts, lines);
-        var claim = isFinal ? "Data is lost, unless the shard was empty before" : "Data may be lost";
-        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}") { IsOfWholeShard = isFinal };
+        var claim = IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
+        var isWiped = lines.Exists(line => IsFinal(facts, [line]));
+        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}") { IsOfWholeShard = isWiped };
     }
 
     /// <summary>Returns whether no replica or file seems to have kept what some starts or copies lack.</summary>

@@ -6,7 +6,8 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DestructiveRepairs
 {
-    private const string SaveFirst = "First save the data, as the note says.";
+    private const string AsTheNoteSays = "as the note says";
+    private const string SaveFirst = $"First save the data, {AsTheNoteSays}.";
 
     // The rules that tell which node has the last copy need lines that logs can lack.
     private const string Caution = "These logs do not tell which node has the latest keys. A node that returns can "
@@ -27,6 +28,14 @@ internal static class DestructiveRepairs
             Causes = [.. warned.Causes.Select(WithRescue)],
             Others = [.. warned.Others.Select(WithRescue)],
         };
+
+        // A warning knows which node has the last keys. The rescue in an advice can be about other nodes.
+        LikelyCause WithRescue(LikelyCause incident)
+        {
+            var isTold = diagnosis.DataWarnings.Any(HasRescue)
+                ? incident.Advice.Contains(AsTheNoteSays, StringComparison.Ordinal) : HasRescue(incident.Advice);
+            return IsOpen(incident) && !isTold ? incident with { Advice = $"{SaveFirst} {incident.Advice}" } : incident;
+        }
     }
 
     private static bool NeedsCaution(LogFacts facts, ClusterDiagnosis diagnosis)
@@ -42,12 +51,6 @@ internal static class DestructiveRepairs
     private static bool HasEndedPrimary(LogFacts facts, EndState state) => state.MayLackMembers
         && state.Absent.Any(one => one.Kind is Absence.Down or Absence.ListedAsFailed
             && ReplicaCauses.IsPrimary(facts, one.Member));
-
-    // Without a cause, the advice is only where to look.
-    private static LikelyCause WithRescue(LikelyCause incident) =>
-        IsOpen(incident) && !HasRescue(incident.Advice)
-        && (incident.Kind != FaultKind.Unknown || incident.Outages is [])
-            ? incident with { Advice = $"{SaveFirst} {incident.Advice}" } : incident;
 
     private static bool IsOpen(LikelyCause incident) =>
         incident.Period.Status != IncidentStatus.Over && !incident.IsHarmless;

@@ -73,13 +73,21 @@ internal static class EmptyServers
     public static IEnumerable<DataWarning> DescribeStaleLeader(LogFacts facts) => (
         from start in facts.Restarts.TakeLast(MaxStarts)
         where HasLostState(facts, start) && facts.Servers.Count <= RaftServers.UsualMinimum
-        let won = facts.Log.Elections.FirstOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At > start.At)
-        let led = facts.Log.Elections.LastOf(one => one.Kind == LogEventKind.LeadershipAcquired && one.At < start.At)
+        let won = FindWins(facts).FirstOf(one => one.At > start.At)
+        let led = FindWins(facts).LastOf(one => one.At < start.At)
         where won is { } next && next.Author != start.Author && next.Author != led?.Author
             && !WasReplaced(facts, start, next.At)
         let warning = DescribeStaleLeader(facts, start, won.GetValueOrDefault())
         where warning is not null
         select warning).TakeLast(1);
+
+    // The others report the election of a server whose log is missing.
+    private static IEnumerable<LogEvent> FindWins(LogFacts facts) =>
+        from found in facts.Log.Elections
+        let name = LateElections.NameOfWinner(facts.Log, found)
+        from winner in found.Kind == LogEventKind.LeadershipAcquired ? [found.Author]
+            : facts.Servers.Where(server => facts.Log.Members[server] is { HasLog: false } one && one.Name == name)
+        select found with { Author = winner };
 
     // A write is acknowledged when two of three servers have it, and the winner need not be one of them.
     private static DataWarning? DescribeStaleLeader(LogFacts facts, LogEvent start, LogEvent election)
@@ -87,7 +95,8 @@ internal static class EmptyServers
         var winner = facts.NameOf(election.Author);
         var emptied = facts.NameOf(start.Author);
         int[] away = [.. facts.Servers.Except([start.Author, election.Author]).Where(IsSilent)];
-        var rescue = away is [var third] && facts.Log.Members[third].Last < election.At
+        var rescue = away is [var third] && !(facts.Log.Members[third].Last >= election.At)
+            && facts.OutagesOf(third).Any(outage => outage.IsOpen)
             ? $"Copy the data folder of {facts.NameOf(third)} before it runs again: it then drops them."
             : "Check the keys.";
         if (HasMissedEntries(facts, election.Author, start))
@@ -102,9 +111,14 @@ internal static class EmptyServers
             + $"was back without the state of Raft. Writes that had not reached {winner} are then gone. {rescue}");
 
         // The new leader is refused by it, or misses it.
-        bool IsSilent(int server) => facts.Log.Members[server].HasLog
-            && facts.Log.Members[server].FindSilenceStart(election.At + StartDuration) < start.At
-            && facts.OutagesOf(server).Any(outage => outage.IsFailed && outage.Contains(election.At + StartDuration));
+        bool IsSilent(int server)
+        {
+            var member = facts.Log.Members[server];
+            var outage = facts.OutagesOf(server)
+                .FirstOrDefault(one => one.IsFailed && one.Contains(election.At + StartDuration));
+            var since = member.HasLog ? member.FindSilenceStart(election.At + StartDuration) : outage?.From;
+            return outage is not null && since < start.At;
+        }
     }
 
     // It was missed while the server that has lost its state still ran, and was not back well before that loss.

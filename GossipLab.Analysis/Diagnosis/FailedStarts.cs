@@ -139,14 +139,16 @@ internal static class FailedStarts
         var ranAt = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed)?.At;
         var isUnlisted = facts.Restarts.Any(start => !(start.At - Ending <= listedAt) && !(start.At <= ranAt)
             && facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At - Ending) is not null);
+        var refused = RaftPort.RefusalsOf(facts, member).FirstOf(found => found.At > ranAt && !(found.At < listedAt));
+        var since = refused?.At < failures[^1].At ? refused.Value.At : failures[^1].At;
         return !isUnlisted ? null : new LikelyCause(FaultKind.StoppedProcess, [member])
         {
             Title = TitleOf(facts, member),
             Advice = StoppedProcesses.Advice,
             IsStated = true,
-            From = failures[^1].At,
+            From = since,
             To = failures[0].At,
-            Period = new IncidentPeriod(failures[^1].At, Until: null),
+            Period = new IncidentPeriod(since, Until: null),
             For = [facts.Cite("Its log ends with this error.", failures, _ => true)],
         };
     }

@@ -76,7 +76,19 @@ internal sealed class LateElections
 
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
             || StaysFailedForAuthor(winner, report) || RefusesAround(winner, report.At)
-            || (term is null && (ComesWithReturn(winner, report) || BeginsWithoutLeading(winner, report)));
+            || (term is null
+                && (ComesWithReturn(winner, report) || BeginsWithoutLeading(winner, report) || IsReplayed(report)));
+    }
+
+    // A member that has lost its data gets old reports once more. Nobody else reports it, and its misses go on.
+    private bool IsReplayed(LogEvent report)
+    {
+        var name = NameOfWinner(_log, report);
+        return Reports.Of(report.Author, TimeSpan.MinValue, report.At - Ending).LastOrNull() is { } earlier
+            && NameOfWinner(_log, earlier) == name && StartsAndStops.Of(report.Author, earlier.At, report.At).Any()
+            && Misses.Of(report.Author, report.At, report.At + 2 * Ending).Any()
+            && !EventIndex.Within(EventIndex.AsArray(_log.Elections), report.At - Ending, report.At + Ending)
+                .Any(other => other.IsElection && other.Author != report.Author);
     }
 
     // Its log has ended, and no process listens at its port of Raft before and after the report.

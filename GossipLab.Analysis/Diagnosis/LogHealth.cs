@@ -297,7 +297,8 @@ internal static class LogHealth
             .Any(FailedJoins.IsCompany);
 
     private static string? FindDoubtOfReplicas(LogFacts facts) =>
-        ReplicaCauses.FindDoubt(facts) ?? ReplicationPeers.DescribeRepaired(facts) ?? FindTooFew(facts);
+        ReplicaCauses.FindDoubt(facts) ?? ReplicationPeers.DescribeRepaired(facts) ?? FindTooFew(facts)
+        ?? DataLosses.FindDoubt(facts);
 
     private static string DescribeQuiet(LogFacts facts) =>
         GossipTrouble.HasAccusation(facts) ? "Nobody was declared failed" : "No known line shows a suspicion";

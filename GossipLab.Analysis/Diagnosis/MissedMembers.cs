@@ -187,11 +187,17 @@ internal static class MissedMembers
     }
 
     // A node that is cut off refuses commands until it is reached again. During a failover all do so for a moment.
-    private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage) => facts
-        .By(loss.Author, loss.At,
-            outage.IsOpen ? outage.From + Together : LaterOf(loss.At + MinCutOff, outage.From))
-        .TakeWhile(found => found.Kind != LogEventKind.Started)
-        .Any(found => found.Kind == LogEventKind.Available && found.At >= loss.At);
+    // A flag that lasts can be that of a second cut.
+    private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage)
+    {
+        var isCutAgain = outage.IsOpen && RunUntil(facts.End).Any(one => one.Kind == LogEventKind.LostMajority
+            && one.At > LaterOf(loss.At, outage.From) + MaxUnnoticed);
+        var until = outage.IsOpen && !isCutAgain ? outage.From + Together : LaterOf(loss.At + MinCutOff, outage.From);
+        return RunUntil(until).Any(found => found.Kind == LogEventKind.Available);
+
+        IEnumerable<LogEvent> RunUntil(TimeSpan end) =>
+            facts.By(loss.Author, loss.At, end).TakeWhile(found => found.Kind != LogEventKind.Started);
+    }
 
     private static TimeSpan LaterOf(TimeSpan one, TimeSpan other) => one > other ? one : other;
 

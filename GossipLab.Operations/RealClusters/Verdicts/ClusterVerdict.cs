@@ -320,8 +320,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         { Unlinked: [_, ..] } when AllAnswer(members) => "Compare DBSIZE of both, and save the one with more, before "
             + "you repair the link or fail over: either step drops what only one of them has.",
         _ when AllAnswer(members) => null,
-        { Outage: not null } => "Before you start a node or repair the network, copy the data files of its shard: a "
-            + "primary that returns without its keys empties its replica.",
+        { Outage: not null } or { Unlinked: [_, ..] } => "Before you start a node or repair the network, copy the data "
+            + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "
+            + "that returns can drop its keys, or empty another.",
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
         { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A primary that was replaced drops the writes that its "
             + "successor lacks when it returns: if one is among the failed members, save and copy its data first.",

@@ -91,6 +91,7 @@ internal static class DiagnoseText
     public const string Differs = "differs";
     public const string EffectNow = "Effect now:";
     public const string Interruptions = "Effect on clients";
+    public const string FurtherEffects = "Other effects on clients";
     public const string UnknownWarnings = "Other warnings";
     public const string Replay = "Replay in the lab";
     public const string Tune = "Find settings";

@@ -1,0 +1,56 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>The last copy of some keys, also if a log is missing. Consul 1.7.3 and Redis 8.8.0.</summary>
+public sealed class PartialRescueTests
+{
+    // n1 takes 50 writes behind a cut. Its successor n5 is killed, and would empty n1 at its next start.
+    [Fact]
+    public void The_rescue_of_a_warning_comes_before_the_one_in_an_advice() => Assert.StartsWith(
+        "First save the data", Of("redis-old-primary-has-the-keys-of-a-killed-successor").OngoingFirst[0].Advice);
+
+    // n1 is cut off until 19:52:52, and again from 19:53:07 on.
+    [Fact]
+    public void A_flag_that_outlasts_a_repair_keeps_its_cause()
+    {
+        var cut = Assert.Single(Of("redis-second-cut-long-after-the-return").Incidents);
+
+        Assert.Equal(FaultKind.Partition, cut.Kind);
+        Assert.Contains("lost it once more at 19:53:27", cut.Title);
+    }
+
+    // n1 is killed, and restarts at once without 200 keys.
+    [Fact]
+    public void A_copy_that_nothing_explains_is_not_healthy() =>
+        Assert.Equal(DiagnosisVerdict.Unclear, Of("redis-quick-restart-without-the-log-of-the-primary").Verdict);
+
+    // Only n2 has the last write. n3 is elected with the vote of the wiped n1.
+    [Theory]
+    [InlineData("n2")]
+    [InlineData("n3")]
+    public void The_server_with_the_last_write_is_named_without_its_log_or_that_of_the_winner(string missing)
+    {
+        var lines = LinesOf("sequences/consul-stale-server-is-elected-while-the-leader-is-down");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => line.Author != missing)));
+
+        Assert.Contains("Copy the data folder of n2", Assert.Single(diagnosis.DataWarnings));
+    }
+
+    // n1 is frozen, and n2 and n3 are wiped. n2 then reports the election of n1 once more.
+    [Fact]
+    public void An_old_report_of_an_election_does_not_bring_the_data_back()
+    {
+        var diagnosis = Of("consul-old-election-of-a-frozen-server-without-a-log");
+
+        Assert.StartsWith("Data is lost unless it is still on n1", Assert.Single(diagnosis.DataWarnings));
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.Text.Contains("19:55:46"));
+    }
+
+    // All are killed at 19:52:30. The start of n2 fails at 19:53:20.
+    [Fact]
+    public void A_failed_start_does_not_date_the_end_before_it() =>
+        Assert.DoesNotContain("noticed at 19:53:20", Of("consul-all-are-killed-and-one-start-fails").State?.Headline);
+}
