@@ -5,7 +5,6 @@ internal static class DataLosses
 {
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan MaxRequest = TimeSpan.FromSeconds(5); // Then Redis gives up a manual failover.
     private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns the times at which nodes loaded no keys, where lines suggest a loss.</summary>
@@ -62,22 +61,8 @@ internal static class DataLosses
     }
 
     /// <summary>Returns notes on losses that the logs neither show nor rule out; empty if there are none.</summary>
-    public static List<string> DescribeUnsure(LogFacts facts)
-    {
-        List<string> notes = [.. DescribeCopies(facts)];
-        if (FindUnwarnedTakeovers(facts) is [.., var won] takeovers)
-        {
-            var condition = MayLackRequest(facts, won)
-                ? ", unless somebody asked for that failover before its log begins" : "";
-            notes.Add($"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
-                + $"{facts.TimeOf(won.At)} are lost{condition}. {DescribeLead(facts, won)}"
-                + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won)
-                + DescribeRescue(facts, won));
-        }
-
-        notes.AddRange(UnseenPromotions.DescribeWithoutLog(facts));
-        return notes;
-    }
+    public static List<string> DescribeUnsure(LogFacts facts) =>
+        [.. DescribeCopies(facts), .. PlainFailovers.Describe(facts), .. UnseenPromotions.DescribeWithoutLog(facts)];
 
     /// <summary>Returns why logs with such a note are not healthy; null if they have none.</summary>
     public static string? FindDoubt(LogFacts facts) => DescribeUnsure(facts).Count == 0 ? null
@@ -99,7 +84,7 @@ internal static class DataLosses
         var firsts = signs.Where((at, place) => place == 0 || at - signs[place - 1] > MaxReconnect).ToList();
         var times = firsts.Count is 1 or > MaxTold
             ? facts.Between(signs[0], signs[^1]) : $"at about {LogFacts.List(firsts.ConvertAll(facts.TimeOf))}";
-        var takeovers = FindUnwarnedTakeovers(facts).ConvertAll(won => won.At)
+        var takeovers = PlainFailovers.Find(facts).ConvertAll(won => won.At)
             .FindAll(at => !signs.Exists(sign => (sign - at).Duration() <= MaxReconnect));
         var failovers = takeovers.Count switch
         {
@@ -116,86 +101,6 @@ internal static class DataLosses
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
     public static bool IsWarnedOf(LogFacts facts, TimeSpan at) => IsNear(facts.DataWarnings, at);
-
-    private static string DescribeLead(LogFacts facts, LogEvent won) => facts.Log.Side
-        .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At)
-            ? "The old primary was ahead (\"Requested offset for second ID\"), by writes or only by its pings."
-            : "No known line tells whether there were any.";
-
-    private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
-    {
-        0 => "",
-        <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}.",
-        _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}.",
-    };
-
-    // An excerpt can lack the restart after which a replica has no keys.
-    private static string DescribeUnseenCopy(LogFacts facts, LogEvent won) =>
-        facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
-            .Any(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost)
-            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no line shows a copy: check its DBSIZE.";
-
-    // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
-    private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
-            outage.IsOpen && !facts.Log.Members[outage.Member].HasLog
-            && (won.At - outage.From).Duration() <= MaxRequest)
-        && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused)
-            ? " If the old primary still runs, it has them until it rejoins: run SAVE there and copy its files before "
-                + "you repair the network."
-            : "";
-
-    // A replica that is asked to take over first waits for all writes of its primary, unless it is forced.
-    private static List<LogEvent> FindUnwarnedTakeovers(LogFacts facts) =>
-    [
-        .. from won in facts.Log.Events
-           where won.Kind == LogEventKind.Promoted && !IsWarnedOf(facts, won.At)
-           where !HasOldPrimaryContinued(facts, won) && !WasInSyncAtShutdown(facts, won)
-           where !facts.By(won.Author, won.At - MaxReconnect, won.At)
-               .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false })
-           select won,
-    ];
-
-    // A primary that shuts down waits for its replicas, names those that lag, and then closes their connections.
-    private static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)
-    {
-        var last = facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
-            .LastOf(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost);
-        if (last is not { Kind: LogEventKind.PrimaryLost } loss || ReplicationPeers.IsDropped(facts.Log, loss))
-        {
-            return false;
-        }
-
-        var from = loss.At - MaxRequest;
-        var to = loss.At + ReplicationPeers.Closing;
-        return !EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicaLagging), from, to).Any()
-            && EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicasCompared), from, to).Any(line =>
-                line.Author == StaleReplicas.FindPrimary(facts, won.Author, loss.At + Moment)
-                && !(facts.Next(line.Author, LogEventKind.Started, line.At)?.At < won.At));
-    }
-
-    // A process that had writes which its successor lacks needs a new copy.
-    private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>
-        (StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) ?? FindSteppedDown(facts, won)) is { } former
-        && facts.By(former, won.At - MaxReconnect, won.At).All(found => found.Kind != LogEventKind.Started)
-        && facts.By(former, won.At, facts.End)
-            .FirstOf(found => IsChangeOfData(found) || found.Kind is LogEventKind.LoadedNothing or LogEventKind.Resumed)
-            is { Kind: LogEventKind.Synchronized };
-
-    // Only a primary learns of its successor as a primary, and then follows it. After a failure it can have restarted.
-    private static int? FindSteppedDown(LogFacts facts, LogEvent won)
-    {
-        var near = facts.Within(won.At - Moment, won.At + Moment).ToList();
-        var followers = near.FindAll(found => found.Kind == LogEventKind.Mentioned
-            && StaleReplicas.IsOfPrimary(facts, found)
-            && near.Exists(next => next.Kind == LogEventKind.Following && next.Author == found.Author));
-        return near.Count(found => found.Kind == LogEventKind.Promoted) == 1 && MayLackRequest(facts, won)
-            && !facts.Log.Events.Any(found => found.IsFailure || found.Kind == LogEventKind.Joined)
-            && followers.DistinctBy(found => found.Author).ToList() is [var only] ? only.Author : null;
-    }
-
-    private static bool MayLackRequest(LogFacts facts, LogEvent won) =>
-        LogCoverage.BeginsAfter(facts.Log.Members[won.Author], won.At - MaxRequest)
-        && !facts.Within(won.At - MaxReconnect, won.At).Any(found => found.IsFailure || found.IsForced);
 
     // A node that becomes a replica gets its keys from another.
     private static IEnumerable<DataWarning> DescribeTruncated(LogFacts facts) =>
@@ -365,15 +270,24 @@ internal static class DataLosses
             facts.By(served.Author, TimeSpan.MinValue, served.At).LastOf(IsChangeOfData) is { } start
             && facts.Restarts.Contains(start));
 
-    private static DataWarning DescribeAfterRestarts(LogFacts facts, List<LogEvent> turns) =>
-        turns[0].Kind == LogEventKind.Promoted
-            ? new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
-                + "without having copied the primary since. Such a replica has only what was on its disk. Check DBSIZE "
-                + "and recent keys. If the old primary is still down, copy its files before you start it.")
-            : WarnOfEmptyShard(facts, turns, "copied a primary that had no keys, after both had restarted. Check "
+    private static DataWarning DescribeAfterRestarts(LogFacts facts, List<LogEvent> turns)
+    {
+        if (turns[0].Kind != LogEventKind.Promoted)
+        {
+            return WarnOfEmptyShard(facts, turns, "copied a primary that had no keys, after both had restarted. Check "
                 + $"DBSIZE, and keep backups from being overwritten.{DescribeRestore(facts, turns)}");
+        }
 
-    private static bool IsChangeOfData(LogEvent found) =>
+        var isOverwritten = turns.TrueForAll(won => facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At)
+            is not null) && !facts.AllOutages.Any(outage => outage.IsOpen);
+        var rescue = isOverwritten ? "" : " If the old primary is still down, copy its files before you start it.";
+        return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
+            + "without having copied the primary since. Such a replica has only what was on its disk. Check DBSIZE "
+            + $"and recent keys.{rescue}");
+    }
+
+    /// <summary>Returns whether the author of a line may have other keys from then on.</summary>
+    public static bool IsChangeOfData(LogEvent found) =>
         found.Kind is LogEventKind.Started or LogEventKind.LoadedKeys or LogEventKind.Synchronized;
 
     // Only a node that has started under a new id is known to belong to a shard that may be new.

@@ -62,7 +62,14 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
 
     /// <summary>Returns whether a server was removed while there was still a leader to take its vote.</summary>
     public static bool WasRemovedBefore(LogFacts facts, int server) =>
-        FindStart(facts) is { } lost && WasRemovedBy(facts, server, lost - MaxRemoval);
+        FindStart(facts) is { } lost && (WasRemovedBy(facts, server, lost - MaxRemoval)
+            || (WasRemovedBy(facts, server, lost) && HasBegunRemoval(facts, server, lost)));
+
+    // A server of Raft uses a new list of voters as soon as it has written it, also if that is never committed.
+    private static bool HasBegunRemoval(LogFacts facts, int server, TimeSpan lost) =>
+        facts.About(server, lost - MaxRemoval, lost)
+            .LastOf(found => found is { Kind: LogEventKind.Left, IsForced: true }) is { } leave
+        && EventIndex.Within(facts.Log.Side.Of(LogEventKind.VoterRemoved), leave.At - Moment, lost).Any();
 
     // A server is removed from the voters by a write, so only a removal before the first failed write counts.
     private static LostQuorum? FindByFailedStores(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
@@ -107,13 +114,13 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // Only a leader can add a server again, so one that it had removed does not help to elect the next.
     private static string DescribeFormerVoters(LogFacts facts, List<AbsentMember> gone, List<int> away)
     {
-        if (FindStart(facts) is not { } lost)
+        if (FindStart(facts) is null)
         {
             return "";
         }
 
         var byRemoval = gone.Select(one => one.Member).Union(away).Order()
-            .ToLookup(server => WasRemovedBy(facts, server, lost - MaxRemoval));
+            .ToLookup(server => WasRemovedBefore(facts, server));
         return byRemoval.Count < 2 ? DescribeUnseenRemoval(gone)
             : AdviseOrder(facts, [.. byRemoval[true]], [.. byRemoval[false]]);
     }

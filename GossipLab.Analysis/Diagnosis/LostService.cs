@@ -301,6 +301,10 @@ internal static class LostService
             _ when hasServer && IsLastingEnd(cause) => $"{copy}Start each server that is down, with its data, and stop "
                 + "no other meanwhile: writes need a majority of the servers. Replace one only while the others have a "
                 + $"leader. {cause.Advice}",
+            { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var frozen] }
+                when isLost && hasServer && LostQuorum.WasRemovedBefore(facts, frozen) =>
+                "A leader has removed it from the voters, so its return alone does not restore the majority. Bring "
+                + $"back the other servers first. Then let it continue, or restart it. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
                 when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
                 && !FrozenProcesses.IsBehindFirewall(facts, cause, ended) => "Start the server "

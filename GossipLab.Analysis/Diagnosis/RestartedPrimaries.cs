@@ -26,7 +26,8 @@ internal static class RestartedPrimaries
 
         var starts = FindStarts(facts).ToList();
         var runs = starts.Select(start => RunOf(facts, start)).Where(run => StaysPrimary(facts, run)).ToList();
-        var untold = runs.Where(run => !told.Exists(line => IsCopiedAt(run, line.At)) && !MayHaveSavedAll(facts, run))
+        var copied = told.SelectMany(line => FindSourcesOf(line, runs)).ToHashSet();
+        var untold = runs.Where(run => !copied.Contains(run) && !MayHaveSavedAll(facts, run))
             .ToLookup(run => LoadOf(facts, run) switch
             {
                 null => LogEventKind.LoadedNothing,
@@ -213,6 +214,18 @@ internal static class RestartedPrimaries
         run.FirstOf(found => found.Kind == LogEventKind.ReplicaConnected) is { } request && WasCopied(facts, run)
         && !facts.Within(request.At, request.At + Greeting).Any(found => found.Kind == LogEventKind.Synchronized)
         && !facts.DataWarnings.Exists(warning => warning.At >= run[0].At && warning.At - run[0].At <= MaxCopy);
+
+    // Two primaries can restart within the time that a copy can take. It is that of the one that served it last.
+    private static IEnumerable<List<LogEvent>> FindSourcesOf(LogEvent copy, List<List<LogEvent>> runs)
+    {
+        var near = runs.FindAll(run => IsCopiedAt(run, copy.At));
+        var latest = near.Max(run => (TimeSpan?)ServedAt(run));
+        return near.Where(run => latest - ServedAt(run) <= 2 * Settling
+            || near.Exists(other => other[0].Author == run[0].Author && ServedAt(other) == latest));
+
+        TimeSpan ServedAt(List<LogEvent> run) =>
+            run.Last(found => found.Kind == LogEventKind.ReplicaConnected && found.At <= copy.At + Settling).At;
+    }
 
     private static bool IsCopiedAt(List<LogEvent> run, TimeSpan at) =>
         run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && found.At <= at + Settling

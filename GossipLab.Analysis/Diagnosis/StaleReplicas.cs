@@ -170,7 +170,8 @@ internal static class StaleReplicas
             var missed = facts.TimeOf(away.From);
             return Warn(facts, won, WasCutOffWithPrimary(facts, away)
                 ? $"was cut off by {missed}, as was its primary, and no line tells whether the two reached each other"
-                : $"had itself been missed from {missed}, and no known line shows that it met its primary again");
+                : $"had itself been missed from {missed}, a timeout or more after its fault began, and no known line "
+                    + "shows that it met its primary again");
         }
 
         if (apart.LastOf(found => found.Kind == LogEventKind.PrimaryLost) is not { } loss)

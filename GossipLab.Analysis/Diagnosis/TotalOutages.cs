@@ -58,12 +58,14 @@ internal static class TotalOutages
             yield break;
         }
 
+        var rescue = facts.Log.Program.IsOfReplica is null ? ""
+            : " Copy the data files of all first: a primary that has not saved its keys empties its replica.";
         yield return new Interruption([.. facts.Authors.Order()], last.At, Until: null, IsOngoing: true)
         {
             Basis = TimeBasis.Exact,
             Text = $"All {facts.Authors.Count} members of these logs are shut down, the last since "
                 + $"{facts.TimeOf(last.At)}. Unless other members run, the cluster is unavailable. Start those "
-                + "that still belong to it, with their data.",
+                + $"that still belong to it, with their data.{rescue}",
         };
     }
 

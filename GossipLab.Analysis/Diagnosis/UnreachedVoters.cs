@@ -11,6 +11,7 @@ internal static class UnreachedVoters
     private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(3);
 
     // A leader tries a server again after 10 s at the latest.
+    private static readonly TimeSpan MaxDial = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns an incident for each voter that refuses connections and is not in the gossip.</summary>
@@ -48,7 +49,8 @@ internal static class UnreachedVoters
         var blocks = causes.FindAll(cause => cause is { Kind: FaultKind.BlockedRaft, Period.Until: not null });
         var attempts = lines.Where(found => !impaired.Contains(found.Author))
             .Where(found => !blocks.Exists(block => found.At <= block.To && block.Members.Any(found.Concerns)))
-            .TakeLast(MaxAttempts).Where(found => !causes.Exists(cause => PartialPartitions.Explains(cause, found)));
+            .TakeLast(MaxAttempts).Where(found => !causes.Exists(cause => PartialPartitions.Explains(cause, found)
+                || BeganInFaultOfAuthor(cause, found)));
         foreach (var same in attempts.GroupBy(found => found.Subject).TakeLast(MaxVoters))
         {
             var voter = MemberOf(facts, same.Last());
@@ -66,6 +68,13 @@ internal static class UnreachedVoters
             }
         }
     }
+
+    // A connection that began just before the repair still times out.
+    private static bool BeganInFaultOfAuthor(LikelyCause cause, LogEvent attempt) =>
+        cause is { Members: [var member], Period.Until: { } until } && member == attempt.Author
+        && attempt.Kind == LogEventKind.RaftTimeout && !Consistency.IsEnd(cause)
+        && cause.Outages.Any(outage => outage.IsFailed && outage.Member == member)
+        && attempt.At >= cause.Period.From && attempt.At <= until + MaxDial;
 
     // A leader waits longer after each refusal, so a short log has few. It would report a connection that succeeds.
     private static bool IsLong(LogFacts facts, LogEvent first, LogEvent last) => last.At - first.At >= MinSpan

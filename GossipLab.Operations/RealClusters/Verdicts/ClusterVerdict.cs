@@ -308,11 +308,15 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         members.Where(member => member.Answers).ToList() is [var only] && members.Count(one => one.HasFailed) > 1
             ? $"Only {only.Name} answers, and may itself be cut off: check from another machine too." : null;
 
-    // Those that do not answer can have replaced the primaries that do.
-    private static string? MinorityNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) =>
-        facts.Outage is not null && members.Count(member => !member.Answers) is > 1 and var others
-        && 2 * others >= members.Count
-            ? "The others can work behind a cut: check from another machine before you force a failover." : null;
+    // Unless their machines refuse connections, those that do not answer can have a leader or new primaries.
+    private static string? MinorityNote(IReadOnlyList<MemberReading> members, ClusterFacts facts)
+    {
+        var expected = members.Where(member => member.Condition != MemberCondition.Gone).ToList();
+        var unreached = expected.Count(member => member is { Answers: false, Refusal: null });
+        var isFailing = facts.Outage is not null || expected.Exists(member => member.HasFailed);
+        return isFailing && unreached > 1 && unreached < expected.Count && 2 * unreached >= expected.Count
+            ? "The others can work behind a cut: check from another machine before you change anything." : null;
+    }
 
     // The obvious repair can destroy the last copy of some keys.
     private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
@@ -324,8 +328,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "
             + "that returns can drop its keys, or empty another.",
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
-        { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A primary that was replaced drops the writes that its "
-            + "successor lacks when it returns: if one is among the failed members, save and copy its data first.",
+        { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A failed node drops its own keys when it returns as a "
+            + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
+            + "that primary, and run SAVE there.",
         _ => null,
     };
 

@@ -105,4 +105,9 @@ public sealed class LaterFaultTests
     [Fact]
     public void An_old_primary_that_follows_its_successor_may_have_dropped_its_writes() => Assert.Contains(
         "It became a replica at 19:42:13", Of("redis-copy-after-a-forced-rescue-is-under-way").DataWarnings[0]);
+
+    // n2 receives nothing until 20:10:10. Its connection to the healthy n3 times out a second later.
+    [Fact]
+    public void A_connection_that_began_before_a_repair_does_not_blame_its_target() =>
+        Assert.All(Of("consul-dial-times-out-after-a-one-way-cut").Incidents, one => Assert.NotNull(one.Period.Until));
 }

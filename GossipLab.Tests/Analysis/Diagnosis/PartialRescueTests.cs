@@ -53,4 +53,29 @@ public sealed class PartialRescueTests
     [Fact]
     public void A_failed_start_does_not_date_the_end_before_it() =>
         Assert.DoesNotContain("noticed at 19:53:20", Of("consul-all-are-killed-and-one-start-fails").State?.Headline);
+
+    // The primary n1 saves nothing, and its replica n5 saves 63 keys.
+    [Fact]
+    public void A_start_after_a_shutdown_of_all_nodes_can_empty_a_replica() => Assert.Contains(
+        "Copy the data files of all first", Of("redis-all-shut-down-and-only-a-replica-saves").Interruptions[0].Text);
+
+    // n1 restarts from an old append-only file. 18 s later n2 restarts without its keys.
+    [Fact]
+    public void The_loss_in_one_shard_does_not_hide_that_in_another() => Assert.Contains(
+        Of("redis-two-shards-restart-with-wrong-files").DataWarnings, text => text.Contains("n1 at 20:14:41"));
+
+    [Fact]
+    public void Files_that_are_overwritten_get_no_rescue() => Assert.DoesNotContain(
+        "copy its files", Assert.Single(Of("redis-forced-stale-replica-and-its-primary-is-back").DataWarnings));
+
+    // n1 is frozen. n2 is killed, and a second later the leader n3 writes the removal of n1.
+    [Fact]
+    public void A_removal_counts_before_it_is_committed()
+    {
+        var diagnosis = Of("consul-removal-is-appended-as-the-quorum-ends");
+
+        Assert.Contains("which holds for n1: bring back n2 first.", diagnosis.State?.Details);
+        Assert.StartsWith("n2 stopped", diagnosis.OngoingFirst[0].Title);
+        Assert.StartsWith("A leader has removed it", diagnosis.OngoingFirst[1].Advice);
+    }
 }

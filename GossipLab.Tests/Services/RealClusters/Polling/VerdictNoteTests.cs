@@ -58,7 +58,7 @@ public sealed class VerdictNoteTests
         MemberReading[] members = [Answering, new("n1", MemberCondition.Down)];
         var replaced = new ClusterFacts { AreAllSlotsServed = true, Unprotected = ["n4"] };
 
-        Assert.Contains("save and copy its data first", ClusterVerdict.Of(members, replaced).Text);
+        Assert.Contains("also if its primary has fewer or none", ClusterVerdict.Of(members, replaced).Text);
         Assert.Contains("copy the data files", ClusterVerdict.Of(members, new() { Outage = "No slots." }).Text);
     }
 }

@@ -1,0 +1,108 @@
+using static GossipLab.Analysis.Diagnosis.DataLosses;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds the failovers for which the logs neither show a loss of writes nor rule one out.</summary>
+internal static class PlainFailovers
+{
+    private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxRequest = TimeSpan.FromSeconds(5); // Then Redis gives up a manual failover.
+    private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
+
+    /// <summary>Returns the lines with which their winners took over.</summary>
+    /// <remarks>A replica that is asked to do so first waits for all writes of its primary, unless forced.</remarks>
+    public static List<LogEvent> Find(LogFacts facts) =>
+    [
+        .. from won in facts.Log.Events
+           where won.Kind == LogEventKind.Promoted && !IsWarnedOf(facts, won.At)
+           where !HasOldPrimaryContinued(facts, won) && !WasInSyncAtShutdown(facts, won)
+           where !facts.By(won.Author, won.At - MaxReconnect, won.At)
+               .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false })
+           select won,
+    ];
+
+    /// <summary>Returns one note for all of them; none if there is no such failover.</summary>
+    public static IEnumerable<string> Describe(LogFacts facts)
+    {
+        if (Find(facts) is not [.., var won] takeovers)
+        {
+            yield break;
+        }
+
+        var condition = MayLackRequest(facts, won)
+            ? ", unless somebody asked for that failover before its log begins" : "";
+        yield return $"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
+            + $"{facts.TimeOf(won.At)} are lost{condition}. {DescribeLead(facts, won)}"
+            + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won) + DescribeRescue(facts, won);
+    }
+
+    private static string DescribeLead(LogFacts facts, LogEvent won) => facts.Log.Side
+        .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At)
+            ? "The old primary was ahead (\"Requested offset for second ID\"), by writes or only by its pings."
+            : "No known line tells whether there were any.";
+
+    private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
+    {
+        0 => "",
+        <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}.",
+        _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}.",
+    };
+
+    // An excerpt can lack the restart after which a replica has no keys.
+    private static string DescribeUnseenCopy(LogFacts facts, LogEvent won) =>
+        facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
+            .Any(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost)
+            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no line shows a copy: check its DBSIZE.";
+
+    // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
+    private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
+            outage.IsOpen && !facts.Log.Members[outage.Member].HasLog
+            && (won.At - outage.From).Duration() <= MaxRequest)
+        && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused)
+            ? " If the old primary still runs, it has them until it rejoins: run SAVE there and copy its files before "
+                + "you repair the network."
+            : "";
+
+    // A primary that shuts down waits for its replicas, names those that lag, and then closes their connections.
+    private static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)
+    {
+        var last = facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
+            .LastOf(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost);
+        if (last is not { Kind: LogEventKind.PrimaryLost } loss || ReplicationPeers.IsDropped(facts.Log, loss))
+        {
+            return false;
+        }
+
+        var from = loss.At - MaxRequest;
+        var to = loss.At + ReplicationPeers.Closing;
+        return !EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicaLagging), from, to).Any()
+            && EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicasCompared), from, to).Any(line =>
+                line.Author == StaleReplicas.FindPrimary(facts, won.Author, loss.At + Moment)
+                && !(facts.Next(line.Author, LogEventKind.Started, line.At)?.At < won.At));
+    }
+
+    // A process that had writes which its successor lacks needs a new copy.
+    private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>
+        (StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) ?? FindSteppedDown(facts, won)) is { } former
+        && facts.By(former, won.At - MaxReconnect, won.At).All(found => found.Kind != LogEventKind.Started)
+        && facts.By(former, won.At, facts.End)
+            .FirstOf(found => IsChangeOfData(found) || found.Kind is LogEventKind.LoadedNothing or LogEventKind.Resumed)
+            is { Kind: LogEventKind.Synchronized };
+
+    // Only a primary learns of its successor as a primary, and then follows it. After a failure it can have restarted.
+    private static int? FindSteppedDown(LogFacts facts, LogEvent won)
+    {
+        var near = facts.Within(won.At - Moment, won.At + Moment).ToList();
+        var followers = near.FindAll(found => found.Kind == LogEventKind.Mentioned
+            && StaleReplicas.IsOfPrimary(facts, found)
+            && near.Exists(next => next.Kind == LogEventKind.Following && next.Author == found.Author));
+        return near.Count(found => found.Kind == LogEventKind.Promoted) == 1 && MayLackRequest(facts, won)
+            && !facts.Log.Events.Any(found => found.IsFailure || found.Kind == LogEventKind.Joined)
+            && followers.DistinctBy(found => found.Author).ToList() is [var only] ? only.Author : null;
+    }
+
+    private static bool MayLackRequest(LogFacts facts, LogEvent won) =>
+        LogCoverage.BeginsAfter(facts.Log.Members[won.Author], won.At - MaxRequest)
+        && !facts.Within(won.At - MaxReconnect, won.At).Any(found => found.IsFailure || found.IsForced);
+}
