@@ -95,7 +95,8 @@ internal static class DataLosses
         };
         var unknown = failovers is null ? "" : $" No line tells whether {failovers} lost any.";
         var extent = facts.DataWarnings.Exists(warning => warning.IsOfWholeShard)
-            ? "A shard lost all its keys, if it had any." : "That can include writes from long before.";
+            ? "One or more shards lost all their keys, if they had any."
+            : "That can include writes from long before.";
         return $"Data may have been lost {times}. {extent}{unknown}";
     }
 

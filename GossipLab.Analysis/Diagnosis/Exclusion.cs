@@ -57,5 +57,9 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
 
     /// <summary>Returns whether a problem concerns the member in this time.</summary>
     public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)
-        && found.At >= (found.Subject == Member ? From - Restart : From);
+        && found.At >= (IsMissOfMember(found) ? From - Restart : From);
+
+    // A member with a wrong key names all others as senders, whatever becomes of these later.
+    private bool IsMissOfMember(LogEvent found) =>
+        found.Subject == Member && found.Kind is not (LogEventKind.KeyMismatch or LogEventKind.Unencrypted);
 }

@@ -149,7 +149,8 @@ internal static class LastingFailures
         };
         var byWhom = DividedViews.ByWhom(facts, [outage]);
         var futile = FindFutileStart(facts, outage);
-        var rest = futile is { } start ? DescribeFutile(facts, start) : $", and has not come back.{silence} {fate}";
+        var rest = futile is { } start ? DescribeFutile(facts, start)
+            : $", and no known line shows its return.{silence} {fate}";
         var rejoin = futile is { } own && UnjoinedMembers.FindJoinOfItself(facts, own) is not null
             ? " If they do, tell it to join another member, or restart it." : "";
         return new LikelyCause(FaultKind.Unknown, [member])

@@ -37,7 +37,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         LogEvent[] lines = [.. facts.Log.Elections];
         var vacancies = new List<LeaderVacancy>();
         var terms = lines.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(MaxTerms);
-        foreach (var won in terms.Where(won => !LoneLeaders.IsLone(facts, won)))
+        foreach (var won in terms.Where(won => !LoneLeaders.IsLone(facts, won) || HaveOthersLeft(facts, won)))
         {
             var later = EventIndex.Within(lines, won.At, TimeSpan.MaxValue).Where(found => found != won);
             if (FindEnd(facts, won, later) is not { } end)
@@ -231,6 +231,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return $"The cluster had no leader for at least {LogFacts.Duration(election.At - From)}{condition}: {end}, and "
             + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
     }
+
+    // The last voter of a cluster elects itself alone too.
+    private static bool HaveOthersLeft(LogFacts facts, LogEvent won) => facts.Servers.Count > 1
+        && facts.Servers.Except([won.Author]).All(server => facts.About(server, TimeSpan.MinValue, won.At + Spreading)
+            .LastOf(found => found is { Kind: LogEventKind.Left or LogEventKind.Joined, IsSecondPool: false })
+            is { Kind: LogEventKind.Left, IsForced: false });
 
     // The first server that is back finds the end of the leader only seconds later. That one has been silent since.
     private static TimeSpan? FindLaterProof(LogFacts facts, IncidentPeriod silence) => facts.Vacancies

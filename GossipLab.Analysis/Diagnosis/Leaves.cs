@@ -24,6 +24,14 @@ internal static class Leaves
             .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
         leaves.RemoveAll(leave => leave.IsSecondPool && facts.About(member, leave.At, facts.End)
             .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: true } && found.Author != member));
+
+        // An excerpt can lack the start between an old leave and a later removal.
+        var met = facts.By(member).LastOf(found => found.Kind == LogEventKind.Joined && found.Subject != member)?.At;
+        if (leaves.Exists(leave => leave.At > met))
+        {
+            leaves.RemoveAll(leave => met - leave.At > 3 * MaxJoin);
+        }
+
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
         {
             [] => Absence.GoneFromSecondPool,

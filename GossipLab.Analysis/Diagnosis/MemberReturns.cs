@@ -3,6 +3,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Decides for each member of an incident whether it lasts. One that is out does not speak for all.</summary>
 internal static class MemberReturns
 {
+    private static readonly TimeSpan MaxFlagAfterRepair = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan MinSecondCut = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
@@ -67,9 +68,12 @@ internal static class MemberReturns
         // Only a member that runs on after the return of the others shows that a part of the cut has remained.
         var isShown = Array.Exists(rest, member => facts.Log.Members[member].Last > at + Moment);
         var last = FindLastSign(facts, cause, at);
+        var flag = facts.End - at <= MaxFlagAfterRepair && !facts.Log.Program.ReportsProbes
+            && Array.Exists(rest, member => ReplicaCauses.IsPrimary(facts, member))
+            ? " Or only its flag is left: that of a primary stays for up to twice cluster-node-timeout." : "";
         return cause with
         {
-            Title = $"{title}, so the network may be repaired, and what is still missing may have another cause.",
+            Title = $"{title}, so the network may be repaired, and what is still missing may have another cause.{flag}",
             Returned = back,
             Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
         };

@@ -208,6 +208,8 @@ public sealed record OutageBar(
     private static IEnumerable<OutageBar> FindImpairments(ClusterDiagnosis diagnosis, EndState state) =>
         from incident in diagnosis.Incidents
         where incident is { Kind: FaultKind.Unknown, Outages: [], Problems: [], Period.LastSeen: not null }
+            || (incident is { IsRejection: true, Problems: [_, ..], Members: [var rejected], Period.Until: null }
+                && state.Absent.All(one => one.Member != rejected))
             || incident.Kind is FaultKind.BlockedUdp or FaultKind.BlockedTcp or FaultKind.BlockedRaft
                 or FaultKind.LargePackets or FaultKind.FaultyLink or FaultKind.TlsMismatch
                 or FaultKind.DiskWriteFailed or FaultKind.OpenFileLimit

@@ -191,8 +191,8 @@ internal static class ReplacedPrimaries
                 + $"it has other writes that did not reach the replica, {DescribeWrites(facts, restarted)}";
         }
 
-        var delay = "A refusal begins at least cluster-node-timeout after the cut: with the default of 15 s, the cut "
-            + $"can date from {facts.TimeOf(same.Min(one => one.Sign.At) - MaxDelayOfRefusal)}.";
+        var delay = "A refusal begins 1 to 1.5 times cluster-node-timeout after the cut: with the default of 15 s, "
+            + $"the cut can date from {facts.TimeOf(same.Min(one => one.Sign.At) - MaxDelayOfRefusal)}.";
         return same is [var only]
             ? $"{names}, a primary, was cut off before it began to refuse commands {When(facts, same)}, and a replica "
                 + $"took over. {delay} If it took writes that did not reach the replica, {DescribeWrites(facts, only)}"

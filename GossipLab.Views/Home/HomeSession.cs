@@ -36,7 +36,13 @@ internal sealed class HomeSession(Lab lab, VisitorRuns runs, TimeProvider time, 
     /// <summary>Follows a new view of the lab.</summary>
     public void Note(LabView view)
     {
-        var member = view.Subject.Member ?? FindJustKilled(view);
+        var member = view.Subject.Member;
+        if (member is null && !IsTouring && FindJustKilled(view) is { } killed)
+        {
+            member = killed;
+            lab.SendAsync(new SetSubject(StageSubject.Of(killed))).Observe();
+        }
+
         if (!IsTouring && member != Death?.Member)
         {
             Death = null;
@@ -122,7 +128,7 @@ internal sealed class HomeSession(Lab lab, VisitorRuns runs, TimeProvider time, 
         Words = null;
         await tour.CancelAsync();
         tour.Dispose();
-        await lab.SendAsync(new SetPace(_pace), new JumpToLive(), new SelectNode(null), new Play());
+        await ReturnToPresentAsync();
     }
 
     public void Dispose()
@@ -132,19 +138,21 @@ internal sealed class HomeSession(Lab lab, VisitorRuns runs, TimeProvider time, 
             _tour.Cancel();
             _tour.Dispose();
             _tour = null;
-            lab.SendAsync(new Pause(), new SetPace(_pace)).Observe(); // The lab screen must not get the tour's pace.
+            ReturnToPresentAsync().Observe(); // In the past, a command in the lab screen would replace the death.
         }
     }
 
-    // The scenario can set its value just after the visitor's kill. The caption then follows that value.
+    // The scenario can set its value just after the visitor's kill. The caption would then follow that value.
     private static NodeId? FindJustKilled(LabView view) =>
         view.Scenario.Commands.Except(view.InitialScenario.Commands).Select(timed => timed.Command).LastOrDefault()
             is KillNode kill ? kill.Node : null;
 
     // The node that the caption has named comes first.
     private static NodeId? FindBeliever(LabView view, NodeId member) =>
-        view is { RunningRule: { Tone: Tone.Dead } rule, Subject.Member: not null }
-            ? rule.Node : view.Find(member)?.FirstBelievingDead;
+        view.RunningRule is { Tone: Tone.Dead } rule ? rule.Node : view.Find(member)?.FirstBelievingDead;
+
+    private async Task ReturnToPresentAsync() =>
+        await lab.SendAsync(new SetPace(_pace), new JumpToLive(), new SelectNode(null), new Play());
 
     private void Say(string words)
     {

@@ -271,7 +271,7 @@ internal static class RedisLog
             + "the primaries."),
         new(Source, "Failover election won", Harmless,
             "This replica is now a primary. Writes that the old primary had not yet sent to it are lost, unless the "
-            + "failover was requested."),
+            + "failover was requested without FORCE or TAKEOVER."),
         new(Source, "Currently unable to failover: Disconnected from <reason>", ActOnIt,
             "This replica has had no connection to its primary for too long, or never had one, so it does not take "
             + "over. See cluster-replica-validity-factor."),

@@ -112,7 +112,7 @@ public sealed class AfterCutTests
         var diagnosis = Of("valkey-writes-in-the-first-second-of-a-cut");
 
         Assert.Contains("lost between 10:36:30 and 10:36:43. That can include writes", diagnosis.State?.Headline);
-        Assert.Contains("at least cluster-node-timeout after the cut", diagnosis.DataWarnings[0]);
+        Assert.Contains("1.5 times cluster-node-timeout after the cut", diagnosis.DataWarnings[0]);
     }
 
     // The primary has been down for 31 s when its stale replica is forced to take over.

@@ -50,7 +50,7 @@ public sealed class LaterFaultTests
     [Fact]
     public void The_headline_tells_a_wiped_shard_from_some_lost_writes()
     {
-        const string Wipe = "A shard lost all its keys, if it had any.";
+        const string Wipe = "One or more shards lost all their keys, if they had any.";
 
         Assert.Contains(Wipe, Of("redis-empty-primary-with-an-empty-refused-replica").State?.Headline);
         Assert.DoesNotContain(Wipe, Of("redis-second-cut-while-still-flagged").State?.Headline);
@@ -110,4 +110,31 @@ public sealed class LaterFaultTests
     [Fact]
     public void A_connection_that_began_before_a_repair_does_not_blame_its_target() =>
         Assert.All(Of("consul-dial-times-out-after-a-one-way-cut").Incidents, one => Assert.NotNull(one.Period.Until));
+
+    // n3 and n2 leave. n1 is killed at 20:26:55. n2 starts at 20:27:20, and is removed at 20:28:27.
+    [Fact]
+    public void An_old_leave_is_not_the_state_of_a_member_that_has_run_since() => Assert.Contains(
+        "n2 was taken for failed and removed", TailsOf("consul-last-voter-is-killed-after-two-leaves", 30).State?.Text);
+
+    [Fact]
+    public void The_end_of_the_last_voter_is_a_time_without_a_leader() => Assert.Contains(
+        Of("consul-last-voter-is-killed-after-two-leaves").Interruptions,
+        one => one.Text.StartsWith("The cluster had no leader") && one.Text.Contains("n1 was elected at 20:28:07"));
+
+    // n4 gets a wrong key at 20:26:06, and n5 a wrong data center at 20:26:37.
+    [Fact]
+    public void A_rejection_has_its_own_time_and_a_bar()
+    {
+        var diagnosis = Of("consul-wrong-key-then-wrong-data-center");
+
+        var rejection = Assert.Single(diagnosis.Causes, one => one.Kind == FaultKind.Rejected);
+        Assert.StartsWith("noticed at 20:26:38", diagnosis.Describe(rejection));
+        Assert.Contains(
+            OutageBar.Of(diagnosis), bar => bar.Member == rejection.Members[0] && bar.To == diagnosis.State?.At);
+    }
+
+    // n1 and n5 are cut off until 20:28:16. The logs end 8 s later.
+    [Fact]
+    public void A_flag_that_outlasts_a_repair_need_not_be_another_fault() => Assert.Contains(
+        "Or only its flag is left", Of("redis-flag-of-a-primary-outlasts-its-repaired-cut").Summary);
 }

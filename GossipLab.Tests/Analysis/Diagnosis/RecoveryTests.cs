@@ -42,7 +42,7 @@ public sealed class RecoveryTests
     [Fact]
     public void A_primary_that_restarts_keeps_its_flag() => Assert.Contains(
         "n1 runs, but is still flagged as failed (noticed at 18:35:06). Data may have been lost at 18:35:12. "
-            + "A shard lost all its keys, if it had any. n2, n3, n4 and n6 refuse commands. The flag",
+            + "One or more shards lost all their keys, if they had any. n2, n3, n4 and n6 refuse commands. The flag",
         Between("redis-flag-outlasts-restart").State?.Text);
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class RedisClaimTests
     public void A_node_that_restarted_after_a_lost_majority_was_back() => Assert.EndsWith(
         "r2 is down (since 12:19:08). "
             + "Data may have been lost at about 12:18:03 and 12:18:25. "
-            + "A shard lost all its keys, if it had any.",
+            + "One or more shards lost all their keys, if they had any.",
         Of("valkey-shutdown-after-a-restart").State?.Headline);
 
     // A shard is down until 13:42:01. r4 is frozen from 13:41:35 to 13:42:23.

@@ -14,7 +14,7 @@ public sealed class RestartedPrimaryTests
     {
         var diagnosis = Of(Busy);
 
-        Assert.EndsWith("Data may have been lost at 02:20:30. A shard lost all its keys, if it had any.",
+        Assert.EndsWith("Data may have been lost at 02:20:30. One or more shards lost all their keys, if they had any.",
             diagnosis.State!.Headline);
         Assert.StartsWith("Data is lost, unless the shard was empty before: r2 at 02:20:30", diagnosis.Notes[0]);
     }

@@ -152,7 +152,8 @@ public sealed class SingleViewTests
         var diagnosis = Of("redis-only-votes-show-a-failover-behind-a-cut");
 
         Assert.EndsWith(
-            "Data may have been lost at about 05:43:00 and 05:44:29. A shard lost all its keys, if it had any.",
+            "Data may have been lost at about 05:43:00 and 05:44:29. "
+                + "One or more shards lost all their keys, if they had any.",
             diagnosis.State?.Headline);
         Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n3, a primary, was cut off"));
     }

@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
@@ -5,6 +6,7 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Views.Home;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Web.Features;
 
@@ -36,7 +38,9 @@ public sealed class HomeSessionTests
             session.Note(lab.View);
         }
 
+        await lab.SendAsync();
         Assert.Equal(new NodeId(HomeSession.Suggested), session.Death?.Member);
+        Assert.Equal(session.Death?.Member, lab.View.Subject.Member);
     }
 
     [Fact]
@@ -54,6 +58,29 @@ public sealed class HomeSessionTests
         session.Note(lab.View);
 
         Assert.Null(session.Death);
+    }
+
+    [Fact]
+    public async Task A_tour_that_is_left_for_the_lab_screen_returns_to_the_present()
+    {
+        using var rig = new SchedulerRig();
+        await using var lab = Open();
+        var time = new FakeTimeProvider();
+        var changes = Channel.CreateUnbounded<string?>();
+        HomeSession? session = null;
+        session = new HomeSession(lab, rig.Runs, time, () => changes.Writer.TryWrite(session?.Words));
+        await lab.PostAsync(await session.KillOrRestartAsync(session.Target));
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(MillisecondsUntilAllKnow)));
+        session.Note(lab.View);
+
+        var tour = session.ToggleWhyAsync();
+        Assert.Equal(HomeText.Searching, await changes.Reader.ReadAsync(TestContext.Current.CancellationToken));
+        Assert.Contains("n5", await changes.Reader.ReadAsync(TestContext.Current.CancellationToken));
+        session.Dispose();
+        await tour;
+        await lab.SendAsync();
+
+        Assert.True(lab.View.Timeline.IsAtEdge);
     }
 
     private static Lab Open() =>
