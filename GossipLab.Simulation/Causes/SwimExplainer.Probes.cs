@@ -31,7 +31,7 @@ internal sealed partial class SwimExplainer
             switch (sent.Message.Kind)
             {
                 case MessageKind.Ping when sent.Flight.To == subject && sent.Stamp.At == began.Stamp.At:
-                    AddMiss(node, entry, way, $"no answer to the direct ping #{sequence}");
+                    AddMiss(node, entry, way, $"no answer to the direct ping #{sequence} from {prober}");
                     break;
                 case MessageKind.PingRequest when sent.Message.Subject == subject:
                     AddMiss(node, entry, way, $"no answer through helper {sent.Flight.To}");
@@ -58,7 +58,7 @@ internal sealed partial class SwimExplainer
             && sent.Flight.To == subject && sent.Message.Sequence == (uint)began.What.Number);
         if (ping is not null && record.Messages.TryGetValue(ping.Flight.Id, out var way))
         {
-            AddMiss(node, entry, way, $"no answer to the direct ping #{ping.Message.Sequence}");
+            AddMiss(node, entry, way, $"no answer to the direct ping #{ping.Message.Sequence} from {prober}");
         }
     }
 

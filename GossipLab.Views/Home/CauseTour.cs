@@ -52,17 +52,9 @@ internal sealed class CauseTour(Lab lab, VisitorRuns runs, TimeProvider time)
             }
 
             cancel.ThrowIfCancellationRequested();
-            say(HomeText.Cause(index + 1, steps.Count, WordsOf(step)));
+            say(HomeText.Cause(index + 1, steps.Count, Shorten(step.Text)));
             await Task.Delay(StepTime, time, cancel);
         }
-    }
-
-    // The text of an effect need not name the node at which it happens.
-    private static string WordsOf(CauseNode step)
-    {
-        var words = Shorten(step.Text);
-        return step.Node.IsValid && !words.Split(' ', '.', ',', ':', '\'').Contains($"{step.Node}")
-            ? $"At {step.Node}: {words}" : words;
     }
 
     // A cause can have a chain of reasons. The caption has room for the cause and the last reason.

@@ -45,6 +45,7 @@ public sealed class StallFalseDeathTests
         var misses = CausesOf(suspicion).Where(cause => cause.Form == CauseForm.Absence).ToArray();
 
         var direct = Assert.Single(misses, miss => miss.Text.StartsWith("no answer to the direct ping"));
+        Assert.Matches(@"^no answer to the direct ping #\d+ from n\d+", direct.Text);
         Assert.Contains("n3 was paused from 3.0 s until 12.0 s", direct.Text);
         var indirect = misses.Where(miss => miss.Text.StartsWith("no answer through helper")).ToArray();
         Assert.Equal(3, indirect.Length);
