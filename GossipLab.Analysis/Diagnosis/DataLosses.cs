@@ -149,7 +149,7 @@ internal static class DataLosses
             var names = facts.NamesOf(unsure.ConvertAll(load => load.Author));
             var when = facts.Between(unsure.Min(load => load.At), unsure.Max(load => load.At));
             var last = unsure.MaxBy(load => load.At);
-            var latest = unsure.Exists(load => last.At - load.At > MaxReconnect)
+            var latest = unsure.Exists(load => last.At - load.At > 3 * Moment)
                 ? $" The last was {facts.NameOf(last.Author)}." : "";
             yield return $"{names} copied a primary that had no keys {when}. That is harmless only in a new or empty "
                 + $"shard.{latest} The logs do not tell whether this one had keys before. If it had, they are lost: "

@@ -40,9 +40,12 @@ internal static class EmptyServers
             return cause with { Title = title, Advice = advice };
         }
 
+        var rest = starts.Exists(start => LostQuorum.WasRemovedBefore(facts, start.Author))
+            ? "A leader has removed the old ID, and these logs end without one that could give the new ID a vote."
+            : "Only a leader with a majority can replace the old ID, and these logs end without one.";
         return cause with
         {
-            Title = $"{title} Only a leader with a majority can replace the old ID, and these logs end without one.",
+            Title = $"{title} {rest}",
             Advice = $"{Rescue} {cause.Advice}",
             Period = cause.Period with { Until = null, LastSeen = starts[^1].At },
         };

@@ -82,8 +82,9 @@ internal sealed class EventStore
         series.Last = found.At;
         series.Count++;
 
-        // Go writes the reason of an error last.
-        var length = found.Kind == LogEventKind.StartFailed ? 2 * MaxTextLength : MaxTextLength;
+        // Go writes the reason of an error last, and Raft the list of its voters.
+        var isLong = found.Kind is LogEventKind.StartFailed or LogEventKind.VoterRemoved;
+        var length = isLong ? 2 * MaxTextLength : MaxTextLength;
         var text = line[..Math.Min(line.Length, length)].Trim().ToString();
         _texts.Add(new StoredText(text, label.ToString(), series, series.Count));
         return _texts.Count - 1;

@@ -12,6 +12,15 @@ internal static class IdleReplicas
         var told = new HashSet<string?>();
         foreach (var member in facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle))
         {
+            if (FindDemotion(facts, member) is { } turn)
+            {
+                yield return $"{facts.NameOf(member)} was a primary until {facts.TimeOf(turn.At)}, and cannot reach "
+                    + "its successor. It still has its own keys, and may not take over by itself. Run SAVE there, and "
+                    + "copy its files. The return of the successor drops these keys. CLUSTER FAILOVER FORCE keeps "
+                    + "them, and drops what the successor has taken since.";
+                continue;
+            }
+
             var reason = ExplainIdleness(facts, member);
             var advice = LastCopies.HasStartedEmpty(facts, member)
                 ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
@@ -20,6 +29,17 @@ internal static class IdleReplicas
             yield return $"The replica {facts.NameOf(member)} runs and cannot reach its primary, but has not taken "
                 + $"over. {reason} {(told.Add(advice) ? advice : "The same steps apply.")}";
         }
+    }
+
+    // The process has served as a primary, and has copied nobody since.
+    private static LogEvent? FindDemotion(LogFacts facts, int member)
+    {
+        var run = facts.By(member).LatestFirst()
+            .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Started)).ToList();
+        var served = run.FirstOf(found =>
+            found.Kind == LogEventKind.ReplicaConnected && StaleReplicas.IsOfPrimary(facts, found));
+        return served is { } last && !LastCopies.HasStartedEmpty(facts, member)
+            ? facts.Next(member, LogEventKind.Following, last.At) : null;
     }
 
     // An election follows the verdict on a primary within about a second.

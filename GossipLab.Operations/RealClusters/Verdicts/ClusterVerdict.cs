@@ -330,7 +330,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
         { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A failed node drops its own keys when it returns as a "
             + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
-            + "that primary, and run SAVE there.",
+            + "that primary, and run SAVE on the failed node as soon as it answers.",
         _ => null,
     };
 

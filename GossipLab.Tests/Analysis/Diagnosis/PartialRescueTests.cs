@@ -78,4 +78,38 @@ public sealed class PartialRescueTests
         Assert.StartsWith("n2 stopped", diagnosis.OngoingFirst[0].Title);
         Assert.StartsWith("A leader has removed it", diagnosis.OngoingFirst[1].Advice);
     }
+
+    // All servers are killed, and n1 and n2 return. The gossip of these two has never listed n3.
+    [Fact]
+    public void The_list_of_the_remaining_voters_shows_a_removal() => Assert.Contains(
+        "which holds for n3: bring back n2 first.", Of("consul-voter-is-removed-without-a-leave").State?.Details);
+
+    [Fact]
+    public void A_wiped_server_whose_old_id_is_removed_has_no_vote()
+    {
+        var diagnosis = Of("consul-old-id-is-removed-without-a-majority");
+
+        Assert.Contains("which holds for n2: bring back n3 first.", diagnosis.State?.Details);
+        Assert.Contains("A leader has removed the old ID", diagnosis.Summary);
+    }
+
+    // n1 takes 20 writes behind a cut. Its successor n5 is killed before the repair.
+    [Fact]
+    public void A_former_primary_is_not_told_like_an_empty_replica() => Assert.Contains(
+        Of("redis-former-primary-waits-for-its-dead-successor").Notes,
+        note => note.StartsWith("n1 was a primary until 20:42:48") && note.Contains("still has its own keys"));
+
+    // n3 restarts while it flags n1, whose cut is repaired. It serves again by itself 31 s later.
+    [Fact]
+    public void A_saved_flag_is_no_fault_of_the_network()
+    {
+        var text = Of("valkey-restarted-primary-keeps-a-flag").State?.Text;
+
+        Assert.Contains("keeps the flags that it had saved", text);
+        Assert.DoesNotContain("check the network", text);
+    }
+
+    [Fact]
+    public void A_later_empty_copy_is_told_from_those_of_the_creation() => Assert.Contains(
+        Of("redis-tails-of-a-wipe-just-after-the-creation").Notes, note => note.Contains("The last was n5."));
 }
