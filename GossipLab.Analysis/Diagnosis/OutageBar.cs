@@ -110,7 +110,7 @@ public sealed record OutageBar(
         bars.AddRange(state.Absent.Select(absent => FindLasting(absent, state)).OfType<OutageBar>()
             .Where(bar => !known[bar.Member].Any(other => other.Tells(bar))));
         bars.AddRange(FindUnknown(diagnosis.Log, state));
-        bars.AddRange(FindNonVoters(diagnosis.Log, state, known));
+        bars.AddRange(FindNonVoters(diagnosis, state, known));
         bars.AddRange(FindImpairments(diagnosis, state));
         bars.AddRange(FindGaps(diagnosis, state, bars.ToLookup(bar => bar.Member)));
         return [.. bars.SelectMany(bar => DivideAtVerdict(bar, outages[bar.Member])).OrderBy(bar => bar.From)];
@@ -223,11 +223,14 @@ public sealed record OutageBar(
         select part;
 
     // A server that is back in the gossip still does not count for the majority.
-    private static IEnumerable<OutageBar> FindNonVoters(ClusterLog log, EndState state, ILookup<int, OutageBar> bars) =>
+    // No line need tell when it lost its vote, so the bar begins with the last event that can have caused that.
+    private static IEnumerable<OutageBar> FindNonVoters(
+        ClusterDiagnosis diagnosis, EndState state, ILookup<int, OutageBar> bars) =>
         from server in state.NonVoters
-        let removals = log.VoteChanges.Where(found => found.Kind == LogEventKind.PeerRemoved && found.Subject == server)
+        let turns = diagnosis.Log.VoteChanges.Where(found => found.Kind == LogEventKind.PeerRemoved)
+            .Concat(diagnosis.Restarts).Where(found => found.Subject == server)
         let returns = bars[server].Where(bar => bar.Kind is not OutageBarKind.MissedByImpaired && bar.To < state.At)
-        from since in returns.Select(bar => bar.To).Concat(removals.Select(found => found.At)).Order().TakeLast(1)
+        from since in returns.Select(bar => bar.To).Concat(turns.Select(found => found.At)).Order().TakeLast(1)
         select new OutageBar(server, OutageBarKind.WithoutVote, since, state.At, []);
 
     // From a shutdown to the next start.

@@ -1,4 +1,5 @@
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
@@ -143,9 +144,18 @@ internal sealed class HomeSession(Lab lab, VisitorRuns runs, TimeProvider time, 
     }
 
     // The scenario can set its value just after the visitor's kill. The caption would then follow that value.
-    private static NodeId? FindJustKilled(LabView view) =>
-        view.Scenario.Commands.Except(view.InitialScenario.Commands).Select(timed => timed.Command).LastOrDefault()
-            is KillNode kill ? kill.Node : null;
+    private static NodeId? FindJustKilled(LabView view)
+    {
+        var scripted = view.InitialScenario.Commands;
+        if (view.Membership != MembershipKind.Swim
+            || view.Scenario.Commands.Except(scripted).ToList() is not [.., { Command: KillNode kill } last])
+        {
+            return null;
+        }
+
+        var isOvertaken = scripted.Any(one => one.Command is SetValue && one.At >= last.At && one.At <= view.Now);
+        return isOvertaken ? kill.Node : null;
+    }
 
     // The node that the caption has named comes first.
     private static NodeId? FindBeliever(LabView view, NodeId member) =>
