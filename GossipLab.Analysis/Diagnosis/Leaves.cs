@@ -32,6 +32,11 @@ internal static class Leaves
             leaves.RemoveAll(leave => met - leave.At > 3 * MaxJoin);
         }
 
+        if (FindStartBeforeLateLeave(facts, member, leaves) is { } restart)
+        {
+            return new AbsentMember(member, Absence.NotRejoined, new(restart.At, TimeBasis.Exact));
+        }
+
         var kind = leaves.FindAll(found => !found.IsSecondPool) switch
         {
             [] => Absence.GoneFromSecondPool,
@@ -62,6 +67,15 @@ internal static class Leaves
             && DividedViews.LastingOf(facts, absent.Member).Exists(one => StoppedProcesses.SawLeave(facts, one, stop));
         return hasLeft ? FindNotRejoined(facts, absent.Member) ?? absent : absent;
     }
+
+    // A member that has missed a leave can learn of it after the next start. One that leaves reports that itself.
+    private static LogEvent? FindStartBeforeLateLeave(LogFacts facts, int member, List<LogEvent> leaves) =>
+        leaves is [var last, ..] && leaves.TrueForAll(leave => leave.Author != member && !leave.IsForced)
+        && facts.Log.Members[member].Last > last.At && facts.Restarts.LastOf(one => one.Author == member) is { } start
+        && facts.By(member, TimeSpan.MinValue, start.At).Any(found => found is { Kind: LogEventKind.Left } own
+            && own.Subject == member)
+        && leaves.TrueForAll(leave => leave.At > start.At) && !facts.OutagesOf(member).Any(one => one.From > start.At)
+            ? start : null;
 
     // Nobody misses a member that has left, or tries to reach it.
     private static AbsentMember? FindNotRejoined(LogFacts facts, int member)

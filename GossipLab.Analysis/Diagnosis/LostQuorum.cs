@@ -136,7 +136,8 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             return "";
         }
 
-        var byRemoval = gone.Select(one => one.Member).Union(away).Order()
+        var running = facts.Servers.Where(server => WasRemovedBefore(facts, server));
+        var byRemoval = gone.Select(one => one.Member).Union(away).Union(running).Order()
             .ToLookup(server => WasRemovedBefore(facts, server));
         return byRemoval.Count < 2 ? DescribeUnseenRemoval(gone)
             : AdviseOrder(facts, [.. byRemoval[true]], [.. byRemoval[false]]);

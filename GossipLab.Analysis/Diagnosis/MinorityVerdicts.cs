@@ -50,8 +50,10 @@ internal static class MinorityVerdicts
 
         // The last word of a witness that is down can be about an earlier fault.
         var down = state.Absent.Where(one => one.Kind == Absence.Down).Select(one => one.Member).ToList();
-        if (members.All(member => Witnesses.Of(facts, member).Except(down).Any()))
+        var scope = "In these logs";
+        if (accusers.Intersect(down).Any() && members.All(member => Witnesses.Of(facts, member).Except(down).Any()))
         {
+            scope = "Of the members that run,";
             accusers = [.. accusers.Except(down)];
         }
 
@@ -62,8 +64,8 @@ internal static class MinorityVerdicts
 
             // One failure in a single log is the usual case.
             [_] when facts.OnlyAuthor >= 0 && members.Length == 1 => null,
-            [var only] => $"In these logs only {facts.NameOf(only)} misses {names}: it may itself be cut off.",
-            _ => $"In these logs only {facts.NamesOf(accusers)} miss {names}: they may themselves be cut off.",
+            [var only] => $"{scope} only {facts.NameOf(only)} misses {names}: it may itself be cut off.",
+            _ => $"{scope} only {facts.NamesOf(accusers)} miss {names}: they may themselves be cut off.",
         };
     }
 

@@ -19,6 +19,8 @@ public enum TimelineEnding
 /// </summary>
 public static class TimelineEndings
 {
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns the ending for a member.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
     /// <param name="member">Index of the member.</param>
@@ -27,8 +29,15 @@ public static class TimelineEndings
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
         ArgumentNullException.ThrowIfNull(bars);
-        if (diagnosis.State is not { } state || diagnosis.Log.IsFiltered
-            || bars.Any(bar => bar.Kind == OutageBarKind.Unknown && bar.To >= state.At))
+        if (diagnosis.State is not { } state || diagnosis.Log.IsFiltered)
+        {
+            return TimelineEnding.Unknown;
+        }
+
+        // A member can have ended behind a cut of which the end is unknown.
+        var isDown = state.Absent.Any(one => one is { Kind: Absence.Down, AsOf: null } && one.Member == member)
+            && bars.Any(bar => bar.Kind == OutageBarKind.Failed && bar.To >= state.At);
+        if (!isDown && bars.Any(bar => bar.Kind == OutageBarKind.Unknown && bar.To >= state.At))
         {
             return TimelineEnding.Unknown;
         }
@@ -67,7 +76,8 @@ public static class TimelineEndings
     public static TimeSpan? FindUnprovedVacancy(ClusterDiagnosis diagnosis)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
-        if (diagnosis.TimesWithoutLeader.Count == 0 || OfVacancies(diagnosis) == TimelineEnding.Lasting)
+        if (diagnosis.TimesWithoutLeader.Count == 0 || OfVacancies(diagnosis) == TimelineEnding.Lasting
+            || LeadsAtEnd(diagnosis))
         {
             return null;
         }
@@ -90,6 +100,13 @@ public static class TimelineEndings
             && diagnosis.State is { HasLostQuorum: false } && !diagnosis.Log.IsFiltered;
         return isOver ? TimelineEnding.Over : TimelineEnding.Unknown;
     }
+
+    // A leader without a majority steps down within seconds, and its log goes on until the end.
+    private static bool LeadsAtEnd(ClusterDiagnosis diagnosis) => diagnosis.State is { } state
+        && diagnosis.Log.Elections.LastOf(RaftServers.IsOfLeader) is { Kind: LogEventKind.LeadershipAcquired } won
+        && state.At - diagnosis.Log.Members[won.Author].Last <= Lease
+        && state.Absent.All(one => one.Member != won.Author)
+        && !diagnosis.Restarts.Any(start => start.Author == won.Author && start.At > won.At);
 
     private static bool IsAboutMember(OutageBar bar) =>
         bar.Kind is not (OutageBarKind.MissedByImpaired or OutageBarKind.OneSided);

@@ -330,7 +330,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
         { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A failed node drops its own keys when it returns as a "
             + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
-            + "that primary, and run SAVE on the failed node as soon as it answers.",
+            + "that primary, and run SAVE on the failed node as soon as it answers. Save the primary too: it drops its "
+            + "keys if the failed node was forced to take over behind a cut.",
         _ => null,
     };
 

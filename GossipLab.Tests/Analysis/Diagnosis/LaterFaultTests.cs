@@ -137,4 +137,25 @@ public sealed class LaterFaultTests
     [Fact]
     public void A_flag_that_outlasts_a_repair_need_not_be_another_fault() => Assert.Contains(
         "Or only its flag is left", Of("redis-flag-of-a-primary-outlasts-its-repaired-cut").Summary);
+
+    // n3 is killed and n1 leaves. Both start after the kill of n2, and n3 learns of that leave 25 s later.
+    [Fact]
+    public void An_old_leave_is_no_second_departure()
+    {
+        var text = Of("consul-old-leave-reaches-a-restarted-server").State?.Text;
+
+        Assert.Contains("n1 was started again", text);
+        Assert.Contains("which holds for n1 and n3: bring back n2 first.", text);
+    }
+
+    // n3 and n4 are cut off, and n4 is killed there. n1 leads until the end, while n3 stays outside.
+    [Fact]
+    public void The_timeline_has_the_dead_member_and_the_leader_of_the_headline()
+    {
+        var diagnosis = Of("consul-client-is-killed-behind-a-repaired-cut");
+
+        var bars = OutageBar.Of(diagnosis).Where(bar => diagnosis.Log.Members[bar.Member].Name == "n4").ToList();
+        Assert.Equal(TimelineEnding.Lasting, TimelineEndings.OfMember(diagnosis, bars[0].Member, bars));
+        Assert.Null(TimelineEndings.FindUnprovedVacancy(diagnosis));
+    }
 }

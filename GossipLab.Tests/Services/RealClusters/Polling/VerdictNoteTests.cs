@@ -59,6 +59,7 @@ public sealed class VerdictNoteTests
         var replaced = new ClusterFacts { AreAllSlotsServed = true, Unprotected = ["n4"] };
 
         Assert.Contains("also if its primary has fewer or none", ClusterVerdict.Of(members, replaced).Text);
+        Assert.Contains("Save the primary too", ClusterVerdict.Of(members, replaced).Text);
         Assert.Contains("copy the data files", ClusterVerdict.Of(members, new() { Outage = "No slots." }).Text);
     }
 }
