@@ -39,7 +39,8 @@ public sealed class RedisNodeTests
         await watch.UntilAsync(() => watch.Believe(ObservedBelief.Dead, names[3], names[..3]));
         nodes.Resume(3);
         await watch.UntilAsync(() => watch.Believe(ObservedBelief.Alive, names[3], names[..4]));
-        await watch.UntilAsync(() => watch.Verdict is { Kind: VerdictKind.Down, Disputed: [], Notes: [_] });
+        await watch.UntilAsync(() => watch.Verdict is { Kind: VerdictKind.Down, Disputed: [], Notes: [_, _] });
+        Assert.StartsWith("Before you start a node", watch.Verdict.Notes[0]);
     }
 
     [Fact]
