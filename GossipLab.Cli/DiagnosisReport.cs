@@ -31,6 +31,7 @@ internal static class DiagnosisReport
 
         text.Append(effects[false].Any() ? "\n" : "");
         text.AppendJoin("", effects[false].Select(effect => Line($"Effect: {effect}")));
+        AddRoles(text, diagnosis);
         if (log.UnknownWarnings is { } unknown)
         {
             Add(text.Append('\n'), "?", unknown);
@@ -59,6 +60,28 @@ internal static class DiagnosisReport
     private static string SubjectOf(ClusterDiagnosis diagnosis) =>
         diagnosis is { Causes: [var first, ..], OngoingFirst: { Count: > 1 } all }
             ? $" of incident {all.ToList().IndexOf(first) + 1}" : "";
+
+    private static void AddRoles(StringBuilder text, ClusterDiagnosis diagnosis)
+    {
+        if (diagnosis.State?.Roles is not [_, ..] roles)
+        {
+            return;
+        }
+
+        var log = diagnosis.Log;
+        string[][] rows =
+        [
+            ["node", "role in its last line", "state at the end", "last line"],
+            .. roles.Select(node =>
+                new[] { log.Members[node.Member].Name, node.Role, node.State, log.Times.Write(node.LastLine) }),
+        ];
+        var widths = rows[0].Select((_, column) => rows.Max(row => row[column].Length)).ToList();
+        text.Append('\n');
+        foreach (var row in rows)
+        {
+            text.Append(Line(string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd()));
+        }
+    }
 
     private static void AddMessages(StringBuilder text, ClusterLog log)
     {

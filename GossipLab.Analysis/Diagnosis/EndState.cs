@@ -25,8 +25,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>The times at which data was lost, or may have been.</summary>
     public IReadOnlyList<TimeSpan> TimesOfDataLoss { get; internal init; } = [];
 
+    /// <summary>The role of each node that has a log; empty unless the program has primaries and replicas.</summary>
+    public IReadOnlyList<ShardMember> Roles { get; internal init; } = [];
+
     /// <summary>The members behind a cut whose logs all end early, so that nothing shows their state.</summary>
     internal IReadOnlyList<int> Unseen { get; init; } = [];
+
+    /// <summary>The nodes whose last line on their state says that they refuse commands, and that may run.</summary>
+    internal IReadOnlyList<int> Refusing { get; private init; } = [];
 
     /// <summary>The servers that run, but that lines show without a vote in Raft.</summary>
     internal IReadOnlyList<int> NonVoters { get; init; } = [];
@@ -110,7 +116,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {facts.TimeOf(facts.End)}, {string.Join("; ", sentences)}.";
-        var state = new EndState(facts.End, absent, text) { Headline = text };
+        var state = new EndState(facts.End, absent, text) { Headline = text, Refusing = refusing };
         text = string.Join(' ', LastEvidence.DescribeUnnamedDetails(facts, absent).Prepend(text));
         if (absent.Count > 0 && UnseenFailures.HaveAllReturned(facts)
             && !UnseenFailures.AreAllAccountedFor(facts, absent))
@@ -228,7 +234,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         return remarks;
     }
 
-    private static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
+    /// <summary>Returns whether a member that counts as down may still run.</summary>
+    internal static bool MayRun(LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember one) =>
         one.Kind == Absence.Down && !ReportedExits.IsDown(facts, one.Member)
         && causes.Any(cause => SilentMembers.IsOnlySilent(cause, one.Member)
             || facts.Log.Members[one.Member] is { IsInferred: true, HasLog: false }
@@ -377,8 +384,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     }
 
     /// <summary>Returns whether a log ends early. Without probes, all logs end long before they are read.</summary>
-    internal static bool HasFallenSilent(LogFacts facts, int member) => facts.End - facts.Log.Members[member].Last
-        > (facts.Log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue);
+    internal static bool HasFallenSilent(LogFacts facts, int member) => HasFallenSilent(facts.Log, member, facts.End);
+
+    /// <summary>Returns the same for a log that ends at a time.</summary>
+    internal static bool HasFallenSilent(ClusterLog log, int member, TimeSpan end) =>
+        end - log.Members[member].Last > (log.Program.ReportsProbes ? MaxSilence : TimeSpan.MinValue);
 
     private static IEnumerable<string> DescribeSilence(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)

@@ -145,7 +145,7 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var isOngoing = facts.End - last <= MaxPause && !facts.Log.IsFiltered && failing.Length > 0
             && RaftServers.FindSignOfRepair(facts, last) is null && RaftPort.FindRepair(facts, Attempts) is null;
         var end = isOngoing ? "A success leaves no line, so that may be still going on."
-            : "No known line tells whether or when that ended.";
+            : "No known line tells whether or when that ended. Requests on open connections can have failed later.";
         if (FindRepair(facts) is { } repair)
         {
             end = $"A connection worked again at {facts.TimeOf(repair)}.";

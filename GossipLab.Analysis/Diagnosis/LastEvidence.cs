@@ -200,8 +200,9 @@ internal static class LastEvidence
 
     /// <summary>Returns the effect of the primaries that refuse connections while the other nodes serve.</summary>
     public static IEnumerable<Interruption> FindUnservedShards(LogFacts facts, EndState state) =>
-        from refusal in state.MayLackMembers ? [] : FindLastingRefusals(facts, [])
+        from refusal in FindLastingRefusals(facts, [])
         let replica = refusal.First.Author
+        where !state.MayLackMembers || (state.Refusing.SequenceEqual([replica]) && facts.OnlyAuthor < 0)
         where facts.Next(replica, LogEventKind.Promoted, refusal.Last) is null
         select new Interruption([replica], refusal.First.At, Until: null, IsOngoing: true)
         {

@@ -55,7 +55,12 @@ internal static class LastLines
         }
 
         var member = facts.Log.Members[absent.Member];
-        var hasRunOn = member.Last - leave.At > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
+
+        // A member that has missed a leave can report it after the next start. One that leaves reports that itself.
+        var isHearsay = absent.Kind == Absence.Left && facts.By(absent.Member, absent.Since.At, facts.End)
+            .All(found => found.Subject != absent.Member || !IsLeave(found));
+        var left = isHearsay ? absent.Since.At : leave.At;
+        var hasRunOn = member.Last - left > Ending && OwnLines.FindFinalShutdown(facts, absent.Member) is null;
         var isOutdated = absent.Kind switch
         {
             Absence.Removed => hasRunOn && !IsWatched(facts, absent.Member, leave.At) && !StaysOut(facts, leave),
@@ -155,7 +160,7 @@ internal static class LastLines
         }
 
         return facts.Log.Members[member].Last is { } last
-            ? $"{name} ran after that, and wrote its last line at {facts.TimeOf(last)}."
+            ? $"{name} ran after it was reported gone, and wrote its last line at {facts.TimeOf(last)}."
             : $"No log covers all the time since the leave of {name}.";
     }
 

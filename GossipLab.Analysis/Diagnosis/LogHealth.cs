@@ -376,11 +376,18 @@ internal static class LogHealth
     // Without probes, a node writes nothing while all is well, so each must have said that it serves.
     private static string? FindTooFew(LogFacts facts)
     {
-        var last = facts.Authors.Select(member => facts.By(member).LastOrDefault(found => found.Kind
+        var last = facts.Authors.ToLookup(member => facts.By(member).LastOrDefault(found => found.Kind
             is LogEventKind.Started or LogEventKind.Stopped or LogEventKind.Available or LogEventKind.Joined).Kind);
-        return facts.Authors.Count > 1 && last.All(kind => kind is LogEventKind.Available or LogEventKind.Joined)
-            ? null : "No failure is reported, but these lines are too few to call it healthy. Use the logs of several "
+        var serving = last[LogEventKind.Available].Count() + last[LogEventKind.Joined].Count();
+        int[] stopped = [.. last[LogEventKind.Stopped]];
+        if (serving <= 1 || serving + stopped.Length < facts.Authors.Count)
+        {
+            return "No failure is reported, but these lines are too few to call it healthy. Use the logs of several "
                 + "nodes that have started and still run.";
+        }
+
+        return stopped.Length == 0 ? null : $"No failure is reported, but no line shows a start after the shutdown "
+            + $"of {facts.NamesOf(stopped)}. The others flag a node only after cluster-node-timeout.";
     }
 
     // Of these, a healthy cluster has one now and then.

@@ -330,8 +330,8 @@ internal static class OpenQuestions
             var last = about.FindLast(found => found.Kind == LogEventKind.Suspicion);
             var hasPassed = facts.Log.Members[last.Author].Last - last.At > UsualSuspicion
                 && !HasVerdict(facts, member, about.Find(found => found.Kind == LogEventKind.Suspicion).At);
-            return hasPassed ? $"{name} was suspected. No verdict followed, as after a quick restart or a short "
-                + "pause. " : $"{name} was suspected. ";
+            return hasPassed ? $"{name} was suspected. These lines have no verdict, as after a quick restart or a "
+                + "short pause. " : $"{name} was suspected. ";
         }
 
         if (Count(about, LogEventKind.UnexpectedPing) > 0)

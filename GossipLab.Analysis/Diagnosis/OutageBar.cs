@@ -93,7 +93,9 @@ public sealed record OutageBar(
                 parts = [early, bar with { From = later }];
             }
 
-            bars.AddRange(parts.SelectMany(part => DivideAtRepair(part, cause)));
+            var isOutside = absent is { Kind: Absence.Unreached, AsOf: null }
+                && !EndState.HasFallenSilent(diagnosis.Log, outage.Member, state.At);
+            bars.AddRange(parts.SelectMany(part => DivideAtRepair(part, cause, isOutside)));
             if (cause is not null && OwnSideFailures.IsIn(outage, cause) && !IsOfMinority(outage, outages))
             {
                 int[] own = [.. witnesses.Except(cause.Members)];
@@ -130,11 +132,12 @@ public sealed record OutageBar(
     }
 
     // After a sign of a repair, a member is still missed, but need no longer be cut off.
-    // One that is still missed when the cut is over has another fault.
-    private static OutageBar[] DivideAtRepair(OutageBar bar, LikelyCause? cut)
+    // If it runs, it has not rejoined. One that is still missed when the cut is over has another fault.
+    private static OutageBar[] DivideAtRepair(OutageBar bar, LikelyCause? cut, bool runsOutside)
     {
+        var afterSign = runsOutside ? OutageBarKind.Away : OutageBarKind.Unknown;
         var (repair, sequel) = cut?.Period.Until is { } until && bar.To - until > MaxSuspicion
-            ? (until, OutageBarKind.Failed) : (cut?.RepairedAt, OutageBarKind.Unknown);
+            ? (until, OutageBarKind.Failed) : (cut?.RepairedAt, afterSign);
         return bar.Kind == OutageBarKind.CutOff && repair is { } at && at > bar.From && at < bar.To
             ? [bar with { To = at }, bar with { Kind = sequel, From = at }] : [bar];
     }

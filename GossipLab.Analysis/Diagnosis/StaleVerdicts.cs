@@ -81,7 +81,7 @@ internal static class StaleVerdicts
 
         // The last lines of all logs can lack the return, and still have the verdict of a member that has ended.
         if (facts.Log.Program.ReportsProbes && facts.Log.Members[outage.Member].First > last
-            && !facts.By(outage.Member).Any(found => found.Kind == LogEventKind.Suspicion || found.IsFailure)
+            && !facts.By(outage.Member).Any(found => MayShowCut(facts, found))
             && !LastLines.IsWatched(facts, outage.Member, last))
         {
             return true;
@@ -90,6 +90,11 @@ internal static class StaleVerdicts
         return facts.By(outage.Member, last, facts.End).Any(found => found.At > last && IsSignOfLife(facts, found))
             && outage.Listers.All(lister => IsGone(facts, lister) || MayRefuseConnections(facts, lister));
     }
+
+    // To miss a member whose machine still accepts connections is no sign of being cut off.
+    private static bool MayShowCut(LogFacts facts, LogEvent line) =>
+        (line.Kind == LogEventKind.Suspicion || line.IsFailure)
+        && !facts.OutagesOf(line.Subject).Any(outage => outage.IsListening && outage.Contains(line.At));
 
     // A member that really is down is also missed by those that go on.
     private static bool HasLostItsWitnesses(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes

@@ -52,6 +52,7 @@ internal static class StateRemarks
         {
             Text = string.Join(' ', remarks.Prepend(state.Text)),
             TimesOfDataLoss = facts.DataWarnings.ConvertAll(warning => warning.At),
+            Roles = ShardMembers.Of(facts, causes, state),
             NonVoters = [.. RaftServers.FindWithoutVote(facts, state)],
         };
         var quorum = LostQuorum.Find(facts, causes, state);

@@ -7,8 +7,10 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 public sealed class ExtentOfOutageTests
 {
     [Fact]
-    public void One_node_that_requires_full_coverage_does_not_make_the_cluster_unavailable() => Assert.StartsWith(
-        "n4 has been unable", Assert.Single(Of("redis-restart-undoes-partial-coverage").Interruptions).Text);
+    public void One_node_that_requires_full_coverage_does_not_make_the_cluster_unavailable() => Assert.Collection(
+        Of("redis-restart-undoes-partial-coverage").Interruptions,
+        shard => Assert.StartsWith("n4 has not replaced its primary", shard.Text),
+        node => Assert.StartsWith("n4 has been unable", node.Text));
 
     [Fact]
     public void A_line_in_the_second_of_a_warning_shows_that_the_logs_are_not_filtered() =>

@@ -79,7 +79,7 @@ public sealed class LastEvidenceTests
 
         Assert.Contains("s1 was taken for failed and removed", diagnosis.State?.Text);
         Assert.Contains("s1 was suspected.", diagnosis.Summary);
-        Assert.DoesNotContain("No verdict followed", diagnosis.Summary);
+        Assert.DoesNotContain("These lines have no verdict", diagnosis.Summary);
     }
 
     [Theory]

@@ -23,7 +23,7 @@ public sealed class VoteRequestTests
         Assert.Contains(sign, cut.Title);
         Assert.StartsWith(advice, cut.Advice);
         Assert.Equal(IncidentStatus.Unknown, cut.Period.Status);
-        Assert.Equal(OutageBarKind.Unknown, OutageBar.Of(diagnosis).Last(bar => bar.Member == cut.Members[0]).Kind);
+        Assert.Equal(OutageBarKind.Away, OutageBar.Of(diagnosis).Last(bar => bar.Member == cut.Members[0]).Kind);
     }
 
     [Fact]

@@ -38,6 +38,14 @@ internal static class DiagnoseText
     public const string TimelineLead =
         "Each member has a line. An empty place does not prove health: a fault need not show in the logs.";
 
+    public const string Roles = "Primaries and replicas";
+    public const string RolesLead =
+        "Each log has a row. Its role is the one in its own last line. \"Not flagged\" does not prove health.";
+
+    public const string Node = "Node";
+    public const string Role = "Role";
+    public const string StateAtEnd = "At the end";
+    public const string LastLine = "last line";
     public const string ShownTime = "Time shown";
     public const string WholeLogs = "Whole logs (marks have a minimum width)";
     public const string Members = "Members";
@@ -192,6 +200,7 @@ internal static class DiagnoseTestIds
     public const string Timeline = "diagnose-timeline";
     public const string ShownTime = "diagnose-shown-time";
     public const string Members = "diagnose-members";
+    public const string Roles = "diagnose-roles";
     public const string Check = "diagnose-check";
     public const string Messages = "diagnose-messages";
     public const string Guide = "diagnose-guide";

@@ -1,0 +1,127 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What the log of one node last shows of its place in a cluster with replicas.</summary>
+/// <param name="Member">Index of the node.</param>
+/// <param name="Role">Its role in words, such as "replica of n1"; "unknown" if no line tells.</param>
+/// <param name="State">What the state at the end says of it, in a few words, such as "may be down".</param>
+/// <param name="LastLine">Time of its last line. The role holds for that time.</param>
+public sealed record ShardMember(int Member, string Role, string State, TimeSpan LastLine);
+
+/// <summary>Lists who is a primary and who follows whom. Each node is the only source for its own role.</summary>
+internal static class ShardMembers
+{
+    private const string Unknown = "unknown";
+    private const string MayBeDown = "may be down";
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns a row for each log, those of one shard together; empty if under two tell a role.</summary>
+    public static List<ShardMember> Of(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
+    {
+        if (!facts.Log.Program.HasCluster || facts.Log.Program.IsOfReplica is null || facts.Log.IsFiltered)
+        {
+            return [];
+        }
+
+        var places = facts.Authors.ToDictionary(member => member, member => PlaceOf(facts, member));
+        if (places.Values.Count(place => place.IsReplica is not null) < 2)
+        {
+            return [];
+        }
+
+        var shards = new DisjointSets(facts.Log.Members.Count);
+        foreach (var (member, place) in places)
+        {
+            shards.Unite(member, place.Primary ?? member);
+        }
+
+        var refused = LastEvidence.FindRefusing(facts).ToHashSet();
+        var ordered = facts.Authors.GroupBy(shards.RootOf).SelectMany(shard => shard
+            .OrderBy(member => places[member].IsReplica != false)
+            .ThenByDescending(member => places[member].Takeover));
+        return
+        [
+            .. ordered.Select(member => new ShardMember(member, Describe(facts, places, member), StateOf(member),
+                facts.Log.Members[member].Last.GetValueOrDefault())),
+        ];
+
+        string StateOf(int member) => state.Absent.FirstOrDefault(one => one.Member == member) is { } absent
+            ? DescribeAbsent(facts, causes, absent, refused) : DescribePresent(facts, state, member, refused);
+    }
+
+    // Every process starts as a primary, and reads its role only then. With a new id, a node has lost its old role.
+    private static Place PlaceOf(LogFacts facts, int member)
+    {
+        var last = facts.By(member).LastOf(found => found is { Line: >= 0, IsLoadFailure: false }
+            && found.Kind is not (LogEventKind.Started or LogEventKind.Identified or LogEventKind.StartFailed));
+        var turn = facts.By(member).LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted
+            || Resets.IsReset(facts, found) || found.Kind == LogEventKind.Identified);
+        if (turn is { Kind: LogEventKind.Identified } start && !(last?.At > start.At))
+        {
+            return new Place(IsReplica: null, Primary: null, Takeover: null, start.At);
+        }
+
+        if (turn is { Kind: LogEventKind.Promoted } won)
+        {
+            return new Place(false, StaleReplicas.FindPrimary(facts, member, won.At - Moment), won.At, won.At);
+        }
+
+        var isReplica = last is { } line ? facts.IsOfReplica(line) : null;
+        var primary = isReplica == true ? StaleReplicas.FindPrimary(facts, member, facts.End) : null;
+        return new Place(isReplica, primary == member ? null : primary, Takeover: null, turn?.At);
+    }
+
+    private static string Describe(LogFacts facts, Dictionary<int, Place> places, int member)
+    {
+        var place = places[member];
+        var successor = places.Where(other => other.Value.Primary == member && other.Value.Takeover is not null)
+            .FirstOrDefault(other => !(place.LastTurn > other.Value.Takeover));
+        return place switch
+        {
+            { IsReplica: null } => Unknown,
+            { IsReplica: true, Primary: { } primary } => $"replica of {facts.NameOf(primary)}",
+            { IsReplica: true } => "replica",
+            _ when successor.Value is { Takeover: { } at } =>
+                $"primary, replaced by {facts.NameOf(successor.Key)} at {facts.TimeOf(at)}",
+            { Takeover: { } at } => $"primary since {facts.TimeOf(at)}",
+            _ => "primary",
+        };
+    }
+
+    private static string DescribeAbsent(
+        LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember absent, HashSet<int> refused) =>
+        absent.Kind switch
+        {
+            _ when absent.AsOf is not null => Unknown,
+            Absence.Down when EndState.MayRun(facts, causes, absent) => MayBeDown,
+            Absence.Down when causes.Any(cause => cause.Kind is FaultKind.FrozenProcess or FaultKind.StoppedOrHung
+                && cause.Affected.Contains(absent.Member)) => "down or hung",
+            Absence.Down => "down",
+            Absence.Silent => MayBeDown,
+            Absence.ListedAsFailed when refused.Contains(absent.Member) => MayBeDown,
+            Absence.ListedAsFailed or Absence.FailedEarlier or Absence.StillFlagged => facts.Log.Program.FailedWord,
+            Absence.Unreached => "not reached",
+            Absence.Left => "shut down",
+            Absence.Replaced => "has a new id",
+            Absence.Reset => "was reset",
+            Absence.NotRejoined => "may not have rejoined",
+            _ => Unknown,
+        };
+
+    // A log without an id can be that of a node that is missed under its id.
+    private static string DescribePresent(LogFacts facts, EndState state, int member, HashSet<int> refused)
+    {
+        var mayBeMissed = facts.Log.Members[member].IsAnonymous && state.Absent.Any(one =>
+            !facts.Log.Members[one.Member].HasFile && facts.By(member).All(found => found.Subject != one.Member));
+        return member switch
+        {
+            _ when LastEvidence.FindEnded(facts, state.Absent).Contains(member) => MayBeDown,
+            _ when mayBeMissed || refused.Contains(member) => Unknown,
+            _ when state.Refusing.Contains(member) => "refused commands",
+            _ when state.MayLackMembers || facts.OutagesOf(member).Any(outage => outage.IsOpen) => Unknown,
+            _ => "not flagged",
+        };
+    }
+
+    // The primary is the one that a replica follows, or that it has replaced by its takeover.
+    private sealed record Place(bool? IsReplica, int? Primary, TimeSpan? Takeover, TimeSpan? LastTurn);
+}
