@@ -398,6 +398,7 @@ public sealed class ClusterLogReader
     // No cause may account for such a line, so it is also counted as a warning.
     private static bool IsOnlyHint(LogEventKind kind) =>
         kind is LogEventKind.RaftExcluded or LogEventKind.RaftStalled or LogEventKind.VoteRejected
+            or LogEventKind.FollowerEmpty
         || FailedRequests.IsSign(kind);
 
     // "[time][G] 'name': value" has the time of the measurement, not that of its writing.

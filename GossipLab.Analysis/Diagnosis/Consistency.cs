@@ -122,10 +122,12 @@ internal static class Consistency
             return "The gossip shows no fault, but most servers have left.";
         }
 
-        var hasLostPrimary = facts.Authors.Any(member => ReplicaCauses.FindLastingLoss(facts, member) is not null);
-        if (hasLostPrimary || hasRefusal)
+        int[] unlinked = [.. facts.Authors.Where(member => ReplicaCauses.FindLastingLoss(facts, member) is not null)];
+        if (unlinked.Length > 0 || hasRefusal)
         {
-            return $"Nobody has been declared failed, but the logs end with a replica without its primary. {Advice}";
+            var names = unlinked.Length == 0 ? "" : $" ({facts.NamesOf(unlinked)})";
+            return $"Nobody has been declared failed, but the logs end with a replica without its primary{names}. "
+                + Advice;
         }
 
         return ReplicationPeers.DescribeOpenAttempt(facts);

@@ -43,7 +43,7 @@ internal static class DataLosses
         warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
         List<DataWarning> ofServers = [.. EmptyServers.DescribeLoss(facts), .. LoneLeaders.DescribeLoss(facts)];
         var inferred = NewClusters.DescribeLoss(facts).Concat(EmptyServers.DescribeStaleLeader(facts))
-            .Concat(DroppedEntries.DescribeLoss(facts));
+            .Concat(DroppedEntries.DescribeLoss(facts)).Concat(EmptyServers.DescribeEmptyVoter(facts));
         foreach (var warning in inferred)
         {
             // One loss leaves several signs, but it must not hide a loss at another time.

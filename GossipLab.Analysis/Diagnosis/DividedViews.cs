@@ -19,7 +19,9 @@ internal static class DividedViews
             return "";
         }
 
-        int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
+        // Those that have ended before the member failed anew are no witnesses of that.
+        var present = outages.Where(outage => outages.Count == 1 || outage.FindEndOfWitnesses(facts.Log) is null);
+        int[] listers = [.. present.SelectMany(outage => outage.Listers).Distinct().Order()];
         var isShared = 2 * listers.Length > facts.Sizes.At(first.From)
             || !facts.Authors.Except(listers).Except([first.Member]).Any();
         var isOfOneSide = outages.Any(outage => RanOn(facts, outage) || AccusedMeanwhile(facts, outage).Any()
@@ -112,10 +114,18 @@ internal static class DividedViews
             .Where(cause => cause.IsRejection || cause.Kind is FaultKind.NameConflict or FaultKind.SendRefused
                 or FaultKind.Partition or FaultKind.PartialPartition)
             .SelectMany(cause => cause.Members).ToHashSet();
-        var isMutual = FindOutlived(facts, state.Absent)
-            .Any(outage => !explained.Contains(outage.Member) && IsMutual(facts, outage));
-        return isMutual ? "Members that ran have missed each other, which points to the network (such as a partition) "
-            + "or to overload: a member that is listed as failed can be healthy." : null;
+        var ranUntil = FindOutlived(facts, state.Absent)
+            .Where(outage => !explained.Contains(outage.Member) && IsMutual(facts, outage))
+            .Max(outage => facts.Log.Members[outage.Member].Last);
+        return ranUntil switch
+        {
+            null => null,
+            { } last when facts.End - last > Witnesses.Reconnection + Ending => "Members that ran missed each other "
+                + $"until {facts.TimeOf(last)} at least, as in a partition, so one that was listed as failed then can "
+                + "be healthy. That need not explain later failures.",
+            _ => "Members that ran have missed each other, which points to the network (such as a partition) or to "
+                + "overload: a member that is listed as failed can be healthy.",
+        };
     }
 
     private static IEnumerable<LogOutage> FindOutlived(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>

@@ -10,6 +10,7 @@ internal static class EmptyServers
     private const string Rescue =
         "Bring back the servers that still have their data. If they are no majority, recover with peers.json.";
 
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     // A leader replaces the old ID when the server joins, and lets the new one vote 10 to 20 s later.
@@ -83,6 +84,21 @@ internal static class EmptyServers
         let warning = DescribeStaleLeader(facts, start, won.GetValueOrDefault())
         where warning is not null
         select warning).TakeLast(1);
+
+    /// <summary>Warns of the same if only the log of the winner shows that its voter had no state.</summary>
+    public static IEnumerable<DataWarning> DescribeEmptyVoter(LogFacts facts) => (
+        from line in facts.Log.Side.Of(LogEventKind.FollowerEmpty).TakeLast(MaxStarts)
+        where facts.Servers.Count <= RaftServers.UsualMinimum
+        where FindWins(facts).Any(won => won.Author == line.Author && (won.At - line.At).Duration() <= Moment)
+        where FindWins(facts).LastOf(won => won.At < line.At - Moment)?.Author != line.Author
+        from away in facts.Servers
+        where away != line.Author && facts.OutagesOf(away).Any(outage => outage is { IsOpen: true, Listers.Count: > 1 }
+            && outage.Contains(line.At) && !(facts.Log.Members[away].Last > outage.From))
+        let winner = facts.NameOf(line.Author)
+        select new DataWarning(line.At, $"Data may be lost: {winner} was elected at {facts.TimeOf(line.At)} while "
+            + $"{facts.NameOf(away)} was away, and the other server had no entries of Raft. Writes that had not "
+            + $"reached {winner} are then gone. Copy the data folder of {facts.NameOf(away)} before it runs again: it "
+            + "then drops them.")).TakeLast(1);
 
     // The others report the election of a server whose log is missing.
     private static IEnumerable<LogEvent> FindWins(LogFacts facts) =>

@@ -8,6 +8,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 {
     private const int MaxRemarks = 3;
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
 
     /// <summary>Whether the text says that further members may be down, which no line can show.</summary>
@@ -338,6 +339,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         {
             _ when FindReturnUnderNewId(facts, outage) is { } start => new StatedTime(start.At, TimeBasis.Exact),
             Absence.Down => Onsets.OfEnd(facts, outage, cause),
+            Absence.ListedAsFailed when cause is { Kind: FaultKind.FrozenProcess, Period.Until: null }
+                && Onsets.OfEnd(facts, outage, cause) is var frozen && frozen.At - outage.From > MaxDetection => frozen,
             _ => Onsets.OfAbsence(facts, outage),
         };
         return new AbsentMember(outage.Member, absence, since);

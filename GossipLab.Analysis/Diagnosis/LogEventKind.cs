@@ -431,4 +431,13 @@ public enum LogEventKind
 
     /// <summary>The author, a server, has received the state of its leader as a snapshot.</summary>
     SnapshotInstalled,
+
+    /// <summary>The author, a primary, waits for further replicas before it sends a whole copy.</summary>
+    CopyDelayed,
+
+    /// <summary>The author, a primary, has sent a whole copy to a replica.</summary>
+    CopySent,
+
+    /// <summary>The author, a leader, finds that a follower has no entries of Raft at all.</summary>
+    FollowerEmpty,
 }

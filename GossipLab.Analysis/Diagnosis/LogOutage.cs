@@ -364,8 +364,10 @@ public sealed class LogOutage
     // Members that were away themselves learn of the return later.
     private void Return(TimeSpan at)
     {
-        var isNews = ReturnedAt > To ? at - ReturnedAt <= Moment : !(IsFailed && IsOver(at));
-        if (isNews && !HasLapsed(at))
+        // A probe that was under way can fail just after the return. That is no new verdict.
+        var isBack = ReturnedAt > To || (IsFailed && !IsOpen && To - ReturnedAt <= Moment);
+        var isNew = isBack ? at - End <= Moment : !(IsFailed && IsOver(at));
+        if (isNew && !HasLapsed(at))
         {
             ReturnedAt = at;
         }

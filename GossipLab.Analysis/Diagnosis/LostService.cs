@@ -304,7 +304,7 @@ internal static class LostService
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var frozen] }
                 when isLost && hasServer && LostQuorum.WasRemovedBefore(facts, frozen) =>
                 "A leader has removed it from the voters, so its return alone does not restore the majority. Bring "
-                + $"back the other servers first. Then let it continue, or restart it. {cause.Advice}",
+                + $"back the other servers first. Then wake or start it. {cause.Advice}",
             { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var ended] }
                 when RaftPort.RefusalsOf(facts, ended).Any(refusal => refusal.At > cause.From)
                 && !FrozenProcesses.IsBehindFirewall(facts, cause, ended) => "Start the server "

@@ -62,7 +62,7 @@ internal static class ReplacedPrimaries
 
     /// <summary>Returns a further sentence on a forced failover if no node has copied its winner; or empty.</summary>
     public static string DescribeKept(LogFacts facts, LogEvent request) =>
-        facts.Next(request.Author, LogEventKind.ReplicaConnected, request.At) is null
+        CopyRequests.FindServed(facts, request.Author, request.At) is null
             && !DataLosses.Find(facts).Any(load => load.Author == request.Author && load.At < request.At)
             ? " Until it rejoins, an old primary may still have them." : "";
 

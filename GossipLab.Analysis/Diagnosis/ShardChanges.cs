@@ -34,7 +34,7 @@ internal static class ShardChanges
 
         var name = facts.NameOf(won.Author);
         var primary = facts.NodeAt(facts.AddressOf(change)) is { } node ? facts.NameOf(node) : facts.AddressOf(change);
-        var fate = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) is { } copy
+        var fate = CopyRequests.FindServed(facts, won.Author, won.At) is { } copy
             ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check DBSIZE, and keep "
                 + "backups from being overwritten."
             : $"{primary} may have them only in memory, and drops them when it returns. Before you wake or start it, "

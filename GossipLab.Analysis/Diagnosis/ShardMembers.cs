@@ -5,12 +5,21 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Role">Its role in words, such as "replica of n1"; "unknown" if no line tells.</param>
 /// <param name="State">What the state at the end says of it, in a few words, such as "may be down".</param>
 /// <param name="LastLine">Time of its last line. The role holds for that time.</param>
-public sealed record ShardMember(int Member, string Role, string State, TimeSpan LastLine);
+public sealed record ShardMember(int Member, string Role, string State, TimeSpan LastLine)
+{
+    /// <summary>Whether a line speaks against its health. If not, its health is still not proved.</summary>
+    public bool HasTrouble => State is not (ShardMembers.NotFlagged or ShardMembers.Unknown);
+}
 
 /// <summary>Lists who is a primary and who follows whom. Each node is the only source for its own role.</summary>
 internal static class ShardMembers
 {
-    private const string Unknown = "unknown";
+    /// <summary>The role or the state of a node for which no line tells it.</summary>
+    public const string Unknown = "unknown";
+
+    /// <summary>The state of a node that nobody misses.</summary>
+    public const string NotFlagged = "not flagged";
+
     private const string MayBeDown = "may be down";
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -82,10 +91,22 @@ internal static class ShardMembers
             { IsReplica: true } => "replica",
             _ when successor.Value is { Takeover: { } at } =>
                 $"primary, replaced by {facts.NameOf(successor.Key)} at {facts.TimeOf(at)}",
+            _ when FindUntiedTakeover(facts, places, member) is { } at =>
+                $"primary, perhaps replaced at {facts.TimeOf(at)}",
             { Takeover: { } at } => $"primary since {facts.TimeOf(at)}",
             _ => "primary",
         };
     }
+
+    // The log of the winner can be missing, or too short to name its primary.
+    private static TimeSpan? FindUntiedTakeover(LogFacts facts, Dictionary<int, Place> places, int member) => (
+        from outage in facts.OutagesOf(member)
+        where outage.IsOpen
+        from found in facts.Within(outage.From, facts.End)
+        where found.Author != member && !(found.At < places[member].LastTurn)
+        where UnseenPromotions.IsVoteForUnseenWinner(facts, found) || (found.Kind == LogEventKind.Promoted
+            && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment) is null)
+        select (TimeSpan?)found.At).FirstOrDefault();
 
     private static string DescribeAbsent(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, AbsentMember absent, HashSet<int> refused) =>
@@ -117,8 +138,9 @@ internal static class ShardMembers
             _ when LastEvidence.FindEnded(facts, state.Absent).Contains(member) => MayBeDown,
             _ when mayBeMissed || refused.Contains(member) => Unknown,
             _ when state.Refusing.Contains(member) => "refused commands",
+            _ when ReplicaCauses.FindLastingLoss(facts, member) is not null => "lost its primary",
             _ when state.MayLackMembers || facts.OutagesOf(member).Any(outage => outage.IsOpen) => Unknown,
-            _ => "not flagged",
+            _ => NotFlagged,
         };
     }
 

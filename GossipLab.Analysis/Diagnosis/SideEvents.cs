@@ -25,7 +25,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.SnapshotRestored, LogEventKind.Bootstrapped, LogEventKind.FirstEntries,
         LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
         LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
-        LogEventKind.ReplicaMayBeAhead,
+        LogEventKind.ReplicaMayBeAhead, LogEventKind.CopyDelayed, LogEventKind.CopySent, LogEventKind.FollowerEmpty,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

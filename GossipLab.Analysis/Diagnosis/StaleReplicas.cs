@@ -261,10 +261,17 @@ internal static class StaleReplicas
     private static DataWarning Warn(LogFacts facts, LogEvent won, string reason)
     {
         var name = facts.NameOf(won.Author);
-        var writes = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) is { } copy
-            ? $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}"
-            : "only it has them: in its files if it has saved, otherwise in memory while it runs. Copy its files "
-                + "before it runs again: it then drops its data";
+        var waiting = CopyRequests.FindWaiting(facts, won.Author, won.At);
+        var writes = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) switch
+        {
+            { } request when waiting is not null => $"only it has them. A node asked {name} for a copy at "
+                + $"{facts.TimeOf(request.At)}, and no line shows that it was sent. Run SAVE on the old primary at "
+                + "once, and copy its files: it drops its keys when it gets a copy",
+            { } copy =>
+                $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}",
+            null => "only it has them: in its files if it has saved, otherwise in memory while it runs. Copy its "
+                + "files before it runs again: it then drops its data",
+        };
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. "
             + $"If that one still took writes, {writes}.");
     }

@@ -42,7 +42,8 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
         var candidates = Enumerable.Range(0, facts.MemberCount)
             .Where(member => member != start.Author && HasKeptData(facts, member, start)).ToList();
         var known = candidates.FindAll(member => Follows(member) ?? HasAsked(member));
-        var mayExist = copy is null && (MayHaveUnseenReplica(facts, start)
+        var isServed = CopyRequests.FindServed(facts, start.Author, start.At) is not null;
+        var mayExist = !isServed && (MayHaveUnseenReplica(facts, start)
             || candidates.Exists(member => Follows(member) is null && (IsAway(member) || IsWaiting(member))));
         var isPrimary = facts.Next(start.Author, LogEventKind.Following, start.At) is null;
         return isPrimary && (known.Count > 0 || mayExist) ? new SurvivingReplicas(start, known) : null;

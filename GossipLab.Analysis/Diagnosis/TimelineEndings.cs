@@ -101,10 +101,14 @@ public static class TimelineEndings
         return isOver ? TimelineEnding.Over : TimelineEnding.Unknown;
     }
 
-    // A leader without a majority steps down within seconds, and its log goes on until the end.
+    // A leader without a majority steps down within seconds, and writes that. If only members that are out miss it,
+    // its log need not go on until the end.
     private static bool LeadsAtEnd(ClusterDiagnosis diagnosis) => diagnosis.State is { } state
         && diagnosis.Log.Elections.LastOf(RaftServers.IsOfLeader) is { Kind: LogEventKind.LeadershipAcquired } won
-        && state.At - diagnosis.Log.Members[won.Author].Last <= Lease
+        && (state.At - diagnosis.Log.Members[won.Author].Last <= Lease || diagnosis.Interruptions
+            .Where(gap => gap is { IsOngoing: true, LastMiss: not null }).SelectMany(gap => gap.Members)
+            .All(member => state.Absent.Any(one => one.Member == member && one.Kind != Absence.StillFlagged)
+                && diagnosis.Causes.Any(cause => cause.IsRejection && cause.Affected.Contains(member))))
         && state.Absent.All(one => one.Member != won.Author)
         && !diagnosis.Restarts.Any(start => start.Author == won.Author && start.At > won.At);
 

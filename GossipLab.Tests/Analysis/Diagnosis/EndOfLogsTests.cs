@@ -43,4 +43,34 @@ public sealed class EndOfLogsTests
     [Fact]
     public void Whole_logs_with_a_shutdown_are_not_called_too_few() => Assert.Contains(
         "no line shows a start after the shutdown of n1", Of("redis-requested-failover-then-shutdown").Summary);
+
+    // n2 is back after 30 ms. n3 restarts 15 s later, and then lists all members.
+    [Fact]
+    public void A_probe_that_fails_just_after_a_return_does_not_prolong_the_failure() => Assert.DoesNotContain(
+        "stayed listed as failed", Of("consul-probe-fails-just-after-a-return").Incidents[0].Title);
+
+    // n1 and n4 are cut off from 22:27:30 to 22:28:20, and n4 is killed there. n2 is frozen at 22:29:05.
+    [Fact]
+    public void A_freeze_is_not_dated_by_the_verdict_of_a_side_that_was_cut_off() => Assert.Contains(
+        "n2 is listed as failed (noticed at 22:29:06)",
+        Of("consul-server-without-a-log-freezes-after-a-cut").State?.Headline);
+
+    [Fact]
+    public void An_old_cut_and_its_dead_witness_do_not_stand_for_a_later_freeze()
+    {
+        var headline = Of("consul-tails-of-a-freeze-long-after-a-cut").State?.Headline;
+
+        Assert.Contains("n2 is listed as failed by n5 (", headline);
+        Assert.Contains("missed each other until 22:27:51", headline);
+    }
+
+    // One client has a wrong key, and the other a wrong data center.
+    [Fact]
+    public void Rejected_clients_cast_no_doubt_on_the_leader() =>
+        Assert.Null(TimelineEndings.FindUnprovedVacancy(Of("consul-rejected-clients-after-a-blocked-port")));
+
+    // n2 and n3 are killed, and n2 starts without its data. Its log is missing.
+    [Fact]
+    public void The_log_of_a_leader_shows_that_it_was_elected_by_a_server_without_a_state() => Assert.Contains(
+        "Copy the data folder of n3", Assert.Single(Of("consul-wiped-voter-without-a-log").DataWarnings));
 }

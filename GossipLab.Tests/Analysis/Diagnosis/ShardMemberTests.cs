@@ -30,6 +30,14 @@ public sealed class ShardMemberTests
         "n2: primary; unknown", RowsOf(Of("redis-only-the-empty-replica-refuses-commands")));
 
     [Fact]
+    public void A_replica_whose_link_is_down_is_marked() =>
+        Assert.Contains("n5: replica of n1; lost its primary", RowsOf(Of("redis-replica-has-just-lost-its-link")));
+
+    [Fact]
+    public void A_vote_for_a_replica_without_a_log_casts_doubt_on_a_flagged_primary() => Assert.Contains(
+        "n2: primary, perhaps replaced at 22:28:38; not reached", RowsOf(Of("redis-successor-without-a-log")));
+
+    [Fact]
     public void A_program_without_replicas_has_no_roles() =>
         Assert.Empty(RowsOf(Of("consul-client-is-killed-behind-a-repaired-cut")));
 

@@ -39,13 +39,10 @@ internal static class DiagnoseText
         "Each member has a line. An empty place does not prove health: a fault need not show in the logs.";
 
     public const string Roles = "Primaries and replicas";
-    public const string RolesLead =
-        "Each log has a row. Its role is the one in its own last line. \"Not flagged\" does not prove health.";
-
+    public const string RolesKey = "One row for each log. \"Not flagged\" does not prove health.";
     public const string Node = "Node";
-    public const string Role = "Role";
+    public const string Role = "Role in its last line";
     public const string StateAtEnd = "At the end";
-    public const string LastLine = "last line";
     public const string ShownTime = "Time shown";
     public const string WholeLogs = "Whole logs (marks have a minimum width)";
     public const string Members = "Members";
@@ -145,13 +142,16 @@ internal static class DiagnoseText
     public static string When(ClusterDiagnosis diagnosis, LikelyCause incident) =>
         UiSentence.Of(diagnosis.Describe(incident));
 
+    public static string LastLine(ShardMember node, TimeFormat times) => $"last line {times.Write(node.LastLine)}";
+
     public static string Heading(ClusterDiagnosis diagnosis) => diagnosis.Verdict switch
     {
         DiagnosisVerdict.Explained when diagnosis.Incidents.Count is > 1 and var count =>
             string.Create(CultureInfo.InvariantCulture, $"{count} incidents"),
         DiagnosisVerdict.Explained => "Likely cause",
         DiagnosisVerdict.Healthy => "No problem found",
-        DiagnosisVerdict.Unclear when diagnosis.Causes.Count > 0 => "The logs explain only a part",
+        DiagnosisVerdict.Unclear when diagnosis.Incidents.Any(one => one.Kind != FaultKind.Unknown) =>
+            "The logs explain only a part",
         DiagnosisVerdict.Unclear when diagnosis.Incidents.Count > 0 => "A problem, but no certain cause",
         DiagnosisVerdict.Unclear => "The logs do not tell",
         _ => "This is not a log that GossipLab reads",
