@@ -58,13 +58,15 @@ internal static class Consequences
     public static IEnumerable<string> DescribeUntoldFailovers(LogFacts facts, List<LikelyCause> incidents)
     {
         var quoted = incidents.SelectMany(one => one.For).SelectMany(evidence => evidence.Lines).ToList();
-        var untold = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, Line: >= 0 })
-            .TakeLast(MaxTold).Where(won => !IsTold(won)).ToList();
-        if (untold.Count > 0 && incidents.Count > 0)
+
+        // A list without those that an incident tells would seem to end with the latest.
+        var latest = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, Line: >= 0 })
+            .TakeLast(MaxTold).ToList();
+        if (!latest.TrueForAll(IsTold) && incidents.Count > 0)
         {
             var total = facts.Log.Events.Count(found => found.Kind == LogEventKind.Promoted);
-            var others = total > untold.Count ? $" In all, there were at least {total} failovers." : "";
-            yield return $"Took over as a primary: {DataLosses.ListWithTimes(facts, untold)}.{others}";
+            var others = total > latest.Count ? $" In all, there were at least {total} failovers." : "";
+            yield return $"Took over as a primary: {DataLosses.ListWithTimes(facts, latest)}.{others}";
         }
 
         bool IsTold(LogEvent won) =>

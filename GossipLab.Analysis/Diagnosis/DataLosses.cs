@@ -38,11 +38,15 @@ internal static class DataLosses
             warnings.Add(SurvivingReplicas.Describe(facts, facts.Survivors));
         }
 
-        warnings.AddRange(StaleReplicas.Describe(facts));
-        warnings.AddRange(ReplacedPrimaries.Describe(facts));
+
+        // Of two warnings about one takeover, that with the fate of the old primary tells more.
+        var replaced = ReplacedPrimaries.Describe(facts).ToList();
+        warnings.AddRange(StaleReplicas.Describe(facts).ExceptBy(replaced.Select(one => one.At), one => one.At));
+        warnings.AddRange(replaced);
         warnings.AddRange(TakeoverSplits.DescribeLoss(facts));
-        List<DataWarning> ofServers = [.. EmptyServers.DescribeLoss(facts), .. LoneLeaders.DescribeLoss(facts)];
-        var inferred = NewClusters.DescribeLoss(facts).Concat(EmptyServers.DescribeStaleLeader(facts))
+        List<DataWarning> ofServers =
+            [.. EmptyServers.DescribeLoss(facts).Select(AsTotal), .. LoneLeaders.DescribeLoss(facts)];
+        var inferred = NewClusters.DescribeLoss(facts).Select(AsTotal).Concat(EmptyServers.DescribeStaleLeader(facts))
             .Concat(DroppedEntries.DescribeLoss(facts)).Concat(EmptyServers.DescribeEmptyVoter(facts));
         foreach (var warning in inferred)
         {
@@ -58,6 +62,8 @@ internal static class DataLosses
         warnings.AddRange(DescribeLateCopies(facts, warnings));
         warnings.AddRange(DescribeTruncated(facts).TakeLast(MaxTold));
         return warnings;
+
+        static DataWarning AsTotal(DataWarning warning) => warning with { Extent = LossExtent.PerhapsAll };
     }
 
     /// <summary>Returns notes on losses that the logs neither show nor rule out; empty if there are none.</summary>
@@ -94,10 +100,17 @@ internal static class DataLosses
             _ => $"{takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
         };
         var unknown = failovers is null ? "" : $" No line tells whether {failovers} lost any.";
-        var extent = facts.DataWarnings.Exists(warning => warning.IsOfWholeShard)
-            ? "One or more shards lost all their keys, if they had any."
-            : "That can include writes from long before.";
-        return $"Data may have been lost {times}. {extent}{unknown}";
+        var extent = facts.DataWarnings.Max(warning => warning.Extent) switch
+        {
+            LossExtent.Shard => "One or more shards lost all their keys, if they had any.",
+            LossExtent.PerhapsAll when facts.Log.Program.ReportsProbes => "That can be all keys.",
+            LossExtent.PerhapsAll => "That can be all keys of a shard.",
+            _ => "That can include writes from long before.",
+        };
+        var canBeSaved = facts.DataWarnings.Exists(warning => DestructiveRepairs.HasRescue(warning.Text))
+            || IgnoredFiles.FindStarts(facts).Any();
+        var rescue = canBeSaved ? " Some may not be gone yet: save it before any repair, as the note says." : "";
+        return $"Data may have been lost {times}. {extent}{rescue}{unknown}";
     }
 
     /// <summary>Returns whether a warning is about a time. One about another time can be about another shard.</summary>
@@ -199,8 +212,8 @@ internal static class DataLosses
     public static DataWarning WarnOfEmptyShard(LogFacts facts, List<LogEvent> lines, string what)
     {
         var claim = IsFinal(facts, lines) ? "Data is lost, unless the shard was empty before" : "Data may be lost";
-        var isWiped = lines.Exists(line => IsFinal(facts, [line]));
-        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}") { IsOfWholeShard = isWiped };
+        var extent = lines.Exists(line => IsFinal(facts, [line])) ? LossExtent.Shard : LossExtent.PerhapsAll;
+        return new DataWarning(lines, $"{claim}: {ListWithTimes(facts, lines)} {what}") { Extent = extent };
     }
 
     /// <summary>Returns whether no replica or file seems to have kept what some starts or copies lack.</summary>

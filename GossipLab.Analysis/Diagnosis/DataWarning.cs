@@ -12,6 +12,19 @@ internal sealed record DataWarning(TimeSpan At, string Text)
     /// <summary>The times of all lines that it is about.</summary>
     public IReadOnlyList<TimeSpan> Times { get; } = [At];
 
-    /// <summary>Whether a shard has no keys left, and no replica or file seems to have kept them.</summary>
-    public bool IsOfWholeShard { get; init; }
+    /// <summary>How much it can be about. Default: some writes.</summary>
+    public LossExtent Extent { get; init; }
+}
+
+/// <summary>How much data a warning can be about, from least to most.</summary>
+internal enum LossExtent
+{
+    /// <summary>The writes of some time.</summary>
+    Writes,
+
+    /// <summary>All keys of a shard or of the cluster, unless a node or a file has kept them.</summary>
+    PerhapsAll,
+
+    /// <summary>A shard has no keys left, and no replica or file seems to have kept them.</summary>
+    Shard,
 }

@@ -55,7 +55,8 @@ internal static class DestructiveRepairs
     private static bool IsOpen(LikelyCause incident) =>
         incident.Period.Status != IncidentStatus.Over && !incident.IsHarmless;
 
-    private static bool HasRescue(string text) =>
+    /// <summary>Returns whether a text says how to save keys that a node may still have.</summary>
+    public static bool HasRescue(string text) =>
         Array.Exists(Rescues, words => text.Contains(words, StringComparison.OrdinalIgnoreCase));
 
     // The return of a replica changes nothing while its primary is known to run.

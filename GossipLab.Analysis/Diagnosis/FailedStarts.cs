@@ -9,6 +9,8 @@ internal static class FailedStarts
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.1);
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private static readonly PhraseSearch InUse = new(ProgramCatalog.Logs.SelectMany(log => log.InUseMarks));
+    private static readonly PhraseSearch DamagedStore =
+        new(ProgramCatalog.Logs.SelectMany(log => log.DamagedStoreMarks));
 
     /// <summary>Returns an incident for each such member that is missed or unlisted without a cause.</summary>
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes)
@@ -156,9 +158,14 @@ internal static class FailedStarts
     private static string TitleOf(LogFacts facts, int member) =>
         $"{facts.NameOf(member)} has stopped, and cannot start again.";
 
-    private static string? Describe(LogFacts facts, int member) => FindError(facts, member) is { } error
-        ? $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\"."
-        : BlockedStarts.Describe(facts, member) ?? DescribeEarlyStart(facts, member);
+    private static string? Describe(LogFacts facts, int member) => FindError(facts, member) switch
+    {
+        null => BlockedStarts.Describe(facts, member) ?? DescribeEarlyStart(facts, member),
+        var error when DamagedStore.IsIn(error) => $"The data of {facts.NameOf(member)} is damaged: \"{error}\". Only "
+            + "while the other servers have a leader, move its data folder aside and start it empty; it then copies "
+            + "their state. Without a leader, bring back the others first.",
+        var error => $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\".",
+    };
 
     // The new process cannot have the port or the files while the old one shuts down.
     private static string? DescribeEarlyStart(LogFacts facts, int member)

@@ -72,7 +72,9 @@ internal static class InterruptionSearch
         gap is { IsOngoing: true, IsOwnView: true, Members.Count: > 1 } && gap.LastMiss - gap.From > FirstElection
         && facts.Authors.Any(facts.Servers.Contains) && !HasAbsentWitness(facts, gap, state)
         && facts.Authors.Intersect(facts.Servers).Except(gap.Members).All(other =>
-            facts.Log.Members[other].Last <= gap.From && state.Absent.Any(one => one.Member == other));
+            state.Absent.Any(one => one.Member == other && (facts.Log.Members[other].Last <= gap.From
+                || (one.Kind is Absence.Down or Absence.Left
+                    && gap.LastMiss - facts.Log.Members[other].Last > MaxElection))));
 
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
     public static bool HasLongGap(LogFacts facts) =>

@@ -131,7 +131,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         var last = facts.Log.Elections.LastOf(found => found.IsElection || found.Kind == LogEventKind.LeadershipLost);
         if (last is not { Kind: LogEventKind.LeadershipLost } end || facts.Log.IsFiltered
             || facts.Vacancies.Exists(one => one.Election is null) || facts.End - end.At <= UsualElection
-            || facts.Log.KnownLeaders.Any(found => found.At > end.At))
+            || facts.Log.KnownLeaders.Any(found => found.At > end.At) || KnewSuccessor(facts, end))
         {
             return null;
         }
@@ -149,7 +149,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             .Where(found => found.At >= gap.From - 3 * UsualElection && found.At < gap.Until - Spreading)
             .Where(found => found.IsElection || found.Kind == LogEventKind.LeadershipLost).ToList();
         if (changes is not [{ Kind: LogEventKind.LeadershipLost } end, ..] || changes.Exists(one => one.IsElection)
-            || (end.At - gap.From).Duration() > UsualElection || gap.Members.Intersect(facts.Servers).Count() < 2)
+            || (end.At - gap.From).Duration() > UsualElection || gap.Members.Intersect(facts.Servers).Count() < 2
+            || KnewSuccessor(facts, end))
         {
             return null;
         }
@@ -231,6 +232,12 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         return $"The cluster had no leader for at least {LogFacts.Duration(election.At - From)}{condition}: {end}, and "
             + $"{name} was elected at {at}.{DescribeEarlierMiss(facts, election)}";
     }
+
+    // A leader that wakes up learns of its successor first, and reports the end of its own term after that.
+    private static bool KnewSuccessor(LogFacts facts, LogEvent end) => facts.Log.Elections.Any(found =>
+        found.Kind == LogEventKind.LeaderElected && found.Author == end.Author
+        && found.At <= end.At && end.At - found.At <= Spreading
+        && LateElections.NameOfWinner(facts.Log, found) != facts.NameOf(end.Author));
 
     // The last voter of a cluster elects itself alone too.
     private static bool HaveOthersLeft(LogFacts facts, LogEvent won) => facts.Servers.Count > 1

@@ -36,6 +36,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of the errors that pass on the failure of a server to write the log of Raft.</summary>
     public IReadOnlyList<string> StoreErrorMarks { get; init; } = [];
 
+    /// <summary>Parts of the errors with which a server refuses to start from a damaged log of Raft.</summary>
+    public IReadOnlyList<string> DamagedStoreMarks { get; init; } = [];
+
     /// <summary>Parts of a leader's warning that a follower takes no entries. A few of these are routine.</summary>
     public IReadOnlyList<string> RejectedEntryMarks { get; init; } = [];
 

@@ -111,6 +111,15 @@ internal static class LostService
                 + "fails, nothing can replace it.";
         }
 
+        var unreached = state.Absent.Where(one => one.Kind == Absence.Unreached)
+            .Select(one => StaleReplicas.FindPrimary(facts, one.Member, facts.End)).OfType<int>()
+            .Intersect(running).Where(member => ReplicaCauses.IsPrimary(facts, member)).Except(alone).ToList();
+        if (unreached.Count > 0)
+        {
+            yield return $"A replica of {facts.NamesOf(unreached)} is not reached, and may miss the writes of its "
+                + "primary. Check that it has caught up before you stop the primary or fail over.";
+        }
+
         // A reset makes a replica forget its primary.
         TimeSpan LastRoleAt(int member) => facts.By(member)
             .LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted)?.At ?? facts.End;

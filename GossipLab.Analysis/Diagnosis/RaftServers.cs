@@ -65,8 +65,11 @@ internal static class RaftServers
         }
 
         int[] idle = [.. removed.Intersect(RaftPort.FindNonVoters(facts).Concat(FindOutsiders(facts, state)))];
-        return idle.Length == 0 ? incident
-            : incident with { Title = $"{incident.Title} {facts.NamesOf(idle)} may still have no vote in Raft." };
+        var title = $"{incident.Title} {facts.NamesOf(idle)} may still have no vote in Raft.";
+        var advice = incident.Advice is not StoppedProcesses.ShutdownAdvice ? incident.Advice
+            : "Even if you planned it, check that a server votes again before you stop another: writes need a majority "
+                + "of the voters.";
+        return idle.Length == 0 ? incident : incident with { Title = title, Advice = advice };
     }
 
     /// <summary>Returns the servers that take part in the gossip, but for which any line denies a vote.</summary>

@@ -199,7 +199,7 @@ internal static class RefusalSearch
             var ended = same.FindAll(report => !report.IsOngoing);
             var names = facts.NamesOf(Summarize(ended).Members);
             text += $" {names} also could not serve commands {DescribeTime(facts, ended)}; "
-                + "only those refusals have ended.";
+                + "those refusals have ended.";
         }
 
         return text;

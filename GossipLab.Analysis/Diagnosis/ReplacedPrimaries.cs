@@ -76,18 +76,22 @@ internal static class ReplacedPrimaries
         where (StaleReplicas.FindPrimary(facts, won.Author, request.At) ?? turn.Author) == turn.Author
         let replaced = FindWrites(facts, turn.Author, won)
         where replaced is not null
+        let since = FindLastLink(facts, request) is { Kind: LogEventKind.PrimaryLost } loss
+            ? $" It had lost its primary by {facts.TimeOf(loss.At)}." : ""
         select Warn([replaced], $"{facts.NameOf(won.Author)} was forced to take over at {facts.TimeOf(won.At)} while "
-            + $"it was not replicating. If {facts.NameOf(replaced.Node)} took writes without it, "
+            + $"it was not replicating.{since} If {facts.NameOf(replaced.Node)} took writes without it, "
             + DescribeWrites(facts, replaced));
 
     private static bool IsDemotion(LogFacts facts, LogEvent turn) => turn.Kind == LogEventKind.Following
         && facts.By(turn.Author, TimeSpan.MinValue, turn.At - Moment).LastOrNull() is { } before
         && StaleReplicas.IsOfPrimary(facts, before);
 
-    private static bool IsReplicating(LogFacts facts, LogEvent line) => facts
+    private static bool IsReplicating(LogFacts facts, LogEvent line) =>
+        FindLastLink(facts, line) is null or { Kind: LogEventKind.Synchronized };
+
+    private static LogEvent? FindLastLink(LogFacts facts, LogEvent line) => facts
         .By(line.Author, TimeSpan.MinValue, line.At)
-        .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost or LogEventKind.Started)
-        is null or { Kind: LogEventKind.Synchronized };
+        .LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.PrimaryLost or LogEventKind.Started);
 
     // This also shows the writes that a frozen primary acknowledges when it wakes up.
     private static IEnumerable<DataWarning> DescribeDropped(LogFacts facts)

@@ -258,6 +258,15 @@ internal static class StaleReplicas
             + $"{LogFacts.Duration(flag.At - miss.At)} before the majority did");
     }
 
+    // Only a whole copy replaces the keys of the old primary.
+    private static LogEvent? FindCopyOfPrimary(LogFacts facts, LogEvent won) => facts.Within(won.At, facts.End)
+        .Where(found => found.Kind == LogEventKind.Synchronized).DistinctBy(copy => copy.Author)
+        .FirstOf(copy => copy.Line >= 0
+            && facts.Log.Program.IsPartialResync?.Invoke(facts.Log.Texts[copy.Line]) == false
+            && FindPrimary(facts, copy.Author, copy.At) == won.Author
+            && facts.By(copy.Author, TimeSpan.MinValue, won.At - Moment).LastOrNull() is { } before
+            && IsOfPrimary(facts, before));
+
     private static DataWarning Warn(LogFacts facts, LogEvent won, string reason)
     {
         var name = facts.NameOf(won.Author);
@@ -267,6 +276,9 @@ internal static class StaleReplicas
             { } request when waiting is not null => $"only it has them. A node asked {name} for a copy at "
                 + $"{facts.TimeOf(request.At)}, and no line shows that it was sent. Run SAVE on the old primary at "
                 + "once, and copy its files: it drops its keys when it gets a copy",
+            { } copy when FindCopyOfPrimary(facts, won) is { } own && own.At >= copy.At =>
+                $"only it had them. They were gone when {facts.AuthorOf(own)} had copied {name} at "
+                + facts.TimeOf(own.At),
             { } copy =>
                 $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}",
             null => "only it has them: in its files if it has saved, otherwise in memory while it runs. Copy its "

@@ -140,15 +140,22 @@ internal static class StateRemarks
                 + "voters, so bring the others back before you stop a further one." : null;
     }
 
+    // If a further server misses the leader, the margin may already be used up.
+    private static bool LacksLeader(LogFacts facts, int absent) => facts.Log.Elections
+        .LastOf(found => found.Author != absent && facts.Servers.Contains(found.Author))
+        is { Kind: LogEventKind.LeaderMissing } miss && facts.End - miss.At <= MaxElection;
+
     // The advice on the end of a server says so itself.
     private static string? DescribeRemovedServers(LogFacts facts, List<LikelyCause> causes, EndState state)
     {
         var absent = state.Absent.Where(one => facts.Servers.Contains(one.Member)).ToList();
-        var isOnly = absent is [{ Kind: Absence.Removed or Absence.NotRejoined, Member: var server }]
+        var isOnly = absent is
+            [{ Kind: Absence.Removed or Absence.NotRejoined or Absence.Unreached, Member: var server }]
             && facts.Servers.Count == RaftServers.UsualMinimum
             && !causes.Exists(cause => Consistency.IsEnd(cause) && cause.Affected.Contains(server));
-        return isOnly ? $"Stop no other server until {facts.NameOf(absent[0].Member)} is back and votes: writes need a "
-            + "majority of the voters." : null;
+        return isOnly && !LacksLeader(facts, absent[0].Member)
+            ? $"Stop no other server until {facts.NameOf(absent[0].Member)} is back and votes: writes need a majority "
+                + "of the voters." : null;
     }
 
     private static IEnumerable<string> DescribeEmptyLogs(LogFacts facts, EndState state)

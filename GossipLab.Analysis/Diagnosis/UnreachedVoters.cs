@@ -181,6 +181,8 @@ internal static class UnreachedVoters
         var result = attempts[^1].Kind == LogEventKind.RaftRefused ? "was refused" : "timed out";
         var ownSide = authors is [var only] && attempts[^1].Kind != LogEventKind.RaftRefused
             ? $" If others reach it, look at the network of {facts.NameOf(only)}." : "";
+        var start = attempts[^1].Kind == LogEventKind.RaftRefused
+            ? " If it is down, start it with its data: writes need a majority of the voters." : "";
         var repair = FindRepair(facts, attempts);
         var sign = repair is null ? RaftServers.DescribeSignOfRepair(facts, attempts[^1].At) : "";
         return new LikelyCause(FaultKind.Unknown, [voter])
@@ -188,7 +190,7 @@ internal static class UnreachedVoters
             Title = $"{facts.NamesOf(authors)} could not reach the Raft peer {NameOf(facts, voter, attempts[0])}: "
                 + $"the last connection {result}. No cause was found.{sign}",
             Advice = "Look whether that server runs, and whether its port in the quoted lines is open for TCP."
-                + ownSide,
+                + ownSide + start,
 
             // No fault of another member causes a refusal. On a shared host, the peer can be any of its members.
             IsStated = attempts[^1].Kind == LogEventKind.RaftRefused && facts.MembersAtHostOf(attempts[^1]).Count() < 2,

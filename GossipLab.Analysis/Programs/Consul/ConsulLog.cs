@@ -47,6 +47,7 @@ internal static class ConsulLog
         NameRefusals = ["Error while renaming Node ID"],
         RejectedEntryMarks = ["rejected, sending older logs"],
         StoreErrorMarks = ["/raft.db: "],
+        DamagedStoreMarks = ["Failed to start Raft: invalid database"],
         TlsErrorMarks = ["remote error: tls: ", "x509: "],
         ClosedConnections = ["stream closed"],
         UnrelatedWarnings =

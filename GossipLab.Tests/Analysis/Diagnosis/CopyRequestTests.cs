@@ -13,7 +13,7 @@ public sealed class CopyRequestTests
     {
         var warning = Of(recording).DataWarnings[0];
 
-        Assert.Contains("Run SAVE on the old primary at once", warning);
+        Assert.Contains("run SAVE", warning, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("are gone", warning);
     }
 
@@ -26,4 +26,10 @@ public sealed class CopyRequestTests
         Assert.DoesNotContain(warnings, text => text.StartsWith("Data is lost", StringComparison.Ordinal));
         Assert.Contains(warnings, text => text.Contains("may still be on a replica", StringComparison.Ordinal));
     }
+
+    // n1 loads 63 keys from its file, and then 13 from n5.
+    [Fact]
+    public void The_log_of_an_old_primary_tells_when_its_writes_were_gone() => Assert.EndsWith(
+        "They were gone when n1 had copied n5 at 22:50:50.",
+        Assert.Single(Of("redis-old-primary-returns-with-more-keys").DataWarnings));
 }

@@ -59,7 +59,8 @@ public sealed class LaterFaultTests
     // n4 lists n2 as failed behind a cut, and is killed there. n2 is frozen at 19:40:33.
     [Fact]
     public void The_verdict_of_an_ended_witness_does_not_date_a_later_failure() => Assert.Contains(
-        "n2 is listed as failed by n1 and n5 (noticed at 19:40:35", Of("consul-tails-of-a-freeze-after-a-dead-accuser").State?.Text);
+        "n2 is listed as failed by n1 and n5 (noticed at 19:40:35",
+        Of("consul-tails-of-a-freeze-after-a-dead-accuser").State?.Text);
 
     [Theory]
     [InlineData("consul-freeze-while-another-server-has-no-vote", "n1")]

@@ -10,7 +10,7 @@ public sealed class RedisSentenceTests
     public void Nodes_that_serve_again_are_told_from_those_that_still_refuse() => Assert.Equal(
         "redis-6 has been unable to serve commands since 19:24:50, still going on. "
         + "redis-1, redis-2, redis-3 and redis-4 also "
-            + "could not serve commands for some or all of the 12.9 s from 19:24:38 to 19:24:50; only those refusals "
+            + "could not serve commands for some or all of the 12.9 s from 19:24:38 to 19:24:50; those refusals "
             + "have ended.",
         Of("redis-replica-refuses-last").Interruptions[0].Text);
 

@@ -96,7 +96,8 @@ public sealed class SecondFaultTests
     [Fact]
     public void A_failover_that_no_incident_quotes_is_named() =>
         Assert.Contains(
-            "Took over as a primary: r1 at 04:51:12. In all, there were at least 4 failovers.", Of(TwoPrimaries).Notes);
+            "Took over as a primary: r4 at 04:50:07, r5 at 04:50:40, r6 at 04:51:11 and r1 at 04:51:12.",
+            Of(TwoPrimaries).Notes);
 
     [Fact]
     public void A_replica_that_its_primary_had_rejected_takes_over_without_the_last_writes() => Assert.StartsWith(

@@ -21,7 +21,8 @@ public sealed class SequenceOfFaultsTests
     [Theory]
     [InlineData("redis-cut-off-then-shutdown",
         "r1 is down (since 09:14:45; missed already at 09:14:29, and not back since). Data may have been lost "
-        + "at 09:14:28. That can include writes from long before.")]
+        + "at 09:14:28. That can include writes from long before. "
+        + "Some may not be gone yet: save it before any repair, as the note says.")]
     [InlineData("consul-cut-off-then-shutdown",
         "c3 is down (since 09:14:51; missed already at 09:14:28, and not back since).")]
     [InlineData("redis-cut-off-then-replaced",

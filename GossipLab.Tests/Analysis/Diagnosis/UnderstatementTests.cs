@@ -1,0 +1,46 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>The headline and the advice do not play down a fault. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class UnderstatementTests
+{
+    // The leader n1 is frozen until 22:47:20. n2 leads until the port of Raft is blocked at 22:47:39.
+    [Fact]
+    public void A_leader_that_wakes_up_and_follows_its_successor_does_not_date_an_outage() =>
+        Assert.DoesNotContain("stepped down", Of("consul-woken-leader-then-a-blocked-port").State?.Headline);
+
+    [Fact]
+    public void A_planned_restart_that_leaves_a_server_without_a_vote_is_not_called_harmless() => Assert.DoesNotContain(
+        Of("consul-kill-while-a-restarted-server-has-no-vote").Incidents,
+        one => one.Advice.Contains("nothing is wrong", StringComparison.Ordinal));
+
+    // n2 cannot start with its damaged raft.db. Then all are killed, and only n1 is started.
+    [Fact]
+    public void A_lost_quorum_in_tails_is_not_told_as_a_lost_margin()
+    {
+        var diagnosis = Of("consul-tails-of-a-damaged-and-a-dead-server");
+
+        Assert.DoesNotContain("Stop no other server", diagnosis.State?.Text);
+        Assert.Contains("If it is down, start it", diagnosis.OngoingFirst[0].Advice);
+        Assert.Contains(diagnosis.Notes, note => note.Contains("move its data folder aside", StringComparison.Ordinal));
+    }
+
+    // n2 is cut off and removed, and then n3 is shut down. The log of n1 is missing.
+    [Fact]
+    public void A_server_that_has_ended_since_does_not_make_a_missing_leader_a_mere_view() => Assert.Contains(
+        "writes through them fail", Of("consul-shutdown-beside-a-cut-without-the-leader").State?.Headline);
+
+    [Fact]
+    public void The_headline_says_so_if_keys_can_still_be_saved() => Assert.Contains(
+        "save it before any repair", Of("redis-old-primary-waits-for-its-copy").State?.Headline);
+
+    [Fact]
+    public void The_loss_of_all_servers_is_not_told_as_one_of_some_writes() =>
+        Assert.Contains("That can be all keys.", Of("consul-all-wiped").State?.Headline);
+
+    [Fact]
+    public void A_primary_whose_replica_is_cut_off_gets_a_warning() => Assert.Contains(
+        Of("redis-replica-is-cut-off-from-its-writing-primary").Notes,
+        note => note.StartsWith("A replica of n1 is not reached", StringComparison.Ordinal));
+}
