@@ -23,7 +23,7 @@ internal static class DataLosses
         if (loads.Count > 0)
         {
             var what = "dropped all keys and copied a primary that had none, so the primary has lost them too."
-                + $"{NamePrimaries(facts, loads)} Check DBSIZE, and keep backups from being overwritten."
+                + $"{NamePrimaries(facts, loads)} Check INFO keyspace, and keep backups from being overwritten."
                 + DescribeRestore(facts, loads);
             warnings.Add(WarnOfEmptyShard(facts, loads, what));
         }
@@ -124,7 +124,7 @@ internal static class DataLosses
         where next is { Kind: LogEventKind.Available }
         select new DataWarning(line.At, $"Data may be lost: {facts.NameOf(line.Author)} found the end of its "
             + $"append-only file missing at {facts.TimeOf(line.At)}, and went on as primary. That can be one write or "
-            + "many: check DBSIZE.");
+            + "many: check INFO keyspace.");
 
     // The copies of an empty primary for which no line shows that the shard had keys.
     private static IEnumerable<LogEvent> FindUnsureCopies(LogFacts facts, List<DataWarning> told) => facts.Authors
@@ -146,8 +146,8 @@ internal static class DataLosses
     {
         var loads = FindUnsureCopies(facts, told).Where(load => IsLate(facts, load) && !IsNear(told, load.At)).ToList();
         var text = $"Data may be lost: {ListWithTimes(facts, loads)} copied a primary that had no keys, in a cluster "
-            + "that was not new. The logs do not tell whether that shard had keys before. Check DBSIZE, and keep "
-            + "backups from being overwritten.";
+            + "that was not new. The logs do not tell whether that shard had keys before. Check INFO keyspace, and "
+            + "keep backups from being overwritten.";
         return loads.Count == 0 ? [] : [new DataWarning(loads, text)];
     }
 
@@ -166,7 +166,7 @@ internal static class DataLosses
                 ? $" The last was {facts.NameOf(last.Author)}." : "";
             yield return $"{names} copied a primary that had no keys {when}. That is harmless only in a new or empty "
                 + $"shard.{latest} The logs do not tell whether this one had keys before. If it had, they are lost: "
-                + "check DBSIZE in all shards.";
+                + "check INFO keyspace in all shards.";
         }
 
         foreach (var load in FindCopiesOfUnseen(facts).TakeLast(MaxTold))
@@ -181,7 +181,7 @@ internal static class DataLosses
         {
             yield return $"{facts.NameOf(loss.Author)} lost its primary at {facts.TimeOf(loss.At)}, and replaced all "
                 + $"its keys with a new copy at {facts.TimeOf(load.At)}. If that primary had restarted without its "
-                + "latest data, both have lost it. Check DBSIZE, and add the log of the primary.";
+                + "latest data, both have lost it. Check INFO keyspace, and add the log of the primary.";
         }
     }
 
@@ -289,15 +289,15 @@ internal static class DataLosses
         if (turns[0].Kind != LogEventKind.Promoted)
         {
             return WarnOfEmptyShard(facts, turns, "copied a primary that had no keys, after both had restarted. Check "
-                + $"DBSIZE, and keep backups from being overwritten.{DescribeRestore(facts, turns)}");
+                + $"INFO keyspace, and keep backups from being overwritten.{DescribeRestore(facts, turns)}");
         }
 
-        var isOverwritten = turns.TrueForAll(won => facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At)
-            is not null) && !facts.AllOutages.Any(outage => outage.IsOpen);
+        var isOverwritten = turns.TrueForAll(won => CopyRequests.FindServed(facts, won.Author, won.At) is not null)
+            && !facts.AllOutages.Any(outage => outage.IsOpen);
         var rescue = isOverwritten ? "" : " If the old primary is still down, copy its files before you start it.";
         return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
-            + "without having copied the primary since. Such a replica has only what was on its disk. Check DBSIZE "
-            + $"and recent keys.{rescue}");
+            + "without having copied the primary since. Such a replica has only what was on its disk. Check "
+            + $"INFO keyspace and recent keys.{rescue}");
     }
 
     /// <summary>Returns whether the author of a line may have other keys from then on.</summary>

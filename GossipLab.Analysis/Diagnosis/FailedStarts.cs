@@ -85,6 +85,12 @@ internal static class FailedStarts
             steps.Add("The start after it has failed: see that incident.");
         }
 
+        // The usual advice would be to start it with that data.
+        if (cause.Members is [var only] && FindError(facts, only) is { } error && DamagedStore.IsIn(error))
+        {
+            return cause with { Advice = $"{steps[0]} Stop no other server meanwhile." };
+        }
+
         // A shutdown is no longer planned work if the start after it fails.
         if (steps.Count == 0 || cause.Advice is not (StoppedProcesses.ShutdownAdvice or ReplicaCauses.ShutdownAdvice))
         {

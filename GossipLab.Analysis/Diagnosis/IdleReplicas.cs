@@ -10,17 +10,8 @@ internal static class IdleReplicas
     public static IEnumerable<string> Describe(LogFacts facts)
     {
         var told = new HashSet<string?>();
-        foreach (var member in facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle))
+        foreach (var member in FindIdle(facts).Where(member => FindDemotion(facts, member) is null))
         {
-            if (FindDemotion(facts, member) is { } turn)
-            {
-                yield return $"{facts.NameOf(member)} was a primary until {facts.TimeOf(turn.At)}, and cannot reach "
-                    + "its successor. It still has its own keys, and may not take over by itself. Run SAVE there, and "
-                    + "copy its files. The return of the successor drops these keys. CLUSTER FAILOVER FORCE keeps "
-                    + "them, and drops what the successor has taken since.";
-                continue;
-            }
-
             var reason = ExplainIdleness(facts, member);
             var advice = LastCopies.HasStartedEmpty(facts, member)
                 ? "Bring the primary back with its data. Only if that is lost, run CLUSTER FAILOVER FORCE on the "
@@ -30,6 +21,19 @@ internal static class IdleReplicas
                 + $"over. {reason} {(told.Add(advice) ? advice : "The same steps apply.")}";
         }
     }
+
+    /// <summary>Returns a warning for each such replica that still has the keys of its time as a primary.</summary>
+    public static IEnumerable<string> DescribeFormerPrimaries(LogFacts facts) =>
+        from member in FindIdle(facts)
+        let turn = FindDemotion(facts, member)
+        where turn is not null
+        select $"{facts.NameOf(member)} was a primary until {facts.TimeOf(turn.GetValueOrDefault().At)}, and cannot "
+            + "reach its successor. It still has its own keys, and may not take over by itself. Run SAVE there, and "
+            + "copy its files. The return of the successor drops these keys. CLUSTER FAILOVER FORCE keeps them, and "
+            + "drops what the successor has taken since.";
+
+    private static IEnumerable<int> FindIdle(LogFacts facts) =>
+        facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle);
 
     // The process has served as a primary, and has copied nobody since.
     private static LogEvent? FindDemotion(LogFacts facts, int member)

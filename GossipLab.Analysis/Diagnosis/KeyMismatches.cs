@@ -155,6 +155,7 @@ internal static class KeyMismatches
             return $"{facts.NamesOf([.. named, .. addresses])}.";
         }
 
-        return $"{facts.NamesOf(named)}. The lines also name {facts.NamesOf(addresses)}, which can be the same.";
+        return $"{facts.NamesOf(named)}. The lines also name {facts.NamesOf(addresses)}, which can be among these "
+            + "peers.";
     }
 }

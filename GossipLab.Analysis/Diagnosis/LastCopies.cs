@@ -11,8 +11,8 @@ internal static class LastCopies
         + "replica drops its keys when it connects to a primary that came back without them.";
 
     // Which of the two has the newer data is not known, so the advice is one that destroys neither.
-    private const string Rescue = "copy the data files of both. Then, if DBSIZE shows keys on the replica, run SAVE "
-        + "there and keep that file too, in another folder.";
+    private const string Rescue = "copy the data files of both. Then, if INFO keyspace shows keys on the replica, run "
+        + "SAVE there and keep that file too, in another folder.";
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
 
@@ -31,7 +31,7 @@ internal static class LastCopies
         if (refused.Contains(false))
         {
             var doubt = refused[false].All(member => FindOriginOfKeys(facts, member) is not null) ? ""
-                : " The logs do not rule out that it is empty: check DBSIZE before you promote it.";
+                : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
             yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}{doubt}";
         }
 

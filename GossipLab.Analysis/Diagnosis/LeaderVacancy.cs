@@ -266,7 +266,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         var misses = facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
             .Where(found => facts.Servers.Contains(found.Author)).ToList();
-        var firsts = misses.GroupBy(found => found.Author).Select(own => own.Last().At).DefaultIfEmpty(facts.End);
+        var firsts = misses.GroupBy(found => found.Author).Select(own => FindAbsence(own.Last()))
+            .DefaultIfEmpty(facts.End);
 
         // A server without a log can have led until the last of the others lost it. So can the last winner.
         var leader = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(1)
@@ -275,6 +276,14 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             .SelectMany(facts.OutagesOf)
             .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false });
         return firsts.Concat(losses.Select(outage => outage.From)).Max();
+
+        // A server that finds no leader from its start on has followed none while it was down.
+        TimeSpan FindAbsence(LogEvent miss) => facts.Restarts
+            .Where(start => start.Author == miss.Author && start.At <= miss.At && miss.At - start.At <= UsualElection)
+            .Where(start => !facts.Log.KnownLeaders.Any(one => one.Author == miss.Author && one.At > start.At))
+            .SelectMany(start => facts.OutagesOf(miss.Author).Where(outage => outage.Contains(start.At - Moment)
+                && facts.Log.Members[miss.Author].FindSilenceStart(start.At - Moment) <= outage.From))
+            .Select(outage => outage.From).Append(miss.At).Min();
     }
 
     // Members without a leader say so every few seconds. So a long calm means that a server without a log has led.

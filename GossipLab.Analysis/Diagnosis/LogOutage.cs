@@ -12,6 +12,7 @@ public sealed class LogOutage
     private const int MaxFew = 3;
     private const int MaxComplete = 12; // Of more members that report a failure, not all are kept.
     private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan UsualSuspicion = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan NewFault = TimeSpan.FromSeconds(10);
 
     private readonly HashSet<int> _accusers = [];
@@ -19,6 +20,7 @@ public sealed class LogOutage
     private TimeSpan? _failedAt;
     private bool _hasNewId;
     private bool _hasRunOn;
+    private bool _followsReturn;
     private LogOutage? _earlier; // An outage that one side reported, and that had not ended at the start of this one.
 
     private LogOutage(LogEvent first)
@@ -86,6 +88,9 @@ public sealed class LogOutage
     /// <summary>When lines of its own side of a cut show it alive, which is no return; null without such.</summary>
     internal TimeSpan? OwnSideReturn { get; private set; }
 
+    // One line soon after a return is about the old process, unless others follow.
+    private TimeSpan LongestPause => _followsReturn && !IsFailed && From == To ? UsualSuspicion : MaxPause;
+
     /// <summary>Finds the outages of all members, in the order of their start.</summary>
     /// <param name="log">The events.</param>
     public static IReadOnlyList<LogOutage> Find(ClusterLog log)
@@ -115,7 +120,10 @@ public sealed class LogOutage
                         || current.TryEndByNewId(log, services[found.Subject], found.At))
                     {
                         var earlier = current is { IsOpen: true } ? current : null;
+                        var followsReturn = current is { IsFailed: true, IsOpen: false }
+                            && found.At - current.ReturnedAt <= UsualSuspicion;
                         current = new LogOutage(found) { _earlier = earlier ?? current?._earlier };
+                        current._followsReturn = followsReturn;
                         current.IsWithinSide = earlier is { _hasRunOn: true };
                         earlier?.Next = current;
                         latest[place] = current;
@@ -300,7 +308,7 @@ public sealed class LogOutage
 
     // A probe that was under way can fail just after the return. That suspicion lapses like any other.
     private bool IsOver(TimeSpan now) => ReturnedAt is { } back && back > To
-        ? now - back > Moment : !IsOpen && now - To > MaxPause;
+        ? now - back > Moment : !IsOpen && now - To > LongestPause;
 
     // A verdict reaches all members of one side at once. One that probes the member later is on another side, and
     // reports another fault. That needs a sign of a partition: the member ran on, or only a few missed it.

@@ -5,12 +5,12 @@ internal static class LostService
 {
     public const string Repair = "Without a majority of the primaries, no replica takes over. Copy the data files, "
         + "then wake the primaries that only hang, and start those that have their data. For one that is lost for "
-        + "good, run CLUSTER FAILOVER TAKEOVER on a replica whose DBSIZE shows the keys.";
+        + "good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace shows the keys.";
 
     private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
         + "them again, first a primary that has its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE "
-        + "on a replica that has the keys (DBSIZE): it can lack the last writes, and the primary then drops them. "
-        + "If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
+        + "on a replica that has the keys (INFO keyspace): it can lack the last writes, and the primary then drops "
+        + "them. If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
 
     private const string WithoutVote = "A leader has removed it from the voters, so its start alone does not restore "
         + "the majority. Bring back the other servers first, or repair their network if they run. Then start it.";

@@ -8,16 +8,16 @@ internal static class NewIdentities
 {
     private const string Advice = "Add the node to the cluster again unless CLUSTER NODES lists its new id, make it a "
         + "replica if it was one or was replaced (CLUSTER REPLICATE), and remove its old id. A replica drops its keys, "
-        + "so copy its files before that if DBSIZE shows any.";
+        + "so copy its files before that if INFO keyspace shows any.";
 
     // Seen with Redis 8.8.0: a replica copies whatever answers at the address of its primary.
     private const string Rescue = "If it was a primary and no replica has taken over, stop it first: its replica would "
-        + "copy it and drop all keys. Copy the data files of that replica, start it if it is down, check its DBSIZE, "
-        + "and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
+        + "copy it and drop all keys. Copy the data files of that replica, start it if it is down, check INFO keyspace "
+        + "there, and run CLUSTER FAILOVER FORCE there. Do the rest only after that.";
 
     private const string AfterCopy = "A replica has already copied it, and dropped its keys. If no other has taken "
-        + "over, stop this node, and run CLUSTER FAILOVER FORCE on the replica with the most keys (DBSIZE): that "
-        + "brings back the slots, but not the keys that it lacks. Do the rest only after that.";
+        + "over, stop this node, and run CLUSTER FAILOVER FORCE on the replica with the most keys (INFO keyspace): "
+        + "that brings back the slots, but not the keys that it lacks. Do the rest only after that.";
 
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 

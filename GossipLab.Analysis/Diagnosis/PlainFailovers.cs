@@ -53,7 +53,8 @@ internal static class PlainFailovers
     private static string DescribeUnseenCopy(LogFacts facts, LogEvent won) =>
         facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
             .Any(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost)
-            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no line shows a copy: check its DBSIZE.";
+            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no line shows a copy: check INFO keyspace "
+                + "there.";
 
     // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
     private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>

@@ -75,9 +75,12 @@ internal static class RaftServers
     /// <summary>Returns the servers that take part in the gossip, but for which any line denies a vote.</summary>
     public static IEnumerable<int> FindWithoutVote(LogFacts facts, EndState state) => FindLostVotes(facts, state)
         .Select(last => last.Subject).Union(RaftPort.FindNonVoters(facts)).Union(FindOutsiders(facts, state))
-        .Union(facts.Servers.Where(server => facts.Vacancies is [.., { Election: null }]
-            && LostQuorum.WasRemovedBefore(facts, server)))
+        .Union(facts.Servers.Where(server => LacksLeader(facts) && LostQuorum.WasRemovedBefore(facts, server)))
         .Except(state.Absent.Select(one => one.Member));
+
+    // A leader that is frozen writes no end of its term.
+    private static bool LacksLeader(LogFacts facts) => facts.Vacancies is [.., { Election: null }]
+        || facts.Log.Elections is [.., { Kind: LogEventKind.LeaderMissing }];
 
     private static IEnumerable<LogEvent> FindLostVotes(LogFacts facts, EndState state) =>
         from last in facts.Log.VoteChanges.LatestFirst().DistinctBy(found => found.Subject)

@@ -44,7 +44,7 @@ internal static class RestartedPrimaries
         {
             yield return DataLosses.WarnOfEmptyShard(facts, empty,
                 "restarted without saved keys, and went on as primary. A replica drops its own keys "
-                + "when it connects. Check DBSIZE, and keep backups from being overwritten.");
+                + "when it connects. Check INFO keyspace, and keep backups from being overwritten.");
         }
 
         if (LastOfEach(untold[LogEventKind.SnapshotLoaded]) is [_, ..] outdated)
@@ -96,7 +96,8 @@ internal static class RestartedPrimaries
             || IsCopiedWithoutWarning(facts, run)
         let keys = LoadOf(facts, run) == LogEventKind.LoadedNothing ? " without keys" : ""
         select $"{facts.NameOf(start.Author)} restarted from a snapshot{keys} at {facts.TimeOf(start.At)}, and went on "
-            + "as primary. If it had crashed, the writes since that snapshot are lost: check DBSIZE.").Take(MaxTold);
+            + "as primary. If it had crashed, the writes since that snapshot are lost: "
+            + "check INFO keyspace.").Take(MaxTold);
 
     /// <summary>Returns whether no line shows that a process has found keys on its disk.</summary>
     public static bool HasLoadedNoKeys(LogFacts facts, LogEvent start) =>
@@ -123,7 +124,7 @@ internal static class RestartedPrimaries
             && !MayHaveSavedAll(facts, own)
         select new DataWarning(won.At, $"Data may be lost: {facts.NameOf(request.Author)} and its replica "
             + $"{facts.NameOf(won.Author)} had both restarted when that one took over at {facts.TimeOf(won.At)}. The "
-            + "shard has only what was on disk, so the writes since its last snapshot are gone. Check DBSIZE.");
+            + "shard has only what was on disk, so the writes since its last snapshot are gone. Check INFO keyspace.");
 
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
         facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts)

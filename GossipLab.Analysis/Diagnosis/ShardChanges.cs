@@ -35,8 +35,8 @@ internal static class ShardChanges
         var name = facts.NameOf(won.Author);
         var primary = facts.NodeAt(facts.AddressOf(change)) is { } node ? facts.NameOf(node) : facts.AddressOf(change);
         var fate = CopyRequests.FindServed(facts, won.Author, won.At) is { } copy
-            ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check DBSIZE, and keep "
-                + "backups from being overwritten."
+            ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check INFO keyspace, and "
+                + "keep backups from being overwritten."
             : $"{primary} may have them only in memory, and drops them when it returns. Before you wake or start it, "
                 + $"copy its files, and block its way to the client port of {name}; then run SAVE there.";
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)} without the keys "

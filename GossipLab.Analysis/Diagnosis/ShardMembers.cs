@@ -74,7 +74,13 @@ internal static class ShardMembers
             return new Place(false, StaleReplicas.FindPrimary(facts, member, won.At - Moment), won.At, won.At);
         }
 
+        // A replica that writes as a primary without a takeover was reset, or has just started.
         var isReplica = last is { } line ? facts.IsOfReplica(line) : null;
+        if (isReplica == false && turn is not (null or { Kind: LogEventKind.Identified }))
+        {
+            return new Place(IsReplica: null, Primary: null, Takeover: null, turn.Value.At);
+        }
+
         var primary = isReplica == true ? StaleReplicas.FindPrimary(facts, member, facts.End) : null;
         return new Place(isReplica, primary == member ? null : primary, Takeover: null, turn?.At);
     }
@@ -89,6 +95,8 @@ internal static class ShardMembers
             { IsReplica: null } => Unknown,
             { IsReplica: true, Primary: { } primary } => $"replica of {facts.NameOf(primary)}",
             { IsReplica: true } => "replica",
+            _ when successor.Value is not null && !facts.OutagesOf(member).Any(outage => outage.IsOpen) =>
+                $"primary, although {facts.NameOf(successor.Key)} has taken over",
             _ when successor.Value is { Takeover: { } at } =>
                 $"primary, replaced by {facts.NameOf(successor.Key)} at {facts.TimeOf(at)}",
             _ when FindUntiedTakeover(facts, places, member) is { } at =>

@@ -96,6 +96,7 @@ internal static class StateRemarks
         .. IgnoredFiles.Describe(facts),
         .. EmptyServers.DescribeBootstrapMode(facts),
         .. LastCopies.Describe(facts, causes, state),
+        .. IdleReplicas.DescribeFormerPrimaries(facts),
         .. StaleReplicas.DescribeSuccessions(facts, state),
         .. LoneLeaders.FindCautions(facts, causes),
         .. FailedHandovers.DescribeTimeouts(facts),

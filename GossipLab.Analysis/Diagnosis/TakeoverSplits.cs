@@ -48,6 +48,15 @@ internal static class TakeoverSplits
                 + "them when they rejoin. Before you repair the network, run SAVE on every primary of both sides, "
                 + "and copy its files.");
         }
+
+        foreach (var (won, primary) in FindUnnoticed(facts))
+        {
+            var name = facts.NameOf(primary);
+            yield return new DataWarning(won.At, $"Data may be lost: {facts.AuthorOf(won)} took over without votes at "
+                + $"{facts.TimeOf(won.At)}, and no line shows that {name} has learned of it. If {name} runs behind a "
+                + "cut, both take writes, and one drops its keys when they meet. Before you repair the network, run "
+                + "SAVE on both, and copy their files.");
+        }
     }
 
     // Flags stay for a while after the former primary has become a replica.
@@ -57,7 +66,9 @@ internal static class TakeoverSplits
 
     private static string? DescribeOneSide(LogFacts facts) => FindAcrossCut(facts) is [.., var won]
         ? $"{facts.NameOf(won.Author)} took over without votes: if the flagged nodes run behind a cut, both sides may "
-            + "take writes." : null;
+            + "take writes."
+        : FindUnnoticed(facts).Select(one => $"{facts.AuthorOf(one.Won)} and {facts.NameOf(one.Primary)} may both be "
+            + "primaries of one shard (split brain).").LastOrDefault();
 
     // Nodes that run on with a majority write nothing, so neither a missing nor an empty log shows that they ended.
     private static List<LogEvent> FindAcrossCut(LogFacts facts) =>
@@ -66,10 +77,24 @@ internal static class TakeoverSplits
            where facts.AllOutages.Count(outage => outage.IsOpen && outage.Member != won.Author
                && outage.From >= won.At - Moment && outage.From <= won.At + MaxDetection
                && MayServe(facts, outage.Member)) >= MinOtherSide
-           where !facts.By(won.Author, won.At - MaxDetection, won.At)
-               .Any(found => found.Kind == LogEventKind.PrimaryRefused)
+           where !WasRefused(facts, won) && !HasYielded(facts, won)
            select won,
     ];
+
+    // Until the flags come, only the silence of the old primary shows a cut. Otherwise it follows at once.
+    private static IEnumerable<(LogEvent Won, int Primary)> FindUnnoticed(LogFacts facts) =>
+        from won in FindTakeovers(facts, facts.Log.Events)
+        let primary = StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment)
+        where primary is { } old && facts.Log.Members[old].HasLog && !facts.Log.IsFiltered && !WasRefused(facts, won)
+            && !facts.OutagesOf(old).Any(outage => outage.IsOpen || outage.Contains(won.At))
+            && !facts.By(old, won.At - Moment, facts.End).Any(found => found.Kind == LogEventKind.Following)
+            && OwnLines.FindFinalShutdown(facts, old) is null
+        where facts.Next(won.Author, LogEventKind.Following, won.At) is null
+        where ReplacedPrimaries.FindRival(facts, won) is null && !FindAcrossCut(facts).Contains(won)
+        select (won, primary.GetValueOrDefault());
+
+    private static bool WasRefused(LogFacts facts, LogEvent won) =>
+        facts.By(won.Author, won.At - MaxDetection, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
     private static bool MayServe(LogFacts facts, int member) => OwnLines.FindFinalShutdown(facts, member) is null
         && !MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue);

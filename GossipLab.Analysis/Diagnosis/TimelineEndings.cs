@@ -82,7 +82,23 @@ public static class TimelineEndings
             return null;
         }
 
-        return diagnosis.Interruptions.FirstOrDefault(gap => gap is { IsOngoing: true, LastMiss: not null })?.From;
+        return FindMisses(diagnosis).Find(gap => gap.IsOngoing)?.From;
+    }
+
+    /// <summary>
+    /// Returns the times in which members found no leader or no server, unless all of them were rejected: those find
+    /// none in a healthy cluster either.
+    /// </summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    public static List<Interruption> FindMisses(ClusterDiagnosis diagnosis)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        var rejected = diagnosis.Causes.Where(cause => cause.IsRejection).SelectMany(cause => cause.Affected).ToList();
+        return
+        [
+            .. diagnosis.Interruptions
+                .Where(gap => gap.LastMiss is not null && !(gap.IsOngoing && gap.Members.All(rejected.Contains))),
+        ];
     }
 
     /// <summary>Returns the ending for the times in which members found no leader.</summary>
@@ -90,7 +106,7 @@ public static class TimelineEndings
     public static TimelineEnding OfMisses(ClusterDiagnosis diagnosis)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
-        var gaps = diagnosis.Interruptions.Where(gap => gap.LastMiss is not null).ToList();
+        var gaps = FindMisses(diagnosis);
         if (gaps.Exists(gap => gap.IsOngoing))
         {
             return TimelineEnding.Lasting;
@@ -101,14 +117,10 @@ public static class TimelineEndings
         return isOver ? TimelineEnding.Over : TimelineEnding.Unknown;
     }
 
-    // A leader without a majority steps down within seconds, and writes that. If only members that are out miss it,
-    // its log need not go on until the end.
+    // A leader without a majority steps down within seconds, and its log goes on until the end.
     private static bool LeadsAtEnd(ClusterDiagnosis diagnosis) => diagnosis.State is { } state
         && diagnosis.Log.Elections.LastOf(RaftServers.IsOfLeader) is { Kind: LogEventKind.LeadershipAcquired } won
-        && (state.At - diagnosis.Log.Members[won.Author].Last <= Lease || diagnosis.Interruptions
-            .Where(gap => gap is { IsOngoing: true, LastMiss: not null }).SelectMany(gap => gap.Members)
-            .All(member => state.Absent.Any(one => one.Member == member && one.Kind != Absence.StillFlagged)
-                && diagnosis.Causes.Any(cause => cause.IsRejection && cause.Affected.Contains(member))))
+        && state.At - diagnosis.Log.Members[won.Author].Last <= Lease
         && state.Absent.All(one => one.Member != won.Author)
         && !diagnosis.Restarts.Any(start => start.Author == won.Author && start.At > won.At);
 

@@ -24,6 +24,14 @@ public sealed partial class LanguageTests
         Faults.AssertNone(names.Distinct());
     }
 
+    /// <summary>INFO keyspace has answered on every node in trouble on which it was tried, with Redis 8.8.0.</summary>
+    [Fact]
+    public void Advice_counts_keys_only_with_INFO_keyspace() => Faults.AssertNone(
+        from path in Repository.FilesBelow(".")
+        where Array.Exists(TextEndings, path.EndsWith) && !path.Contains("GossipLab.Tests")
+        where Repository.Read(path).Contains("DBSIZE", StringComparison.Ordinal)
+        select path);
+
     /// <summary>Reads file names, code and comments. The names of data attributes stay as they are.</summary>
     [Fact]
     public void JavaScript_uses_standard_terms()

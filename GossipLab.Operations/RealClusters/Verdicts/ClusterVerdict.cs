@@ -321,8 +321,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     // The obvious repair can destroy the last copy of some keys.
     private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
     {
-        { Unlinked: [_, ..] } when AllAnswer(members) => "Compare DBSIZE of both, and save the one with more, before "
-            + "you repair the link or fail over: either step drops what only one of them has.",
+        { Unlinked: [_, ..] } when AllAnswer(members) => "Compare INFO keyspace of both, and save the one with more, "
+            + "before you repair the link or fail over: either step drops what only one of them has.",
         _ when AllAnswer(members) => null,
         { Outage: not null } or { Unlinked: [_, ..] } => "Before you start a node or repair the network, copy the data "
             + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "

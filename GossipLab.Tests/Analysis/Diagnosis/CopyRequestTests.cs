@@ -5,7 +5,7 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>A node keeps its keys until the copy that it has asked for is sent. Redis 8.8.0 and Valkey 9.1.0.</summary>
 public sealed class CopyRequestTests
 {
-    // DBSIZE showed 113 keys on the old primary n1, and 13 on its successor n5.
+    // There were 113 keys on the old primary n1, and 13 on its successor n5.
     [Theory]
     [InlineData("redis-old-primary-waits-for-its-copy")]
     [InlineData("valkey-forced-failover-before-the-copy")]

@@ -67,10 +67,17 @@ public sealed class EndOfLogsTests
     // One client has a wrong key, and the other a wrong data center.
     [Fact]
     public void Rejected_clients_cast_no_doubt_on_the_leader() =>
-        Assert.Null(TimelineEndings.FindUnprovedVacancy(Of("consul-rejected-clients-after-a-blocked-port")));
+        Assert.DoesNotContain(
+            TimelineEndings.FindMisses(Of("consul-rejected-clients-after-a-blocked-port")), gap => gap.IsOngoing);
 
     // n2 and n3 are killed, and n2 starts without its data. Its log is missing.
     [Fact]
     public void The_log_of_a_leader_shows_that_it_was_elected_by_a_server_without_a_state() => Assert.Contains(
         "Copy the data folder of n3", Assert.Single(Of("consul-wiped-voter-without-a-log").DataWarnings));
+
+    // n3 restarts at 23:04:24, and one probe fails at 23:04:27. All servers are killed at 23:04:36.
+    [Fact]
+    public void One_suspicion_after_a_restart_does_not_date_a_later_end() => Assert.StartsWith(
+        "3 members probably stopped at about the same time",
+        Of("consul-all-servers-are-killed-after-a-rolling-restart").OngoingFirst[0].Title);
 }

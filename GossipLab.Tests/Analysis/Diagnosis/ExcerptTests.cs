@@ -103,7 +103,7 @@ public sealed class ExcerptTests
     // n2 restarts empty while its primary is down. Its tail has only refused connections.
     [Fact]
     public void A_replica_whose_keys_no_line_shows_may_be_empty() =>
-        Assert.Contains("check DBSIZE before you promote it", Of("redis-tail-of-an-empty-replica").Cautions[0]);
+        Assert.Contains("check INFO keyspace before you promote it", Of("redis-tail-of-an-empty-replica").Cautions[0]);
 
     [Fact]
     public void Tails_that_lack_all_signs_of_a_wipe_do_not_rule_it_out()

@@ -41,7 +41,7 @@ public sealed class KeyMismatchTests
     [Fact]
     public void Logs_without_their_start_name_the_member_with_the_wrong_key_and_its_contacts_once() => Assert.Equal(
         "n5 has another encryption key or label than n1, n2 and n3. The lines also name 10.61.0.11, 10.61.0.12 and "
-            + "10.61.0.13, which can be the same.",
+            + "10.61.0.13, which can be among these peers.",
         Assert.Single(Of("consul-tails-of-a-wrong-key").Incidents).Title);
 
     // c1 misses a rotation of the keyring at 03:53:20.

@@ -88,7 +88,8 @@ public sealed class NextStepTests
 
         Assert.Contains($"{replicas} may have the only copy of a shard", caution);
         Assert.Contains(
-            $"{step}, copy the data files of both. Then, if DBSIZE shows keys on the replica, run SAVE", caution);
+            $"{step}, copy the data files of both. Then, if INFO keyspace shows keys on the replica, run SAVE",
+            caution);
     }
 
     [Fact]

@@ -5,7 +5,7 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>A primary that restarts before a failover has only what it had saved. Redis 8.8.0, Valkey 9.1.0.</summary>
 public sealed class RestartedPrimaryTests
 {
-    // DBSIZE fell from 101 to 16. A client wrote twice a second, so the replica copied 8 keys and not 0.
+    // The number of keys fell from 101 to 16. A client wrote twice a second, so the replica copied 8 keys and not 0.
     private const string Busy = "redis-busy-primary-restarts-at-once";
     private const string Ready = "13665:M 31 Dec 2026 02:20:30.532 * Server initialized\n";
 

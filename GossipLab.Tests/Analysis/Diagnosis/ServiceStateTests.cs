@@ -90,7 +90,7 @@ public sealed class ServiceStateTests
 
     [Fact]
     public void The_failover_of_an_empty_shard_loses_no_data() =>
-        Assert.DoesNotContain(Diagnose(Read(EmptyShard)).Notes, note => note.Contains("DBSIZE"));
+        Assert.DoesNotContain(Diagnose(Read(EmptyShard)).Notes, note => note.Contains("INFO keyspace"));
 
     [Fact]
     public void An_empty_copy_from_an_unknown_primary_gets_its_time_and_no_alarm() => Assert.StartsWith(

@@ -38,6 +38,10 @@ public sealed class ShardMemberTests
         "n2: primary, perhaps replaced at 22:28:38; not reached", RowsOf(Of("redis-successor-without-a-log")));
 
     [Fact]
+    public void A_replica_that_was_reset_is_not_listed_as_a_primary() =>
+        Assert.Contains("n4: unknown; refused commands", RowsOf(Of("redis-replica-is-reset-after-a-failover")));
+
+    [Fact]
     public void A_program_without_replicas_has_no_roles() =>
         Assert.Empty(RowsOf(Of("consul-client-is-killed-behind-a-repaired-cut")));
 

@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -43,4 +44,28 @@ public sealed class UnderstatementTests
     public void A_primary_whose_replica_is_cut_off_gets_a_warning() => Assert.Contains(
         Of("redis-replica-is-cut-off-from-its-writing-primary").Notes,
         note => note.StartsWith("A replica of n1 is not reached", StringComparison.Ordinal));
+
+    // n4 runs CLUSTER FAILOVER TAKEOVER behind a cut, 6 s before the logs are copied.
+    [Fact]
+    public void A_takeover_that_the_old_primary_has_not_noticed_may_be_a_split_brain()
+    {
+        var diagnosis = Of("redis-takeover-before-anybody-notices-the-cut");
+
+        Assert.Contains("n4 and n3 may both be primaries", diagnosis.State?.Headline);
+        Assert.Contains("run SAVE on both", Assert.Single(diagnosis.DataWarnings));
+    }
+
+    [Fact]
+    public void A_takeover_is_no_split_brain_once_the_old_primary_follows() =>
+        Assert.DoesNotContain("both sides", Of("redis-takeover-is-over-beside-two-killed-replicas").State?.Headline);
+
+    // n2 is killed, and removed. The leader n1 is frozen at 23:04:11, and n2 is started at 23:04:51.
+    [Fact]
+    public void The_start_of_a_server_does_not_date_the_loss_of_a_leader_or_restore_its_vote()
+    {
+        var diagnosis = Of("consul-removed-server-returns-beside-a-frozen-leader");
+
+        Assert.Equal("23:04:23", diagnosis.Log.Times.Write(diagnosis.TimesWithoutLeader[^1].From));
+        Assert.Contains(OutageBar.Of(diagnosis), bar => bar.Kind == OutageBarKind.WithoutVote);
+    }
 }

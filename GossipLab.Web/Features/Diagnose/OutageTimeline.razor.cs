@@ -132,8 +132,7 @@ public sealed partial class OutageTimeline
         }
 
         var missed =
-            from gap in Diagnosis.Interruptions
-            where gap.LastMiss is not null
+            from gap in TimelineEndings.FindMisses(Diagnosis)
             let until = gap.IsOngoing ? end : gap.Until ?? gap.LastMiss.GetValueOrDefault()
             select new MemberMark(MemberMarkKind.LeaderMissed, gap.From, until);
         return

@@ -168,7 +168,8 @@ internal sealed class RedisNodeList(string address)
             && StateOf(node.Flags) == MemberState.Alive);
         return self.Slots == 0 || idle is null || replicas.Count == 0 || replicas.Exists(node => node.Primary == name)
             ? null : $"{name} has no replica, while {idle.Id[..NameLetters]} is a primary without slots. If that "
-                + "lasts, and that one should be its replica, run CLUSTER REPLICATE there.";
+                + "lasts, and that one should be its replica, run CLUSTER REPLICATE there; after a reset, it first "
+                + "needs CLUSTER MEET.";
     }
 
     // Redirects and CLUSTER SLOTS then have "?" as the host.

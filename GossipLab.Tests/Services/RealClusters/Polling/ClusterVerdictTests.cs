@@ -251,7 +251,7 @@ public sealed class ClusterVerdictTests
         _answer = _answer with { IsLinkDown = true };
 
         Assert.Matches("^Unknown: The members agree, but a replica and its primary may have different keys. Compare "
-            + "DBSIZE .* Replicas whose link to their primary is down: n0, n1.$", TextOf(Round([])));
+            + "INFO keyspace .* Replicas whose link to their primary is down: n0, n1.$", TextOf(Round([])));
     }
 
     [Theory]
