@@ -294,7 +294,8 @@ internal static class DataLosses
 
         var isOverwritten = turns.TrueForAll(won => CopyRequests.FindServed(facts, won.Author, won.At) is not null)
             && !facts.AllOutages.Any(outage => outage.IsOpen);
-        var rescue = isOverwritten ? "" : " If the old primary is still down, copy its files before you start it.";
+        var rescue = isOverwritten ? ""
+            : $" If the old primary is still down, copy its files before you start it. {StaleReplicas.RescueOfHung}.";
         return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
             + "without having copied the primary since. Such a replica has only what was on its disk. Check "
             + $"INFO keyspace and recent keys.{rescue}");

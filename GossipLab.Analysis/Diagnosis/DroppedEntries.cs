@@ -8,6 +8,7 @@ internal static class DroppedEntries
 {
     // A leader that ends or is cut off usually has one or two entries under way.
     private const int MinSuspicious = 3;
+    private static readonly TimeSpan Registering = TimeSpan.FromSeconds(30);
 
     /// <summary>Warns of the last such case with many entries.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => (
@@ -26,10 +27,13 @@ internal static class DroppedEntries
     {
         var known = facts.Log.Elections.LastOf(found =>
             found.IsElection && found.Author == drop.Author && drop.At - found.At > InterruptionReport.SameEnd);
+
+        // Tails can lack the start. The name of a server that is back without its data is refused at once.
+        var renamed = EventIndex.Within(facts.Log.Side.Of(LogEventKind.NameTaken), drop.At, drop.At + Registering);
         return
         [
             .. facts.Restarts.Where(start => start.At < drop.At && !(start.At < known?.At))
-                .Select(start => start.Author).Intersect(facts.Servers).Except([drop.Author]).Order(),
+                .Concat(renamed).Select(start => start.Author).Intersect(facts.Servers).Except([drop.Author]).Order(),
         ];
     }
 }

@@ -88,6 +88,11 @@ internal static class HeldFlags
         var outages = cause.Outages.Where(outage => cause.Members.Contains(outage.Member)).ToList();
         var evidence = cause.For.Concat(DescribeStart(facts, cause)).Concat(DescribeLateEnds(facts, outages));
         var amended = cause with { For = [.. evidence] };
+        if (cause.Kind == FaultKind.Unknown && outages is [var only] && IsSpreadOnWaking(facts, only))
+        {
+            amended = AsOldSuspicion(facts, amended, only);
+        }
+
         if (Recoveries.MayRestOnOldVerdict(facts, cause))
         {
             const string Late = "Only one log has this verdict, so it can also be late news of the failure before.";
@@ -232,4 +237,20 @@ internal static class HeldFlags
             }
         }
     }
+
+    // A node that wakes up counts the reports that had waited in its connections, and tells all of its verdict.
+    private static bool IsSpreadOnWaking(LogFacts facts, LogOutage outage) =>
+        outage.First is { Kind: LogEventKind.DeclaredFailed, Author: var accuser }
+        && facts.OutagesOf(accuser).Any(own => own is { IsFailed: true, IsOpen: false }
+            && own.From < outage.From && (own.End - outage.From).Duration() <= ReplicationPeers.Closing)
+        && facts.OutagesOf(outage.Member).Any(earlier => earlier.From < outage.From)
+        && facts.Log.Members[outage.Member].Last > outage.From;
+
+    private static LikelyCause AsOldSuspicion(LogFacts facts, LikelyCause incident, LogOutage outage) => incident with
+    {
+        Title = $"{facts.AuthorOf(outage.First)} flagged {facts.NameOf(outage.Member)} in the moment in which it was "
+            + "back itself. That seems to be a suspicion from before its own absence, and no new fault.",
+        Advice = "Check that the node runs. Its flag then clears by itself, on a primary after twice "
+            + "cluster-node-timeout.",
+    };
 }

@@ -266,8 +266,10 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
 
         var misses = facts.Log.Elections.LatestFirst().TakeWhile(found => !found.IsElection)
             .Where(found => facts.Servers.Contains(found.Author)).ToList();
+        var ends = facts.Servers.ConvertAll(server => DividedViews.LastingOf(facts, server).LastOrDefault()?.From);
+        var lastEnd = ends.Contains(null) ? null : ends.Max();
         var firsts = misses.GroupBy(found => found.Author).Select(own => FindAbsence(own.Last()))
-            .DefaultIfEmpty(facts.End);
+            .DefaultIfEmpty(lastEnd ?? facts.End);
 
         // A server without a log can have led until the last of the others lost it. So can the last winner.
         var leader = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(1)

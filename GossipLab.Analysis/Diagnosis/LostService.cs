@@ -324,8 +324,8 @@ internal static class LostService
             { Period.Until: null, Members: [var only] } when isLost && hasServer
                 && (FindRemoval(facts, only) is not null || LostQuorum.WasRemovedBefore(facts, only)) => WithoutVote,
             { Period.Until: null } when isLost && hasServer => "Even if you planned the shutdown, members found no "
-                + $"leader or no server, and no known line ends that. Start {them} again: writes need a majority of "
-                + "the voters, and a server that was removed is none.",
+                + $"leader or no server, and no known line ends that. Start {them} again, with the old data: writes "
+                + "need a majority of the voters, and a server that was removed is none.",
             _ when isLost && (hasServer || !facts.AreAllServersKnown) => "Even if you planned the shutdown, members "
                 + "found no leader or no server, and no known line ends that. Check that a majority of the servers "
                 + "runs: writes need it.",

@@ -192,11 +192,11 @@ internal static class NewIdentities
     public static IEnumerable<Interruption> FindUnservedSlots(LogFacts facts, EndState state) =>
         from start in FindStarts(facts)
         where !state.MayLackMembers && FindJoin(facts, start) is null && MayOwnSlots(facts, start)
-        where facts.By(start.Author, TimeSpan.MinValue, start.At - StartDuration / 2)
+        let role = facts.By(start.Author, TimeSpan.MinValue, start.At - StartDuration / 2)
             .LastOf(found => found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Following)
-            is { Kind: LogEventKind.ReplicaConnected }
-        where !facts.Within(start.At - ProblemPeriod.Pause, facts.End).Any(found =>
-            found.Kind == LogEventKind.Promoted || UnseenPromotions.IsVoteForUnseenWinner(facts, found))
+        where role is { Kind: LogEventKind.ReplicaConnected }
+        where !facts.Within(start.At - ProblemPeriod.Pause, facts.End).Any(found => found.At > role?.At
+            && (found.Kind == LogEventKind.Promoted || UnseenPromotions.IsVoteForUnseenWinner(facts, found)))
         select new Interruption([start.Author], start.At, Until: null, IsOngoing: true)
         {
             Basis = TimeBasis.Latest,

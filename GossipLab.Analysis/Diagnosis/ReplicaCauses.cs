@@ -246,7 +246,7 @@ internal static class ReplicaCauses
             .Except(facts.StartsAfterTotalOutages.SelectMany(starts => starts));
         var planned = requests.Where(found => !found.IsForced).Concat(restarts).OrderBy(found => found.At);
         return LogFacts.Split(planned, MaxPauseOfWork)
-            .Concat(LogFacts.Split(requests.Where(found => found.IsForced), MaxPauseOfWork))
+            .Concat(LogFacts.Split(requests.Where(found => found.IsForced), Together))
             .Where(steps => steps.Exists(found => found.Kind != LogEventKind.Started))
             .OrderBy(steps => steps[0].At).TakeLast(MaxPlanned).Select(steps => DescribeRequests(facts, steps));
     }
@@ -311,7 +311,8 @@ internal static class ReplicaCauses
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
     public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is not null
         && facts.By(member)
-            .LastOf(found => found is { Line: >= 0, Kind: not LogEventKind.StartFailed, IsLoadFailure: false }
+            .LastOf(found => found
+                is { Line: >= 0, Kind: not LogEventKind.StartFailed, IsLoadFailure: false, IsInferred: false }
                 or { Kind: LogEventKind.Promoted })
             is { Kind: not LogEventKind.Started } last
         && (last.Kind == LogEventKind.Promoted || facts.IsOfReplica(last) == false);

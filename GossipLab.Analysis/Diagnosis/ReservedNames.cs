@@ -103,7 +103,7 @@ internal static class ReservedNames
         }
         else if ((accepted ?? left) is null)
         {
-            condition = $"This concerns only the catalog. If {name} still logs that refusal: {condition}";
+            condition = $"The refusal concerns only the catalog. If {name} still logs that refusal: {condition}";
         }
 
         var missing = facts.Servers.FindAll(server => server != agent && IsAway(facts, server));

@@ -60,7 +60,8 @@ internal static class ShardMembers
     // Every process starts as a primary, and reads its role only then. With a new id, a node has lost its old role.
     private static Place PlaceOf(LogFacts facts, int member)
     {
-        var last = facts.By(member).LastOf(found => found is { Line: >= 0, IsLoadFailure: false }
+        var last = facts.By(member).LastOf(found =>
+            found is { Line: >= 0, IsLoadFailure: false, IsInferred: false }
             && found.Kind is not (LogEventKind.Started or LogEventKind.Identified or LogEventKind.StartFailed));
         var turn = facts.By(member).LastOf(found => found.Kind is LogEventKind.Following or LogEventKind.Promoted
             || Resets.IsReset(facts, found) || found.Kind == LogEventKind.Identified);
@@ -95,12 +96,14 @@ internal static class ShardMembers
             { IsReplica: null } => Unknown,
             { IsReplica: true, Primary: { } primary } => $"replica of {facts.NameOf(primary)}",
             { IsReplica: true } => "replica",
-            _ when successor.Value is not null && !facts.OutagesOf(member).Any(outage => outage.IsOpen) =>
+            _ when successor.Value is not null && !facts.OutagesOf(member).Any(outage => outage.IsOpen)
+                && OwnLines.FindFinalShutdown(facts, member) is null =>
                 $"primary, although {facts.NameOf(successor.Key)} has taken over",
             _ when successor.Value is { Takeover: { } at } =>
                 $"primary, replaced by {facts.NameOf(successor.Key)} at {facts.TimeOf(at)}",
             _ when FindUntiedTakeover(facts, places, member) is { } at =>
                 $"primary, perhaps replaced at {facts.TimeOf(at)}",
+            { Takeover: null } when facts.Log.Members[member].IsRenamed => "primary with a new id",
             { Takeover: { } at } => $"primary since {facts.TimeOf(at)}",
             _ => "primary",
         };

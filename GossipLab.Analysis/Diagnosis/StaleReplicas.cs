@@ -18,6 +18,10 @@ internal static class StaleReplicas
     /// <summary>The time after which a replica gives up a silent connection, by default.</summary>
     public static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);
 
+    /// <summary>How to save what an old primary has in memory. Tried with Redis 8.8.0 and Valkey 9.1.0.</summary>
+    public const string RescueOfHung = "If it only hangs, block its way to the client port of its successor before you "
+        + "wake it, and then run SAVE there";
+
     /// <summary>Returns a warning for each of the last such takeovers.</summary>
     public static IEnumerable<DataWarning> Describe(LogFacts facts) => facts.Log.Program.ReportsProbes ? []
         : facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted)
@@ -282,7 +286,7 @@ internal static class StaleReplicas
             { } copy =>
                 $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}",
             null => "only it has them: in its files if it has saved, otherwise in memory while it runs. Copy its "
-                + "files before it runs again: it then drops its data",
+                + $"files before it runs again: it then drops its data. {RescueOfHung}",
         };
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. "
             + $"If that one still took writes, {writes}.");

@@ -88,8 +88,9 @@ internal static class StoppedProcesses
     {
         const string MayRun =
             "If its log was copied before that time or rotated after it, or if the process hangs, it did not stop.";
-        var requests = facts.Log.FailedRequests.Where(found => found.Kind == LogEventKind.RequestRefused
-            && ends.Exists(end => end.Member == found.Subject
+        var requests = facts.Log.FailedRequests.Concat(ends.SelectMany(end => facts.About(end.Member)))
+            .Where(found => found.Kind is LogEventKind.RequestRefused or LogEventKind.ConnectionRefused)
+            .Where(found => ends.Exists(end => end.Member == found.Subject
                 && (found.At >= end.From - Ending || found.At > facts.Log.Members[end.Member].Last))).ToList();
         if (requests.Count > 0)
         {

@@ -50,19 +50,22 @@ internal static class UnseenPromotions
     }
 
     /// <summary>Returns whether a line is a vote for a replica without a log, which has then won.</summary>
+    /// <remarks>A primary that had lost the majority serves again only seconds later, but a replica at once.</remarks>
     public static bool IsVoteForUnseenWinner(LogFacts facts, LogEvent vote) =>
         vote is { Kind: LogEventKind.Mentioned, Line: >= 0 } && !facts.Log.Members[vote.Subject].HasLog
         && facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[vote.Line]) == true
-        && facts.By(vote.Author, vote.At, vote.At + Election)
-            .FirstOf(found => found.Kind is LogEventKind.Available or LogEventKind.Joined)
-            is { Kind: LogEventKind.Available };
+        && facts.Within(vote.At, vote.At + Election)
+            .Where(found => found.Kind is LogEventKind.Available or LogEventKind.Joined)
+            .DistinctBy(found => found.Author).Any(first => first.Kind == LogEventKind.Available
+                && (first.Author == vote.Author || facts.IsOfReplica(first) == true));
 
     /// <summary>Tells of the last victory of a replica without a log, unless a warning is about it.</summary>
     public static IEnumerable<string> DescribeWithoutLog(LogFacts facts) =>
         from vote in facts.Log.Events.Where(found => IsVoteForUnseenWinner(facts, found)).TakeLast(1)
         where !DataLosses.IsWarnedOf(facts, vote.At) && !DataLosses.FindCopiesOfUnseen(facts).Any()
         where facts.AllOutages.Any(outage => outage.Contains(vote.At))
-        where !facts.Within(vote.At - MaxSkew, vote.At + MaxSkew).Any(found => found.Kind == LogEventKind.Promoted)
+        where !facts.Within(vote.At - MaxSkew, vote.At + MaxSkew)
+            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: false })
         select $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, which only the votes "
             + "of others show. Writes that had not reached it are lost. Add its log from that time.";
 

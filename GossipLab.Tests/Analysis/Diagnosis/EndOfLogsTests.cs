@@ -80,4 +80,16 @@ public sealed class EndOfLogsTests
     public void One_suspicion_after_a_restart_does_not_date_a_later_end() => Assert.StartsWith(
         "3 members probably stopped at about the same time",
         Of("consul-all-servers-are-killed-after-a-rolling-restart").OngoingFirst[0].Title);
+
+    // A connection to n2 is refused 5 s before the first suspicion.
+    [Fact]
+    public void A_refused_connection_before_the_first_suspicion_is_not_denied() => Assert.DoesNotContain(
+        Of("consul-all-servers-are-killed-after-a-blocked-port").Incidents.SelectMany(one => one.Against),
+        doubt => doubt.Text.StartsWith("No refused connection", StringComparison.Ordinal));
+
+    // n1 is frozen while n5 is down, and wakes up after n5 has replaced it.
+    [Fact]
+    public void The_old_suspicion_of_a_node_that_wakes_up_is_no_new_fault() => Assert.Contains(
+        Of("redis-woken-primary-flags-its-successor").Incidents,
+        one => one.Title.EndsWith("and no new fault.", StringComparison.Ordinal));
 }

@@ -9,7 +9,7 @@ public sealed class RepairOrderTests
     // n2 is removed behind a cut, and restarts there. The cut ends when the leader n1 is killed.
     [Fact]
     public void A_network_that_is_repaired_is_not_to_be_repaired_first() => Assert.EndsWith(
-        "which holds for n2: bring back n1 first.",
+        "which holds for n2: bring back n1 first. A start without the old data can lose writes.",
         Of("consul-leader-killed-as-a-removed-server-is-reached").State?.Details);
 
     [Fact]

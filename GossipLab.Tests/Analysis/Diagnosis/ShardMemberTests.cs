@@ -41,6 +41,11 @@ public sealed class ShardMemberTests
     public void A_replica_that_was_reset_is_not_listed_as_a_primary() =>
         Assert.Contains("n4: unknown; refused commands", RowsOf(Of("redis-replica-is-reset-after-a-failover")));
 
+    // The return of a flagged node can be inferred from the line of another, which has the role of that one.
+    [Fact]
+    public void Only_its_own_lines_tell_the_role_of_a_node() =>
+        Assert.Contains("r3: replica; refused commands", RowsOf(Of("redis-tails-with-one-flag-left")));
+
     [Fact]
     public void A_program_without_replicas_has_no_roles() =>
         Assert.Empty(RowsOf(Of("consul-client-is-killed-behind-a-repaired-cut")));

@@ -68,4 +68,29 @@ public sealed class UnderstatementTests
         Assert.Equal("23:04:23", diagnosis.Log.Times.Write(diagnosis.TimesWithoutLeader[^1].From));
         Assert.Contains(OutageBar.Of(diagnosis), bar => bar.Kind == OutageBarKind.WithoutVote);
     }
+
+    // n1 is frozen, and its empty replica is forced to take over.
+    [Fact]
+    public void A_replaced_primary_that_hangs_is_not_woken_without_a_block() => Assert.Contains(
+        Of("redis-forced-failover").DataWarnings, text => text.Contains("block its way", StringComparison.Ordinal));
+
+    // n6 has taken over, and is wiped two minutes later.
+    [Fact]
+    public void An_earlier_failover_does_not_hide_the_slots_of_a_wiped_primary() => Assert.Contains(
+        Of("redis-successor-is-wiped-after-other-failovers").Interruptions,
+        one => one.IsOngoing && one.Text.StartsWith("n6 was a primary", StringComparison.Ordinal));
+
+    // Two primaries are down. The takeover of n5 gives the votes for n6, whose log is missing.
+    [Fact]
+    public void An_election_that_follows_a_takeover_is_told_without_the_log_of_its_winner() => Assert.Contains(
+        Of("redis-unseen-election-after-a-takeover").Notes,
+        note => note.Contains("took over at 23:27:39", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_bar_without_a_leader_begins_when_the_last_server_is_missed()
+    {
+        var diagnosis = Of("consul-all-servers-are-killed-after-a-blocked-port");
+
+        Assert.Equal("23:27:47", diagnosis.Log.Times.Write(diagnosis.TimesWithoutLeader[^1].From));
+    }
 }
