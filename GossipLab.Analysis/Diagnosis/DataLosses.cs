@@ -38,7 +38,6 @@ internal static class DataLosses
             warnings.Add(SurvivingReplicas.Describe(facts, facts.Survivors));
         }
 
-
         // Of two warnings about one takeover, that with the fate of the old primary tells more.
         var replaced = ReplacedPrimaries.Describe(facts).ToList();
         warnings.AddRange(StaleReplicas.Describe(facts).ExceptBy(replaced.Select(one => one.At), one => one.At));
@@ -65,6 +64,14 @@ internal static class DataLosses
 
         static DataWarning AsTotal(DataWarning warning) => warning with { Extent = LossExtent.PerhapsAll };
     }
+
+    /// <summary>Returns the warnings about some writes that cannot be saved, apart from the latest warning.</summary>
+    public static List<string> DescribeEarlier(LogFacts facts) =>
+    [
+        .. facts.DataWarnings.OrderBy(warning => warning.At).SkipLast(1)
+            .Where(warning => warning is { HasRescue: false, Extent: LossExtent.Writes })
+            .Select(warning => warning.Text),
+    ];
 
     /// <summary>Returns notes on losses that the logs neither show nor rule out; empty if there are none.</summary>
     public static List<string> DescribeUnsure(LogFacts facts) =>
@@ -107,7 +114,7 @@ internal static class DataLosses
             LossExtent.PerhapsAll => "That can be all keys of a shard.",
             _ => "That can include writes from long before.",
         };
-        var canBeSaved = facts.DataWarnings.Exists(warning => DestructiveRepairs.HasRescue(warning.Text))
+        var canBeSaved = facts.DataWarnings.Exists(warning => warning.HasRescue)
             || IgnoredFiles.FindStarts(facts).Any();
         var rescue = canBeSaved ? " Some may not be gone yet: save it before any repair, as the note says." : "";
         return $"Data may have been lost {times}. {extent}{rescue}{unknown}";
@@ -298,7 +305,7 @@ internal static class DataLosses
             : $" If the old primary is still down, copy its files before you start it. {StaleReplicas.RescueOfHung}.";
         return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "
             + "without having copied the primary since. Such a replica has only what was on its disk. Check "
-            + $"INFO keyspace and recent keys.{rescue}");
+            + $"INFO keyspace and recent keys.{rescue}") { HasRescue = !isOverwritten };
     }
 
     /// <summary>Returns whether the author of a line may have other keys from then on.</summary>

@@ -14,6 +14,9 @@ internal sealed record DataWarning(TimeSpan At, string Text)
 
     /// <summary>How much it can be about. Default: some writes.</summary>
     public LossExtent Extent { get; init; }
+
+    /// <summary>Whether the text says how to save keys that a node may still have.</summary>
+    public bool HasRescue { get; init; }
 }
 
 /// <summary>How much data a warning can be about, from least to most.</summary>

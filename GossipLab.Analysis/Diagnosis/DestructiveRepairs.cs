@@ -10,30 +10,49 @@ internal static class DestructiveRepairs
     private const string SaveFirst = $"First save the data, {AsTheNoteSays}.";
 
     // The rules that tell which node has the last copy need lines that logs can lack.
-    private const string Caution = "These logs do not tell which node has the latest keys. A node that returns can "
-        + "drop its own, or empty its replica. Before you start one or repair the network, copy the data files of "
+    private const string GeneralCaution = "These logs do not tell which node has the latest keys. A node that returns "
+        + "can drop its own, or empty its replica. Before you start one or repair the network, copy the data files of "
         + "those that are missing, after SAVE where that works.";
 
-    private static readonly string[] Rescues =
-        ["copy its files", "copy them", "the data files", "copy the data folder", "run SAVE", "first save"];
+    // These words only spare a second warning. An advice that lacks them gets it.
+    private static readonly string[] RescuesInAdvice =
+        ["copy its files", "the data files", "copy the data folder", "first save"];
 
     /// <summary>Returns a diagnosis in which each repair that is still to be done mentions the rescue.</summary>
-    public static ClusterDiagnosis Prevent(LogFacts facts, ClusterDiagnosis diagnosis)
+    public static ClusterDiagnosis Prevent(LogFacts facts, List<Caution> cautions, ClusterDiagnosis diagnosis)
     {
-        var warned = facts.Log.Program.IsOfReplica is not null && NeedsCaution(facts, diagnosis)
-            ? diagnosis with { Cautions = [.. diagnosis.Cautions, Caution], Notes = [Caution, .. diagnosis.Notes] }
-            : diagnosis;
-        return !warned.Notes.Any(HasRescue) ? warned : warned with
+        var isWarned = facts.DataWarnings.Exists(warning => warning.HasRescue);
+        if (isWarned || cautions.Exists(caution => caution.HasRescue) || PlainFailovers.HasRescue(facts))
         {
-            Causes = [.. warned.Causes.Select(WithRescue)],
-            Others = [.. warned.Others.Select(WithRescue)],
+            return WithRescue(diagnosis, isWarned);
+        }
+
+        if (facts.Log.Program.IsOfReplica is null || !NeedsCaution(facts, diagnosis))
+        {
+            return diagnosis;
+        }
+
+        var cautioned = diagnosis with
+        {
+            Cautions = [.. diagnosis.Cautions, GeneralCaution],
+            Notes = [GeneralCaution, .. diagnosis.Notes],
+        };
+        return WithRescue(cautioned, isWarned: false);
+    }
+
+    private static ClusterDiagnosis WithRescue(ClusterDiagnosis diagnosis, bool isWarned)
+    {
+        return diagnosis with
+        {
+            Causes = [.. diagnosis.Causes.Select(Amend)],
+            Others = [.. diagnosis.Others.Select(Amend)],
         };
 
         // A warning knows which node has the last keys. The rescue in an advice can be about other nodes.
-        LikelyCause WithRescue(LikelyCause incident)
+        LikelyCause Amend(LikelyCause incident)
         {
-            var isTold = diagnosis.DataWarnings.Any(HasRescue)
-                ? incident.Advice.Contains(AsTheNoteSays, StringComparison.Ordinal) : HasRescue(incident.Advice);
+            var isTold = isWarned
+                ? incident.Advice.Contains(AsTheNoteSays, StringComparison.Ordinal) : HasOwnRescue(incident);
             return IsOpen(incident) && !isTold ? incident with { Advice = $"{SaveFirst} {incident.Advice}" } : incident;
         }
     }
@@ -42,8 +61,7 @@ internal static class DestructiveRepairs
     {
         var isPartial = diagnosis.Coverage is not null || facts.Log.Members.Any(member => !member.HasLog);
         var open = diagnosis.Incidents.Where(IsOpen).ToList();
-        var isTold = diagnosis.Notes.Any(HasRescue)
-            || (open.Count > 0 && open.TrueForAll(one => HasRescue(one.Advice)));
+        var isTold = open.Count > 0 && open.TrueForAll(HasOwnRescue);
         return !isTold && diagnosis.State is { } state && (isPartial || HasEndedPrimary(facts, state))
             && state.Absent.Any(one => MayHaveLastKeys(facts, state, one));
     }
@@ -55,9 +73,8 @@ internal static class DestructiveRepairs
     private static bool IsOpen(LikelyCause incident) =>
         incident.Period.Status != IncidentStatus.Over && !incident.IsHarmless;
 
-    /// <summary>Returns whether a text says how to save keys that a node may still have.</summary>
-    public static bool HasRescue(string text) =>
-        Array.Exists(Rescues, words => text.Contains(words, StringComparison.OrdinalIgnoreCase));
+    private static bool HasOwnRescue(LikelyCause incident) =>
+        Array.Exists(RescuesInAdvice, words => incident.Advice.Contains(words, StringComparison.OrdinalIgnoreCase));
 
     // The return of a replica changes nothing while its primary is known to run.
     private static bool MayHaveLastKeys(LogFacts facts, EndState state, AbsentMember absent)

@@ -98,7 +98,7 @@ internal static class EmptyServers
         select new DataWarning(line.At, $"Data may be lost: {winner} was elected at {facts.TimeOf(line.At)} while "
             + $"{facts.NameOf(away)} was away, and the other server had no entries of Raft. Writes that had not "
             + $"reached {winner} are then gone. Copy the data folder of {facts.NameOf(away)} before it runs again: it "
-            + "then drops them.")).TakeLast(1);
+            + "then drops them.") { HasRescue = true }).TakeLast(1);
 
     // The others report the election of a server whose log is missing.
     private static IEnumerable<LogEvent> FindWins(LogFacts facts) =>
@@ -114,20 +114,24 @@ internal static class EmptyServers
         var winner = facts.NameOf(election.Author);
         var emptied = facts.NameOf(start.Author);
         int[] away = [.. facts.Servers.Except([start.Author, election.Author]).Where(IsSilent)];
-        var rescue = away is [var third] && !(facts.Log.Members[third].Last >= election.At)
-            && facts.OutagesOf(third).Any(outage => outage.IsOpen)
-            ? $"Copy the data folder of {facts.NameOf(third)} before it runs again: it then drops them."
+        var hasRescue = away is [var third] && !(facts.Log.Members[third].Last >= election.At)
+            && facts.OutagesOf(third).Any(outage => outage.IsOpen);
+        var rescue = hasRescue
+            ? $"Copy the data folder of {facts.NamesOf(away)} before it runs again: it then drops them."
             : "Check the keys.";
         if (HasMissedEntries(facts, election.Author, start))
         {
             return new DataWarning(election.At, $"Data may be lost: {winner} had been away, and was elected at "
                 + $"{facts.TimeOf(election.At)}, when {emptied} was back without the state of Raft and could vote for "
-                + $"it. Writes from its absence are then gone. {rescue}");
+                + $"it. Writes from its absence are then gone. {rescue}") { HasRescue = hasRescue };
         }
 
         return away.Length == 0 ? null : new DataWarning(election.At, $"Data may be lost: {winner} was elected at "
             + $"{facts.TimeOf(election.At)} while {facts.NamesOf(away)} was away, so with the vote of {emptied}, which "
-            + $"was back without the state of Raft. Writes that had not reached {winner} are then gone. {rescue}");
+            + $"was back without the state of Raft. Writes that had not reached {winner} are then gone. {rescue}")
+        {
+            HasRescue = hasRescue,
+        };
 
         // The new leader is refused by it, or misses it.
         bool IsSilent(int server)

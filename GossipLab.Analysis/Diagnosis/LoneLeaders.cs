@@ -89,7 +89,7 @@ internal static class LoneLeaders
         select new DataWarning(won.At, $"Data may be lost: {facts.NameOf(won.Author)} came back with its old data, and "
             + $"was elected at {facts.TimeOf(won.At)}. It can lack what {name} has taken as the only voter since "
             + $"{facts.TimeOf(alone.At)}, and {name} may no longer replicate. Copy the data folder of {name}, and "
-            + "compare the keys with a stale read there.");
+            + "compare the keys with a stale read there.") { HasRescue = true };
 
     /// <summary>Returns whether such an election has made a change of the voters void.</summary>
     public static bool IsOverruled(LogFacts facts, LogEvent change) =>

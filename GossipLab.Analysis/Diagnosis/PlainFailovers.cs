@@ -32,10 +32,15 @@ internal static class PlainFailovers
 
         var condition = MayLackRequest(facts, won)
             ? ", unless somebody asked for that failover before its log begins" : "";
+        var rescue = !MayStillRun(facts, won) ? "" : " If the old primary still runs, it has them until it rejoins: "
+            + "run SAVE there and copy its files before you repair the network.";
         yield return $"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
             + $"{facts.TimeOf(won.At)} are lost{condition}. {DescribeLead(facts, won)}"
-            + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won) + DescribeRescue(facts, won);
+            + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won) + rescue;
     }
+
+    /// <summary>Returns whether that note says how to save the writes.</summary>
+    public static bool HasRescue(LogFacts facts) => Find(facts) is [.., var won] && MayStillRun(facts, won);
 
     private static string DescribeLead(LogFacts facts, LogEvent won) => facts.Log.Side
         .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At)
@@ -57,13 +62,10 @@ internal static class PlainFailovers
                 + "there.";
 
     // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
-    private static string DescribeRescue(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
+    private static bool MayStillRun(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>
             outage.IsOpen && !facts.Log.Members[outage.Member].HasLog
             && (won.At - outage.From).Duration() <= MaxRequest)
-        && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused)
-            ? " If the old primary still runs, it has them until it rejoins: run SAVE there and copy its files before "
-                + "you repair the network."
-            : "";
+        && !facts.By(won.Author, won.At - MaxRequest, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
     // A primary that shuts down waits for its replicas, names those that lag, and then closes their connections.
     private static bool WasInSyncAtShutdown(LogFacts facts, LogEvent won)

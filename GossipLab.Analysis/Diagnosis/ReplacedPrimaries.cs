@@ -32,8 +32,8 @@ internal static class ReplacedPrimaries
 
         var rivals = facts.Log.Events.Where(found => found.Kind == LogEventKind.Promoted)
             .Select(won => FindRival(facts, won)).OfType<ReplacedPrimary>();
-        return Group(rivals).Select(same => Warn(same, DescribeRivals(facts, same)))
-            .Concat(Group(FindCutOff(facts)).Select(same => Warn(same, DescribeCutOff(facts, same))))
+        return Group(rivals).Select(same => Warn(facts, same, DescribeRivals(facts, same)))
+            .Concat(Group(FindCutOff(facts)).Select(same => Warn(facts, same, DescribeCutOff(facts, same))))
             .Concat(DescribeForced(facts).TakeLast(MaxTold))
             .Concat(DescribeDropped(facts));
     }
@@ -78,8 +78,8 @@ internal static class ReplacedPrimaries
         where replaced is not null
         let since = FindLastLink(facts, request) is { Kind: LogEventKind.PrimaryLost } loss
             ? $" It had lost its primary by {facts.TimeOf(loss.At)}." : ""
-        select Warn([replaced], $"{facts.NameOf(won.Author)} was forced to take over at {facts.TimeOf(won.At)} while "
-            + $"it was not replicating.{since} If {facts.NameOf(replaced.Node)} took writes without it, "
+        select Warn(facts, [replaced], $"{facts.NameOf(won.Author)} was forced to take over at {facts.TimeOf(won.At)} "
+            + $"while it was not replicating.{since} If {facts.NameOf(replaced.Node)} took writes without it, "
             + DescribeWrites(facts, replaced));
 
     private static bool IsDemotion(LogFacts facts, LogEvent turn) => turn.Kind == LogEventKind.Following
@@ -163,8 +163,14 @@ internal static class ReplacedPrimaries
         return byEnd[true].TakeLast(MaxTold).Chunk(1).Append(lasting).Where(same => same.Length > 0);
     }
 
-    private static DataWarning Warn(ReplacedPrimary[] same, string text) =>
-        new(same.Max(one => one.Sign.At), $"Data may be lost: {text}");
+    private static DataWarning Warn(LogFacts facts, ReplacedPrimary[] same, string text) =>
+        new(same.Max(one => one.Sign.At), $"Data may be lost: {text}")
+        {
+            HasRescue = Array.Exists(same, primary => FindRejoin(facts, primary) is null),
+        };
+
+    private static LogEvent? FindRejoin(LogFacts facts, ReplacedPrimary primary) =>
+        primary.End is { } end ? facts.Next(end.Author, LogEventKind.Synchronized, end.At) : null;
 
     private static string DescribeRivals(LogFacts facts, ReplacedPrimary[] same)
     {
@@ -229,7 +235,7 @@ internal static class ReplacedPrimaries
     private static string DescribeWrites(LogFacts facts, ReplacedPrimary primary) => primary.End switch
     {
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
-        { } start when facts.Next(start.Author, LogEventKind.Synchronized, start.At) is { } copy =>
+        { } start when FindRejoin(facts, primary) is { } copy =>
             $"only it had them, and it was restarted at {facts.TimeOf(start.At)}. They were gone when it had rejoined "
                 + $"at {facts.TimeOf(copy.At)}.",
         { } start => $"only it had them. It was restarted at {facts.TimeOf(start.At)}, and still has those that it had "

@@ -34,14 +34,15 @@ internal static class ShardChanges
 
         var name = facts.NameOf(won.Author);
         var primary = facts.NodeAt(facts.AddressOf(change)) is { } node ? facts.NameOf(node) : facts.AddressOf(change);
-        var fate = CopyRequests.FindServed(facts, won.Author, won.At) is { } copy
+        var served = CopyRequests.FindServed(facts, won.Author, won.At);
+        var fate = served is { } copy
             ? $"The node that copied {name} at {facts.TimeOf(copy.At)} has dropped its own. Check INFO keyspace, and "
                 + "keep backups from being overwritten."
             : $"{primary} may have them only in memory, and drops them when it returns. Before you wake or start it, "
                 + $"copy its files, and block its way to the client port of {name}; then run SAVE there.";
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)} without the keys "
             + $"of that shard. It had followed {primary} only since {facts.TimeOf(change.At)}, and had not finished "
-            + $"its copy. {fate}");
+            + $"its copy. {fate}") { Extent = LossExtent.PerhapsAll, HasRescue = served is null };
     }
 
     /// <summary>Returns the attempts of a replica before and after its last move; null if it has none.</summary>

@@ -275,7 +275,8 @@ internal static class StaleReplicas
     {
         var name = facts.NameOf(won.Author);
         var waiting = CopyRequests.FindWaiting(facts, won.Author, won.At);
-        var writes = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At) switch
+        var connection = facts.Next(won.Author, LogEventKind.ReplicaConnected, won.At);
+        var writes = connection switch
         {
             { } request when waiting is not null => $"only it has them. A node asked {name} for a copy at "
                 + $"{facts.TimeOf(request.At)}, and no line shows that it was sent. Run SAVE on the old primary at "
@@ -289,6 +290,6 @@ internal static class StaleReplicas
                 + $"files before it runs again: it then drops its data. {RescueOfHung}",
         };
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. "
-            + $"If that one still took writes, {writes}.");
+            + $"If that one still took writes, {writes}.") { HasRescue = connection is null || waiting is not null };
     }
 }

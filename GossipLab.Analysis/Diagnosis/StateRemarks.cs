@@ -91,23 +91,29 @@ internal static class StateRemarks
     }
 
     /// <summary>Returns what the obvious repair would miss or destroy.</summary>
-    public static List<string> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
+    public static List<Caution> FindCautions(LogFacts facts, List<LikelyCause> causes, EndState state) =>
     [
-        .. IgnoredFiles.Describe(facts),
-        .. EmptyServers.DescribeBootstrapMode(facts),
-        .. LastCopies.Describe(facts, causes, state),
-        .. IdleReplicas.DescribeFormerPrimaries(facts),
-        .. StaleReplicas.DescribeSuccessions(facts, state),
-        .. LoneLeaders.FindCautions(facts, causes),
-        .. FailedHandovers.DescribeTimeouts(facts),
-        .. StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts),
-        .. DuplicateIds.Describe(facts),
-        .. DataLosses.DescribeRollback(facts),
-        .. RestartedPrimaries.DescribeStandalone(facts),
+        .. Rescues(IgnoredFiles.Describe(facts)),
+        .. Warnings(EmptyServers.DescribeBootstrapMode(facts)),
+        .. Rescues(LastCopies.Describe(facts, causes, state)),
+        .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
+        .. Rescues(StaleReplicas.DescribeSuccessions(facts, state)),
+        .. Rescues(LoneLeaders.FindCautions(facts, causes)),
+        .. Warnings(FailedHandovers.DescribeTimeouts(facts)),
+        .. Rescues(StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts)),
+        .. Warnings(DuplicateIds.Describe(facts)),
+        .. Warnings(DataLosses.DescribeRollback(facts)),
+        .. Warnings(RestartedPrimaries.DescribeStandalone(facts)),
 
         // Without another fault, the summary quotes them.
-        .. HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : [],
+        .. Warnings(HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : []),
     ];
+
+    private static IEnumerable<Caution> Rescues(IEnumerable<string> texts) =>
+        texts.Select(text => new Caution(text, HasRescue: true));
+
+    private static IEnumerable<Caution> Warnings(IEnumerable<string> texts) =>
+        texts.Select(text => new Caution(text, HasRescue: false));
 
     private static bool HasFault(List<LikelyCause> causes, EndState state) => state.Absent.Count + causes.Count > 0;
 

@@ -33,7 +33,7 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
             + $"{former} Before you wake, start or reconnect such a replica, copy its files, and block its way to the "
             + "client port of its primary, or it drops its keys. If INFO keyspace then shows them, run SAVE and copy "
             + "that file. CLUSTER FAILOVER FORCE there brings them back, and drops what the primary has taken since."
-            + election);
+            + election) { HasRescue = true };
     }
 
     private static SurvivingReplicas? Find(LogFacts facts, LogEvent start)

@@ -46,7 +46,7 @@ internal static class TakeoverSplits
             yield return new DataWarning(takeovers, $"Data may be lost: {DataLosses.ListWithTimes(facts, takeovers)} "
                 + "took over without votes. Former primaries that run behind a cut can still take writes, and drop "
                 + "them when they rejoin. Before you repair the network, run SAVE on every primary of both sides, "
-                + "and copy its files.");
+                + "and copy its files.") { HasRescue = true };
         }
 
         foreach (var (won, primary) in FindUnnoticed(facts))
@@ -55,7 +55,7 @@ internal static class TakeoverSplits
             yield return new DataWarning(won.At, $"Data may be lost: {facts.AuthorOf(won)} took over without votes at "
                 + $"{facts.TimeOf(won.At)}, and no line shows that {name} has learned of it. If {name} runs behind a "
                 + "cut, both take writes, and one drops its keys when they meet. Before you repair the network, run "
-                + "SAVE on both, and copy their files.");
+                + "SAVE on both, and copy their files.") { HasRescue = true };
         }
     }
 

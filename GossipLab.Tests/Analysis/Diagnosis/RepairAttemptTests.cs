@@ -270,7 +270,8 @@ public sealed class RepairAttemptTests
 
     [Fact]
     public void After_a_recovery_the_other_servers_must_not_return_with_their_old_data() => Assert.StartsWith(
-        "Do not just start a server with its old data", Of("consul-recovered-from-peers-json").OngoingFirst[0].Advice);
+        "First save the data, as the note says. Do not just start a server with its old data",
+        Of("consul-recovered-from-peers-json").OngoingFirst[0].Advice);
 
     [Fact]
     public void A_frozen_leader_is_none_until_it_is_replaced() => Assert.Contains(

@@ -135,6 +135,9 @@ internal static class DiagnoseText
     public static string HarmlessMessages(int count) => string.Create(
         CultureInfo.InvariantCulture, $"{count:N0} harmless {(count == 1 ? "message" : "messages")}");
 
+    public static string EarlierLosses(int count) => string.Create(
+        CultureInfo.InvariantCulture, $"{count:N0} earlier {(count == 1 ? "warning" : "warnings")} of lost writes");
+
     public static string Pair(string accuser, string accused, Accusations count) => string.Create(
         CultureInfo.InvariantCulture, $"{accuser} suspected {accused} {count.Suspicions:N0} times and got no "
             + $"answer to {count.FailedPings:N0} pings in time");
@@ -194,6 +197,7 @@ internal static class DiagnoseTestIds
     public const string Answer = "diagnose-answer";
     public const string State = "diagnose-state";
     public const string EffectNow = "diagnose-effect-now";
+    public const string EarlierLosses = "diagnose-earlier-losses";
     public const string Incident = "diagnose-incident";
     public const string Advice = "diagnose-advice";
     public const string Matrix = "diagnose-matrix";
