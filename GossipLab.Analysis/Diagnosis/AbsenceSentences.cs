@@ -123,8 +123,7 @@ internal static class AbsenceSentences
 
         if (same[0].Kind == Absence.Silent)
         {
-            var last = same.Select(absent => absent.Since).MaxBy(since => since.At).Write(facts.Log.Times);
-            return $"{names} {(isOne ? "has" : "have")} written nothing {last}, and may be down{byWhom}";
+            return DescribeSilent(facts, same, byWhom);
         }
 
         if (same[0].Kind == Absence.Disputed)
@@ -236,5 +235,18 @@ internal static class AbsenceSentences
         var mayHaveMoved = log.Kind == Absence.NotRejoined && facts.About(id, TimeSpan.MinValue, latest).Any();
         return !mayHaveMoved && facts.AddressOfNode(id) is { } address
             && ReplicationPeers.HasOtherHost(facts.Log, facts.By(log.Member), address);
+    }
+
+    private static string DescribeSilent(LogFacts facts, List<AbsentMember> same, string byWhom)
+    {
+        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
+        var last = same.Select(absent => absent.Since).MaxBy(since => since.At).Write(facts.Log.Times);
+        if (SilentMembers.FindOnlyWitness(facts, same[0]) is { } witness)
+        {
+            return $"the state of {names} is unknown: only {facts.NameOf(witness)} has written anything {last}, and "
+                + "its attempts fail, as they do if the others are down or a firewall rejects it";
+        }
+
+        return $"{names} {(same.Count == 1 ? "has" : "have")} written nothing {last}, and may be down{byWhom}";
     }
 }

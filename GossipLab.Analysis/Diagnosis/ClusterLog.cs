@@ -258,6 +258,9 @@ public sealed record LogMember(string Name)
     /// <summary>Whether no line has its id, so that its log was recognized as the one that never names it.</summary>
     public bool IsInferred { get; init; }
 
+    /// <summary>The gossip port that it has reported at its last start; null if its log lacks that.</summary>
+    internal string? GossipPort { get; init; }
+
     /// <summary>What shows that its log has more than one author, as part of a sentence; null if nothing.</summary>
     internal string? SignOfOthers { get; init; }
 

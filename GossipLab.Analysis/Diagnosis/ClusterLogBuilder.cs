@@ -28,6 +28,7 @@ internal sealed class ClusterLogBuilder
 
     private readonly NameTable _names = new(ClusterLogReader.MaxMembers);
     private readonly NameTable _addresses = new(4 * ClusterLogReader.MaxMembers);
+    private readonly DataCenterNames _dataCenters = new();
     private readonly EventStore _store = new();
     private readonly Readmissions _readmissions = new();
     private readonly Dictionary<(bool IsJoin, int Subject, long Period), int> _repetitions = [];
@@ -84,6 +85,8 @@ internal sealed class ClusterLogBuilder
             IsJoin = message.IsJoin,
             IsSync = message.IsSync,
             IsSecondPool = isSecondPool,
+            DataCenter = isSecondPool && message.Form == SubjectForm.Name
+                ? _dataCenters.NumberOf(message.Subject) : default,
             IsLateStart = message.IsLateStart,
             IsForced = message.IsForced,
         };
@@ -118,6 +121,7 @@ internal sealed class ClusterLogBuilder
     {
         string[] assumptions = [.. NumberedFiles.Unite(sources, _names.Names)];
         var steps = ClockStep.Find(sources);
+        _dataCenters.SeparateNamesakes(_store.Events, _names);
         JoinRotated(sources);
         if (CopiedLogs.Unite(sources, _store.Events) is { } copies)
         {
@@ -179,7 +183,7 @@ internal sealed class ClusterLogBuilder
     }
 
     private static ReadOnlySpan<char> WithoutDataCenter(ReadOnlySpan<char> name, bool isSecondPool) =>
-        isSecondPool && name.LastIndexOf('.') is > 0 and var dot ? name[..dot] : name;
+        isSecondPool ? DataCenterNames.ServerOf(name) : name;
 
     // A log with several authors or clocks must not hide what the others tell. Returns null if no usable log remains.
     private ClusterLog? WithoutUnusableLogs(ClusterLog log, IReadOnlyList<LogSource> sources, string[] assumptions)

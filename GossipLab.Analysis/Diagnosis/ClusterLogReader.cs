@@ -37,7 +37,7 @@ public sealed class ClusterLogReader
     [
         .. KnownPhrases.All.Select(phrase => phrase.Text), .. MessageGuide.All.Select(note => note.Parts[0]),
         .. LogProgram.All.SelectMany(program => program.Marks), .. LogName.BeforeOwnName, .. MessageCounter.Libraries,
-        .. RepeatedWarnings.Marks,
+        .. RepeatedWarnings.Marks, .. OtherPorts.Marks,
     ]);
 
     private static readonly PhraseSearch Debug = new(["[DEBUG]", "level=debug", "level\":\"debug"]);
@@ -357,6 +357,11 @@ public sealed class ClusterLogReader
         if (own.Length is > 0 and <= LogName.MaxLength)
         {
             source.AddOwnName(own.ToString());
+        }
+
+        if (time is null && OtherPorts.ReadOwn(line) is { } port)
+        {
+            source.GossipPort = port;
         }
 
         source.HasLineOfCluster = true;

@@ -106,7 +106,7 @@ internal static class DataLosses
             <= MaxTold => $"the failovers at {LogFacts.List([.. takeovers.Select(facts.TimeOf).Distinct()])}",
             _ => $"{takeovers.Count} failovers {facts.Between(takeovers[0], takeovers[^1])}",
         };
-        var unknown = failovers is null ? "" : $" No line tells whether {failovers} lost any.";
+        var unknown = failovers is null ? "" : $" No known line tells whether {failovers} lost any.";
         var extent = facts.DataWarnings.Max(warning => warning.Extent) switch
         {
             LossExtent.Shard => "One or more shards lost all their keys, if they had any.",
@@ -198,6 +198,7 @@ internal static class DataLosses
         from member in facts.Authors
         from turn in facts.By(member)
         where turn.Kind == LogEventKind.Mentioned && StaleReplicas.IsOfPrimary(facts, turn)
+        where !PlainFailovers.HasEndedInSync(facts, turn)
         where facts.Next(member, LogEventKind.Following, turn.At)?.At <= turn.At + StoppedProcesses.Ending
         from load in facts.By(member, turn.At, facts.End).Where(IsChangeOfData).Take(1)
         where load.Kind == LogEventKind.LoadedKeys && !FindSources(facts, load).Any()

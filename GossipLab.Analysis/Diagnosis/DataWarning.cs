@@ -10,7 +10,7 @@ internal sealed record DataWarning(TimeSpan At, string Text)
         : this(lines.Max(line => line.At), text) => Times = lines.ConvertAll(line => line.At);
 
     /// <summary>The times of all lines that it is about.</summary>
-    public IReadOnlyList<TimeSpan> Times { get; } = [At];
+    public IReadOnlyList<TimeSpan> Times { get; init; } = [At];
 
     /// <summary>How much it can be about. Default: some writes.</summary>
     public LossExtent Extent { get; init; }

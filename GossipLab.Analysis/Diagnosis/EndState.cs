@@ -193,7 +193,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
 
         // If only a few accuse many, the fault is more likely with the few.
-        var minor = absent.Except(last).Where(one => one.HasOutnumberedListers || one.IsOld(facts.End)).ToList();
+        var minor = absent.Except(last).Where(one => one.HasOutnumberedListers || one.IsOld(facts.End)
+            || SilentMembers.FindOnlyWitness(facts, one) is not null).ToList();
 
         // A silent or failed member whose address refuses connections is told with that stronger sign.
         var ended = LastEvidence.FindStillRefusing(facts, absent).ToHashSet();

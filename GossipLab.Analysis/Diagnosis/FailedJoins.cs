@@ -85,6 +85,11 @@ internal sealed class FailedJoins
     /// <summary>Returns members that cannot join, or a contact that never joined them.</summary>
     public static Explanation? NeverJoined(LogFacts facts)
     {
+        if (OtherPorts.Find(facts) is { } wrongPort)
+        {
+            return wrongPort;
+        }
+
         // Without the start, a refused connection may as well be a member that has ended.
         var left = facts.Problems.Where(found => found.IsJoin).Select(found => found.Author).ToHashSet();
         var reachedOnce = facts.Joins.All.Where(one => one.IsFromStart == false).Select(one => one.Last.Subject)

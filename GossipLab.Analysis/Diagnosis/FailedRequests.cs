@@ -121,7 +121,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "
-                + $"{result}. No line shows that the gossip missed them, so the port for requests may be blocked."
+                + $"{result}. No known line shows that the gossip missed them, so the port for requests may be "
+                + "blocked."
                 + DescribeFirstTarget(facts) + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}{further}: the port in the quoted lines has to "
                 + "be open for TCP at both ends. Check also that the servers run. A test write through each agent "

@@ -26,6 +26,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is from the pool between data centers of a program with two pools.</summary>
     public bool IsSecondPool { get; init; }
 
+    /// <summary>Number of the data center in the name of the subject, from 1 on; 0 if the name has none.</summary>
+    internal byte DataCenter { get; init; }
+
     /// <summary>Whether the line is a second report of a start, which some members write alone.</summary>
     internal bool IsLateStart { get; init; }
 

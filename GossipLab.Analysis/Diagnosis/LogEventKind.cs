@@ -440,4 +440,7 @@ public enum LogEventKind
 
     /// <summary>The author, a leader, finds that a follower has no entries of Raft at all.</summary>
     FollowerEmpty,
+
+    /// <summary>The author, a primary that shuts down, asks a replica that has all its writes to take over.</summary>
+    HandedOver,
 }

@@ -386,8 +386,8 @@ internal static class LogHealth
                 + "nodes that have started and still run.";
         }
 
-        return stopped.Length == 0 ? null : $"No failure is reported, but no line shows a start after the shutdown "
-            + $"of {facts.NamesOf(stopped)}. The others flag a node only after cluster-node-timeout.";
+        return stopped.Length == 0 ? null : $"No failure is reported, but no known line shows a start after the "
+            + $"shutdown of {facts.NamesOf(stopped)}. The others flag a node only after cluster-node-timeout.";
     }
 
     // Of these, a healthy cluster has one now and then.

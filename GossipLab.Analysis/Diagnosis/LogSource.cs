@@ -71,6 +71,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Whether the log has lines of level DEBUG about the cluster.</summary>
     public bool IsVerbose { get; set; }
 
+    /// <summary>The gossip port in the last greeting; null if there is none.</summary>
+    public string? GossipPort { get; set; }
+
     /// <summary>Time of the start after which the member has yet to list itself; null if there is none.</summary>
     public TimeSpan? StartingSince { get; set; }
 
@@ -186,6 +189,7 @@ internal sealed class LogSource(int index, string path)
         later._ownNames.ForEach(AddOwnName);
         LikelyName ??= later.LikelyName;
         OwnHost ??= later.OwnHost;
+        GossipPort = later.GossipPort ?? GossipPort;
         Trail.Append(later.Trail);
         Warnings.Append(later.Warnings);
         Unexplained.Append(later.Unexplained);

@@ -39,6 +39,9 @@ internal sealed record LogVocabulary
     /// <summary>Parts of the errors with which a server refuses to start from a damaged log of Raft.</summary>
     public IReadOnlyList<string> DamagedStoreMarks { get; init; } = [];
 
+    /// <summary>Texts before the gossip port in the greeting of a member.</summary>
+    public IReadOnlyList<string> BeforeOwnPort { get; init; } = [];
+
     /// <summary>Parts of a leader's warning that a follower takes no entries. A few of these are routine.</summary>
     public IReadOnlyList<string> RejectedEntryMarks { get; init; } = [];
 

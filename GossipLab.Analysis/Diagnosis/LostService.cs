@@ -47,7 +47,8 @@ internal static class LostService
             .Where(one => one.Until is null && !(one.Members.Count > 0 && one.Members.All(refused.Contains))).ToList();
 
         // A leader that reaches no majority steps down, so beside one that stays only some members miss it.
-        var hasLeader = facts.Servers.Except(state.Absent.Select(one => one.Member))
+        var gone = state.Absent.Where(one => one.Kind != Absence.ListedAsFailed).Select(one => one.Member);
+        var hasLeader = facts.Servers.Except(gone)
             .Where(server => facts.End - facts.Log.Members[server].Last < MaxElection)
             .Any(server => RaftServers.Leads(facts, server));
         var haveAllEnded = LostQuorum.FindByEndedServers(facts, state) is not null;

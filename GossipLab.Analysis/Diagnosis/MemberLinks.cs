@@ -369,6 +369,7 @@ internal sealed partial class MemberLinks(
         Last = logs.Max(log => log.HasTimes ? log.Last : (TimeSpan?)null),
         Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
         IsVerbose = logs.Any(log => log.IsVerbose),
+        GossipPort = logs.MaxBy(log => log.Last)?.GossipPort,
         IsUnfiltered = logs.Any(log => log.Filter.HasOtherLine),
         Shift = logs.MaxBy(log => log.Last)!.Shift,
         Warnings =

@@ -17,6 +17,8 @@ internal static class PlainFailovers
         .. from won in facts.Log.Events
            where won.Kind == LogEventKind.Promoted && !IsWarnedOf(facts, won.At)
            where !HasOldPrimaryContinued(facts, won) && !WasInSyncAtShutdown(facts, won)
+           where !facts.Log.Side.Of(LogEventKind.ReplicaAhead)
+               .Any(refusal => ReplacedPrimaries.FindLastTurn(facts, refusal) == won)
            where !facts.By(won.Author, won.At - MaxReconnect, won.At)
                .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false })
            select won,
@@ -39,6 +41,22 @@ internal static class PlainFailovers
             + DescribeEarlier(facts, takeovers[..^1]) + DescribeUnseenCopy(facts, won) + rescue;
     }
 
+    /// <summary>Returns whether the process before the present one of a node ended with its replicas in sync.</summary>
+    public static bool HasEndedInSync(LogFacts facts, LogEvent line)
+    {
+        var start = facts.Restarts.LastOf(one => one.Author == line.Author && one.At <= line.At);
+        if (start is not { } restart || facts.Starts.ShutdownBefore(restart) is not { } stop)
+        {
+            return false;
+        }
+
+        return Has(LogEventKind.ReplicasCompared) && !Has(LogEventKind.ReplicaLagging)
+            && facts.Next(line.Author, LogEventKind.Available, restart.At)?.At >= line.At;
+
+        bool Has(LogEventKind kind) => EventIndex.Within(facts.Log.Side.Of(kind), stop.At - Moment, restart.At)
+            .Any(found => found.Author == line.Author);
+    }
+
     /// <summary>Returns whether that note says how to save the writes.</summary>
     public static bool HasRescue(LogFacts facts) => Find(facts) is [.., var won] && MayStillRun(facts, won);
 
@@ -58,8 +76,8 @@ internal static class PlainFailovers
     private static string DescribeUnseenCopy(LogFacts facts, LogEvent won) =>
         facts.By(won.Author, TimeSpan.MinValue, won.At - Moment)
             .Any(found => IsChangeOfData(found) || found.Kind == LogEventKind.PrimaryLost)
-            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no line shows a copy: check INFO keyspace "
-                + "there.";
+            ? "" : $" {facts.AuthorOf(won)} may have had no keys at all, as no known line shows a copy: check "
+                + "INFO keyspace there.";
 
     // Without its log, a primary that was never seen to refuse a connection can run behind a cut.
     private static bool MayStillRun(LogFacts facts, LogEvent won) => facts.AllOutages.Any(outage =>

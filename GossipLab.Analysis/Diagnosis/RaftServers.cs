@@ -180,7 +180,8 @@ internal static class RaftServers
             var until = returns.Min();
             var isCommon = 2 * returns.Count(at => at is not null) > returns.Count
                 && facts.Servers.TrueForAll(server => FailuresOf(server).Any(one => one.Contains(from)));
-            if (isCommon && until - from > MaxLease && !facts.Servers.Exists(server => WritesOn(server, from, until)))
+            if (isCommon && until - from > MaxLease && !IsInTerm(facts, from)
+                && !facts.Servers.Exists(server => WritesOn(server, from, until)))
             {
                 yield return new IncidentPeriod(from, until);
             }
@@ -195,6 +196,12 @@ internal static class RaftServers
             .Where(outage => outage is { IsFailed: true, First.IsSecondPool: false })
             .Where(outage => Onsets.HasCredibleWitness(facts, outage));
     }
+
+    // The verdicts of members that have yet to meet the restarted servers last beyond their election.
+    private static bool IsInTerm(LogFacts facts, TimeSpan at) =>
+        facts.Log.Elections.LastOf(found => found.At <= at && IsOfLeader(found)) is
+            { Kind: LogEventKind.LeadershipAcquired } won
+        && facts.OutagesOf(won.Author).Any(outage => outage.From < won.At && outage.Contains(at));
 
     // A leader removes each failed server from the voters, so most can fail in turn without a loss of the quorum.
     private static bool WereRemovedInTurn(LogFacts facts, int[] servers)

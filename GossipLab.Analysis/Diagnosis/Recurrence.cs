@@ -187,6 +187,12 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             return FindMove(facts, member, since);
         }
 
+        // The others can have listed it before its last error. A contact checks it again at each join.
+        if (cause.Kind == FaultKind.Rejected && FindOwnJoin(facts, member, last.At) is { } success)
+        {
+            return success;
+        }
+
         // A member that comes and goes is missed again after its join.
         var missed = reports.LastOf(found => found.IsFailure)?.At ?? TimeSpan.MinValue;
         return facts.Within(since, TimeSpan.MaxValue).FirstOf(found => found.Kind == LogEventKind.Joined
@@ -194,6 +200,14 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             && found.Author != found.Subject && found.Concerns(member)
             && !(cause.Kind == FaultKind.Rejected && Exclusion.LacksServer(facts, member, found.At))
             && OwnSideReturns.IsBack(facts, member, found.At));
+    }
+
+    private static LogEvent? FindOwnJoin(LogFacts facts, int member, TimeSpan lastError)
+    {
+        var start = facts.By(member).LastOf(found => found.Kind == LogEventKind.Started);
+        var isListed = facts.About(member, start?.At ?? TimeSpan.MinValue, lastError)
+            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false } && found.Author != member);
+        return isListed ? facts.Next(member, LogEventKind.JoinSucceeded, lastError) : null;
     }
 
     private static LogEvent? FindMove(LogFacts facts, int member, TimeSpan since)

@@ -100,20 +100,26 @@ internal static class ReplacedPrimaries
             .DistinctBy(found => found.Author).Take(MaxTold).Reverse().ToList();
         foreach (var same in refusals.GroupBy(refusal => FindLastTurn(facts, refusal)?.Kind))
         {
+            List<LogEvent> turns = [.. same.Select(refusal => FindLastTurn(facts, refusal) ?? refusal)];
             var what = same.Key switch
             {
                 LogEventKind.Started => "that were not in the snapshot from which that one had restarted",
-                LogEventKind.Promoted => "of the former primary that its successor never got",
+                LogEventKind.Promoted => "of the former primary that its successor lacked when it took over "
+                    + facts.Between(turns.Min(turn => turn.At), turns.Max(turn => turn.At)),
                 _ => "which that one lacked, after a failover or a restart from a snapshot",
             };
             yield return new DataWarning([.. same], "Data seems to be lost: a node that connected to "
                 + $"{DataLosses.ListWithTimes(facts, [.. same])} had changes {what} (\"Requested offset for second "
-                + "ID\"). It drops them with its new copy, although clients may have been told OK.");
+                + "ID\"). It drops them with its new copy, although clients may have been told OK.")
+            {
+                Times = [.. turns.Concat(same).Select(line => line.At)],
+            };
         }
     }
 
-    // A snapshot has the id of its replication, so a start from one gives the same line as a failover.
-    private static LogEvent? FindLastTurn(LogFacts facts, LogEvent refusal) => facts
+    /// <summary>Returns the start or the takeover after which the author of a refusal lacks writes; or null.</summary>
+    /// <remarks>A snapshot has the id of its replication, so a start from one gives the same line.</remarks>
+    public static LogEvent? FindLastTurn(LogFacts facts, LogEvent refusal) => facts
         .By(refusal.Author, TimeSpan.MinValue, refusal.At)
         .LastOf(found => found.Kind is LogEventKind.Started or LogEventKind.Promoted);
 

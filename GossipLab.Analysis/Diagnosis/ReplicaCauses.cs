@@ -306,7 +306,8 @@ internal static class ReplicaCauses
     public static bool IsHandover(LogFacts facts, LikelyCause cause) => cause.Kind == FaultKind.Shutdown
         && cause.Members.All(member => facts.By(member, cause.Period.From, cause.Period.Until ?? facts.End)
             .FirstOf(found => found.Kind == LogEventKind.Stopped) is { } stop
-            && facts.Within(stop.At, stop.At + Moment / 2).Any(found => IsGrantedRequest(facts, found)));
+            && (facts.Within(stop.At, stop.At + Moment / 2).Any(found => IsGrantedRequest(facts, found))
+                || HasHandedOverUnseen(facts, stop)));
 
     /// <summary>Returns whether the last event in the log of a member shows it as a primary.</summary>
     public static bool IsPrimary(LogFacts facts, int member) => facts.Log.Program.IsOfReplica is not null
@@ -453,4 +454,12 @@ internal static class ReplicaCauses
         bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.PrimaryUnreachable && found.At >= change.At
             && PrimaryOf(facts, found) == address;
     }
+
+    // Without the log of the winner, only the votes show that the request has led to an election.
+    private static bool HasHandedOverUnseen(LogFacts facts, LogEvent stop) =>
+        EventIndex.Within(facts.Log.Side.Of(LogEventKind.HandedOver), stop.At, stop.At + Moment)
+            .Any(line => line.Author == stop.Author)
+        && facts.Within(stop.At, stop.At + Moment).Any(found => found is { Kind: LogEventKind.Mentioned, Line: >= 0 }
+            && !facts.Log.Members[found.Subject].HasLog
+            && facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[found.Line]) == true);
 }

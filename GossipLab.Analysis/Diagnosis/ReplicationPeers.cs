@@ -49,7 +49,8 @@ internal static class ReplicationPeers
     {
         var address = facts.AddressOf(request);
         return facts.NodeAt(address) ?? facts.Within(request.At - Moment, request.At + Moment)
-            .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author;
+            .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author
+            ?? FindAt(facts, address, request.At);
 
         bool HadAddress(int member) => facts.Log.OwnHosts.LastOf(found => found.Author == member) is { } own
             && RefusingPrimaries.FindAddress(facts, member, own.At) == address;
@@ -237,4 +238,8 @@ internal static class ReplicationPeers
 
         static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
     }
+
+    // A node that has restarted since need not report its address again.
+    private static int? FindAt(LogFacts facts, string address, TimeSpan at) => facts.Authors
+        .Where(member => RefusingPrimaries.FindAddress(facts, member, at) == address).Cast<int?>().FirstOrDefault();
 }

@@ -26,6 +26,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
         LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
         LogEventKind.ReplicaMayBeAhead, LogEventKind.CopyDelayed, LogEventKind.CopySent, LogEventKind.FollowerEmpty,
+        LogEventKind.HandedOver,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

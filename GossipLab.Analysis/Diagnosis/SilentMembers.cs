@@ -61,6 +61,20 @@ internal static class SilentMembers
             ? [.. owed.Select(found => found.Subject).Distinct().Order()] : [];
     }
 
+    /// <summary>Returns the member whose attempts after its leave are all that speaks against a silent one.</summary>
+    /// <remarks>A firewall of that member alone gives the same lines, and healthy members write nothing.</remarks>
+    public static int? FindOnlyWitness(LogFacts facts, AbsentMember absent)
+    {
+        if (absent.Kind != Absence.Silent || !facts.Log.Program.ReportsProbes)
+        {
+            return null;
+        }
+
+        var last = LastOf(facts, absent.Member);
+        return facts.Authors.Where(other => LastOf(facts, other) > last + Settling).ToList() is [var only]
+            && facts.By(absent.Member).LastOf(found => found.Subject == only)?.Kind == LogEventKind.Left ? only : null;
+    }
+
     /// <summary>Returns whether a suspicion without a verdict or an answer can last at the end of the logs.</summary>
     public static bool MayBeSuspected(LogFacts facts, LogOutage outage)
     {
@@ -209,7 +223,8 @@ internal static class SilentMembers
 
         // So may one that it has seen leave, unless a machine of the others answers it.
         var hasLeft = facts.By(member).LastOf(found => found.Subject == first.Author)?.Kind == LogEventKind.Left;
-        if (restarted.Count == 1 && hasLeft && !facts.By(first.Author, first.At, facts.End)
+        if (restarted.Count == 1 && hasLeft && !facts.By(first.Author, restarts[^1].At, facts.End)
+            .Where(found => OtherPorts.FindContact(facts, found) is null)
             .Any(found => found.Kind is LogEventKind.ConnectionRefused or LogEventKind.ConnectionSilent))
         {
             return false;

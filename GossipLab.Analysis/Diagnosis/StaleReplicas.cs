@@ -173,7 +173,8 @@ internal static class StaleReplicas
         {
             var missed = facts.TimeOf(away.From);
             return Warn(facts, won, WasCutOffWithPrimary(facts, away)
-                ? $"was cut off by {missed}, as was its primary, and no line tells whether the two reached each other"
+                ? $"was cut off by {missed}, as was its primary, and no known line tells whether the two reached "
+                    + "each other"
                 : $"had itself been missed from {missed}, a timeout or more after its fault began, and no known line "
                     + "shows that it met its primary again");
         }
@@ -279,8 +280,8 @@ internal static class StaleReplicas
         var writes = connection switch
         {
             { } request when waiting is not null => $"only it has them. A node asked {name} for a copy at "
-                + $"{facts.TimeOf(request.At)}, and no line shows that it was sent. Run SAVE on the old primary at "
-                + "once, and copy its files: it drops its keys when it gets a copy",
+                + $"{facts.TimeOf(request.At)}, and no known line shows that it was sent. Run SAVE on the old primary "
+                + "at once, and copy its files: it drops its keys when it gets a copy",
             { } copy when FindCopyOfPrimary(facts, won) is { } own && own.At >= copy.At =>
                 $"only it had them. They were gone when {facts.AuthorOf(own)} had copied {name} at "
                 + facts.TimeOf(own.At),

@@ -53,9 +53,9 @@ internal static class TakeoverSplits
         {
             var name = facts.NameOf(primary);
             yield return new DataWarning(won.At, $"Data may be lost: {facts.AuthorOf(won)} took over without votes at "
-                + $"{facts.TimeOf(won.At)}, and no line shows that {name} has learned of it. If {name} runs behind a "
-                + "cut, both take writes, and one drops its keys when they meet. Before you repair the network, run "
-                + "SAVE on both, and copy their files.") { HasRescue = true };
+                + $"{facts.TimeOf(won.At)}, and no known line shows that {name} has learned of it. If {name} runs "
+                + "behind a cut, both take writes, and one drops its keys when they meet. Before you repair the "
+                + "network, run SAVE on both, and copy their files.") { HasRescue = true };
         }
     }
 

@@ -23,7 +23,7 @@ internal static class UnfinishedLeaves
 
     /// <summary>Returns a sentence if there are such servers; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts) => FindLasting(facts) is [_, ..] servers
-        ? $"No line shows that Raft has removed {facts.NamesOf(servers)}, so the majority may be lost." : null;
+        ? $"No known line shows that Raft has removed {facts.NamesOf(servers)}, so the majority may be lost." : null;
 
     // A follower that was removed need not hear of that, and writes the same line.
     private static IEnumerable<LogEvent> FindTimeouts(LogFacts facts) =>

@@ -103,7 +103,8 @@ internal static class UnjoinedMembers
         var host = LogAddress.Host(facts.AddressOf(attempts.Last));
         return attempts is { IsFromStart: true, IsRepeated: false, IsAlone: true }
             && attempts.Last.Kind == LogEventKind.ConnectionRefused && facts.End - attempts.First.At < NextAttempt
-            && facts.Authors.Any(author => facts.Log.Members[author].Addresses.Select(LogAddress.Host).Contains(host));
+            && facts.Authors.Any(author => facts.Log.Members[author].Addresses.Select(LogAddress.Host).Contains(host)
+                && facts.Next(author, LogEventKind.Started, attempts.First.At - StoppedProcesses.Ending) is not null);
     }
 
     // Without a line for a success, a member can have joined unseen.

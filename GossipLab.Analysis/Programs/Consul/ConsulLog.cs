@@ -23,6 +23,7 @@ internal static class ConsulLog
         IsOwnLine = line => line.Contains("]  agent", StringComparison.Ordinal)
             || line.Contains("[ERROR] agent", StringComparison.Ordinal),
         SecondPoolMarks = [".wan: ", ".wan\""],
+        BeforeOwnPort = [" (LAN: "],
         InUseMarks = ["address already in use"],
         ForwardedMarks = ["rpc error making call: rpc error"],
         ClientMarks = ["agent.client."],

@@ -168,6 +168,7 @@ internal static class RedisLog
             OfAuthor("failover primary request accepted", LogEventKind.FailoverRequested),
             OfAuthor("Manual failover timed out", LogEventKind.FailoverTimedOut),
             OfAuthor("Lagging replica ", LogEventKind.ReplicaLagging) with { Read = ReadAddress },
+            OfAuthor("Perform auto failover to replica ", LogEventKind.HandedOver),
             OfAuthor("replicas are in sync when shutting down", LogEventKind.ReplicasCompared),
             OfAuthor("removed all 0 slot(s) it used to own", LogEventKind.ReplicaAssigned),
             new("Cluster forget ", LogEventKind.Forgotten) { Read = ReadForgotten },

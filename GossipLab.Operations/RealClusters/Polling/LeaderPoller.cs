@@ -68,7 +68,8 @@ internal sealed class LeaderPoller(IMemberQuery query, PolledCluster cluster)
     /// <param name="now">The present time.</param>
     public IReadOnlyList<LeaderFinding> Read(IReadOnlyList<MemberReading> members, Instant now)
     {
-        var groups = Enumerable.Range(0, members.Count).Where(number => cluster.Member(number).Rpc is not null)
+        var groups = LoneMembers.WithoutStray(members).Select(one => one.Index)
+            .Where(number => cluster.Member(number).Rpc is not null)
             .GroupBy(number => cluster.Member(number).Servers?.Name ?? "")
             .Where(group => group.Any(number => members[number].Condition != MemberCondition.Gone)).ToList();
         var findings = new List<LeaderFinding>();

@@ -405,12 +405,12 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             .Select(cluster.Member).Where(one => one.Servers is not null).Select(one => one.Name),
     ];
 
-    private int CountMissingServers(MemberReading[] members) => members.Index()
+    private int CountMissingServers(MemberReading[] members) => LoneMembers.WithoutStray(members)
         .Where(one => one.Item.Condition != MemberCondition.Gone).Select(one => cluster.Member(one.Index).Servers)
         .OfType<ServerGroup>().GroupBy(servers => servers.Name)
         .Sum(group => Math.Max(0, group.Max(servers => servers.Expected) - group.Count()));
 
-    private ServerShortage? FindShortage(MemberReading[] members) => members.Index()
+    private ServerShortage? FindShortage(MemberReading[] members) => LoneMembers.WithoutStray(members)
         .Select(one => (one.Item.Answers, cluster.Member(one.Index).Servers)).GroupBy(one => one.Servers?.Name)
         .Select(same => new ServerShortage(same.Count(one => one.Answers), same.Max(one => one.Servers?.Expected ?? 0)))
         .Where(count => count.Answering < count.Expected).MinBy(count => (double)count.Answering / count.Expected);

@@ -354,22 +354,17 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string? SidesNote(ClusterFacts facts) => facts.Sides.Count is 0 or > MaxNames ? null
         : $"The members form {facts.Sides.Count} separate sides: {string.Join("; ", facts.Sides.Select(Join))}.";
 
-    // A member that is cut off doubts all others, so they are all disputed.
     private static string? CutOffNote(IReadOnlyList<MemberReading> members)
     {
-        var others = members.Count(member => member.Answers) - 1;
-        var disputed = members.Where(member => member.Condition == MemberCondition.Disputed).ToList();
-        if (disputed.Count < 2 || disputed.FindAll(member => member.Doubters > 1) is not [var only]
-            || only.Doubters != others)
+        if (LoneMembers.Find(members) is not { } only)
         {
             return null;
         }
 
         var doubted = $"Only {only.Name} is doubted by all others that answer";
-        var zones = members.Where(member => member.Answers && member != only).Select(member => member.Zone).Distinct();
-        return zones.ToList() is [{ } zone] && only.Zone is { } own && own != zone
-            ? $"{doubted}. It announces {own} as its datacenter or zone, and they {zone}. If that is a mistake, they "
-                + "may reject it for that; otherwise it seems to be cut off."
+        return LoneMembers.FindZoneOfOthers(members, only) is { } zone
+            ? $"{doubted}. It announces {only.Zone} as its datacenter or zone, and they {zone}. If that is a mistake, "
+                + "they may reject it for that; otherwise it seems to be cut off."
             : $"{doubted}, so it seems to be the one that is cut off, or that they reject: see its log. "
                 + "If all members lose packets, that can be chance.";
     }

@@ -131,8 +131,8 @@ public sealed class DroppedWriteTests
     // Only the failover loses a write.
     [Fact]
     public void The_headline_does_not_call_a_loss_the_last_if_a_failover_follows() => Assert.EndsWith(
-        "at 01:22:04. One or more shards lost all their keys, if they had any. No line tells whether the failover at "
-            + "01:23:03 lost any.",
+        "at 01:22:04. One or more shards lost all their keys, if they had any. No known line tells whether the "
+            + "failover at 01:23:03 lost any.",
         Of("redis-failover-after-an-empty-start").State?.Headline);
 
     // n1 restarts from an old snapshot, and stays primary. The tail lacks that start.

@@ -42,7 +42,8 @@ public sealed class EndOfLogsTests
 
     [Fact]
     public void Whole_logs_with_a_shutdown_are_not_called_too_few() => Assert.Contains(
-        "no line shows a start after the shutdown of n1", Of("redis-requested-failover-then-shutdown").Summary);
+        "no known line shows a start after the shutdown of n1",
+        Of("redis-requested-failover-then-shutdown").Summary);
 
     // n2 is back after 30 ms. n3 restarts 15 s later, and then lists all members.
     [Fact]

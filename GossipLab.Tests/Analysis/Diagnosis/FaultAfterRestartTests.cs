@@ -102,7 +102,7 @@ public sealed class FaultAfterRestartTests
         Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("6 members were down at the same time"));
         Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n5 at 06:08:18 and n5 at 06:08:34"));
         Assert.EndsWith(
-            "Data may have been lost between 06:08:18 and 06:08:40. That can be all keys of a shard. No line "
+            "Data may have been lost between 06:08:18 and 06:08:40. That can be all keys of a shard. No known line "
                 + "tells whether the failovers at 06:07:00 and 06:07:01 lost any.",
             diagnosis.State?.Headline);
     }

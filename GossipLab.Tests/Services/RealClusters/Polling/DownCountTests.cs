@@ -1,3 +1,5 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -53,5 +55,26 @@ public sealed class DownCountTests
         var verdict = ClusterVerdict.Of([member, member with { Name = "n1" }, stranger], new ClusterFacts());
 
         Assert.Contains("It announces dc2 as its datacenter or zone, and they dc1.", verdict.Text);
+    }
+
+    // Seen with Consul 1.7.3, after the restart of one server with -datacenter dc2.
+    [Fact]
+    public void A_server_with_a_wrong_datacenter_is_no_datacenter_that_lacks_servers()
+    {
+        var cluster = new PolledCluster();
+        PolledMember[] home = [ServerOf(0, "dc1"), ServerOf(1, "dc1")];
+        var stray = ServerOf(2, "dc2");
+        cluster.Add([.. home, stray]);
+        cluster.OnAnswered(0, new PollAnswer(null, home), default);
+        cluster.OnAnswered(1, new PollAnswer(null, home), default);
+        cluster.OnAnswered(2, new PollAnswer(null, [stray]), default);
+
+        var (members, facts) = new MemberAssessor(cluster).Read(default);
+
+        Assert.Matches(
+            "^1 server is missing.*announces dc2.*Servers that answer: 2 of 3", ClusterVerdict.Of(members, facts).Text);
+
+        static PolledMember ServerOf(int number, string zone) =>
+            new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1) { Zone = zone, Servers = new(zone, 3) };
     }
 }
