@@ -77,6 +77,22 @@ internal static class DataLosses
     public static List<string> DescribeUnsure(LogFacts facts) =>
         [.. DescribeCopies(facts), .. PlainFailovers.Describe(facts), .. UnseenPromotions.DescribeWithoutLog(facts)];
 
+    /// <summary>Returns a note if the last copy of a replica had no keys, for logs that show no cluster.</summary>
+    public static IEnumerable<string> DescribeEmptyCopies(LogFacts facts)
+    {
+        List<LogEvent> loads =
+        [
+            .. facts.Authors.Select(member => facts.By(member)
+                    .LastOf(found => found.Kind is LogEventKind.LoadedKeys or LogEventKind.LoadedNothing))
+                .OfType<LogEvent>().Where(load => load.Kind == LogEventKind.LoadedNothing && IsCopy(facts, load)),
+        ];
+        if (loads.Count > 0)
+        {
+            yield return $"{ListWithTimes(facts, loads)} copied a primary that had no keys. That is harmless only in a "
+                + "new or empty shard. Otherwise its keys are lost: check INFO keyspace.";
+        }
+    }
+
     /// <summary>Returns why logs with such a note are not healthy; null if they have none.</summary>
     public static string? FindDoubt(LogFacts facts) => DescribeUnsure(facts).Count == 0 ? null
         : "Nobody was declared failed, but these logs do not rule out a loss of data: see the note.";

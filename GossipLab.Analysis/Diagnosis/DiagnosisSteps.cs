@@ -320,6 +320,7 @@ internal static class DiagnosisSteps
         {
             Verdict = mayBeCluster ? DiagnosisVerdict.Unclear : diagnosis.Verdict,
             Summary = string.Join(' ', sentences.OfType<string>()),
+            Notes = [.. DataLosses.DescribeEmptyCopies(facts), .. diagnosis.Notes],
         };
     }
 

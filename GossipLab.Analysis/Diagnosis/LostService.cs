@@ -78,6 +78,19 @@ internal static class LostService
             _ => null,
         }).OfType<string>().Take(MaxListed);
 
+    /// <summary>Says that failed nodes without a log can be a shard that is down; none if a line tells more.</summary>
+    public static IEnumerable<string> DescribeUnknownRoles(LogFacts facts, EndState state)
+    {
+        var unknown = state.Absent.Where(one => one is { Kind: Absence.ListedAsFailed, AsOf: null })
+            .Where(one => !facts.Log.Members[one.Member].HasLog && facts.Log.Program.IsOfReplica is not null)
+            .Where(one => HasNoSequel(facts, one)).Select(one => one.Member).ToList();
+        if (unknown.Count > 1 && !facts.Log.IsFiltered)
+        {
+            yield return $"No known line shows a failover for {facts.NamesOf(unknown)}. If one is a primary with "
+                + "slots, requests to these fail, also while cluster_state is ok.";
+        }
+    }
+
     /// <summary>Returns the effect of such primaries if the logs show that they had slots, and no successor.</summary>
     public static IEnumerable<Interruption> FindUnservedSlots(LogFacts facts, EndState state) => state.Absent
         .Where(one => ReplicaCauses.IsPrimary(facts, one.Member) && IsUnreplaced(facts, one))

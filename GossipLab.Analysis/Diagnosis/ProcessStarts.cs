@@ -76,6 +76,8 @@ internal sealed class ProcessStarts
                 knownSince[found.Subject] = found.Kind == LogEventKind.Joined ? found.At + MaxSkew : found.At;
             }
         }
+
+        AddSimultaneous();
     }
 
     /// <summary>The starts of processes that the logs knew before, in the order of time.</summary>
@@ -140,6 +142,27 @@ internal sealed class ProcessStarts
         {
             _crashes.Add(restart);
         }
+    }
+
+    // If all logs begin anew, only the last to start has lines of others before it. The others have restarted too.
+    private void AddSimultaneous()
+    {
+        if (_restarts.FirstOf(start => BeginsLog(start) && IsResumed(start)) is not { } known)
+        {
+            return;
+        }
+
+        var others = _facts.Within(known.At - StartDuration, known.At + StartDuration)
+            .Where(found => found.Kind == LogEventKind.Started && BeginsLog(found) && IsResumed(found))
+            .DistinctBy(found => found.Author).Where(found => !_restarts.Exists(one => IsSame(one, found))).ToList();
+        foreach (var start in others)
+        {
+            _restarts.Insert(_restarts.FindLastIndex(one => one.At <= start.At) + 1, start);
+            _crashes.Add(start);
+        }
+
+        static bool IsSame(LogEvent one, LogEvent other) =>
+            one.Author == other.Author && (one.At - other.At).Duration() <= StartDuration;
     }
 
     // Several lines can report one start. But a process introduces itself only once, also in a fast crash loop.

@@ -88,16 +88,18 @@ internal static class RestartedPrimaries
 
     /// <summary>Returns notes on logs that begin with such a restart, if no replica shows what was kept.</summary>
     public static IEnumerable<string> DescribeUnsure(LogFacts facts) => (
-        from start in facts.Restarts.TakeLast(MaxStarts)
+        from start in facts.Restarts.TakeLast(MaxStarts).Union(FindCommonStart(facts))
         where !facts.Log.Program.ReportsProbes && BeginsLog(facts, start)
         let run = RunOf(facts, start)
         where StaysPrimary(facts, run) && LoadOf(facts, run) is not (null or LogEventKind.AppendFileLoaded)
         where !run.Exists(found => found.Kind == LogEventKind.ReplicaConnected && found.At - start.At <= MaxCopy)
-            || IsCopiedWithoutWarning(facts, run)
-        let keys = LoadOf(facts, run) == LogEventKind.LoadedNothing ? " without keys" : ""
-        select $"{facts.NameOf(start.Author)} restarted from a snapshot{keys} at {facts.TimeOf(start.At)}, and went on "
-            + "as primary. If it had crashed, the writes since that snapshot are lost: "
-            + "check INFO keyspace.").Take(MaxTold);
+            || IsCopiedWithoutWarning(facts, run) || FindCommonStart(facts).Count > 0
+        group start by (Keys: LoadOf(facts, run) == LogEventKind.LoadedNothing ? " without keys" : "",
+            Time: facts.TimeOf(start.At)) into same
+        let names = facts.NamesOf([.. same.Select(start => start.Author).Order()])
+        let who = same.Count() == 1 ? "it" : "they"
+        select $"{names} restarted from a snapshot{same.Key.Keys} at {same.Key.Time}, and went on as primary. If "
+            + $"{who} had crashed, the writes since that snapshot are lost: check INFO keyspace.").Take(MaxTold);
 
     /// <summary>Returns whether no line shows that a process has found keys on its disk.</summary>
     public static bool HasLoadedNoKeys(LogFacts facts, LogEvent start) =>
@@ -129,6 +131,21 @@ internal static class RestartedPrimaries
     private static IEnumerable<LogEvent> FindStarts(LogFacts facts) =>
         facts.Log.Events.Where(found => found.Kind == LogEventKind.Started).TakeLast(MaxStarts)
             .Where(start => !DuplicateIds.StartsBesideOther(facts, start));
+
+    // After a loss of power, all logs can begin anew. A replica then has no more than its primary.
+    private static List<LogEvent> FindCommonStart(LogFacts facts)
+    {
+        List<LogEvent> starts =
+        [
+            .. facts.Authors.Select(member => facts.Next(member, LogEventKind.Started, TimeSpan.MinValue))
+                .OfType<LogEvent>().Where(start => BeginsLog(facts, start))
+                .Where(start => facts.Next(start.Author, LogEventKind.Resumed, start.At)?.At <= start.At + Settling),
+        ];
+        var started = facts.Authors.Count(member => !facts.By(member).Any(found => found.IsLoadFailure));
+        var isCommon = starts.Count > 2 && starts.Count >= started
+            && starts.Max(start => start.At) - starts.Min(start => start.At) <= MaxCopy;
+        return isCommon ? starts : [];
+    }
 
     private static bool IsWithoutCluster(LogFacts facts, LogEvent start) => facts.Restarts.Contains(start)
         && facts.Log.StandaloneStarts.Any(found =>

@@ -16,6 +16,7 @@ internal static class StateRemarks
             .Concat(StaleVerdicts.Describe(facts, state.Absent))
             .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
             .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
+            .Concat(LostService.DescribeUnknownRoles(facts, state))
             .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
             .Concat(KnownServers.DescribeMissing(facts, state)).Concat(ShardChanges.DescribeDeserted(facts, state));
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
