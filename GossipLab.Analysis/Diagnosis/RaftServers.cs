@@ -223,6 +223,23 @@ internal static class RaftServers
         select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
             + $"side had the quorum.{DescribeOtherSide(facts, causes, absent.Member)}").FirstOrDefault();
 
+    /// <summary>Says who leads beside a cut that lasts, if only that keeps servers away; otherwise null.</summary>
+    public static string? DescribeLeaderBesideCut(LogFacts facts, List<LikelyCause> causes, EndState state)
+    {
+        var cut = causes.Find(cause => cause.Kind == FaultKind.Partition && cause.Affected.Any(facts.Servers.Contains));
+        if (cut is null || facts.Log.IsFiltered || state.Absent.Any(one => one.Kind != Absence.Unreached)
+            || facts.Log.Elections.LastOf(IsOfLeader) is not { Kind: LogEventKind.LeadershipAcquired } won)
+        {
+            return null;
+        }
+
+        var last = facts.Log.Members[won.Author].Last.GetValueOrDefault();
+        var isProved = Leads(facts, won.Author) && !cut.Members.Contains(won.Author)
+            && last - cut.From > MaxLease && facts.End - last <= MaxRetry;
+        return isProved ? $"{facts.AuthorOf(won)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
+            + "side had the quorum." : null;
+    }
+
     private static string DescribeOtherSide(LogFacts facts, List<LikelyCause> causes, int leader)
     {
         int[] others =

@@ -12,43 +12,7 @@ internal static class StateRemarks
     /// <summary>Returns the state with these sentences.</summary>
     public static EndState Add(LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
     {
-        var remarks = DescribeEmptyLogs(facts, state).Concat(DescribeOldLogs(facts, state))
-            .Concat(StaleVerdicts.Describe(facts, state.Absent))
-            .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
-            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
-            .Concat(LostService.DescribeUnknownRoles(facts, state))
-            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
-            .Concat(KnownServers.DescribeMissing(facts, state)).Concat(ShardChanges.DescribeDeserted(facts, state));
-        if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
-        {
-            remarks = remarks.Prepend(suspected);
-        }
-
-        if (DescribeMargin(facts, causes, state) is { } margin)
-        {
-            remarks = remarks.Append(margin);
-        }
-
-        if (facts.Log.IsFiltered)
-        {
-            remarks = remarks.Append(FilteredLogs.Describe(facts.Log));
-        }
-
-        // An incident that is over must not hide a replication that is broken now.
-        if (state.Absent.Count == 0 && causes.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null))
-        {
-            remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
-                .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
-        }
-        else if ((HasFault(causes, state) || facts.AllOutages.Count > 0) && !facts.Log.IsFiltered)
-        {
-            remarks = remarks.Concat(StalledReplications.DescribeTimeouts(facts, state, others));
-            if (state.MayLackMembers)
-            {
-                remarks = remarks.Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
-            }
-        }
-
+        var remarks = FindDetails(facts, causes, others, state);
         var amended = state with
         {
             Text = string.Join(' ', remarks.Prepend(state.Text)),
@@ -109,6 +73,54 @@ internal static class StateRemarks
         // Without another fault, the summary quotes them.
         .. Warnings(HasFault(causes, state) ? OwnFaults.Describe(facts, state, isLasting: true) : []),
     ];
+
+    private static IEnumerable<string> FindDetails(
+        LogFacts facts, List<LikelyCause> causes, List<LikelyCause> others, EndState state)
+    {
+        var remarks = DescribeEmptyLogs(facts, state).Concat(DescribeOldLogs(facts, state))
+            .Concat(StaleVerdicts.Describe(facts, state.Absent))
+            .Concat(RaftPort.DescribeLasting(facts, causes)).Concat(StaleReplicas.DescribeLostShards(facts, state))
+            .Concat(LostService.DescribeUnservedSlots(facts, state)).Concat(NewIdentities.DescribeIdle(facts))
+            .Concat(LostService.DescribeUnknownRoles(facts, state))
+            .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
+            .Concat(KnownServers.DescribeMissing(facts, state)).Concat(ShardChanges.DescribeDeserted(facts, state));
+        if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
+        {
+            remarks = remarks.Prepend(suspected);
+        }
+
+        if (RaftServers.DescribeLeaderBesideCut(facts, causes, state) is { } leader)
+        {
+            remarks = remarks.Prepend(leader);
+        }
+
+        if (DescribeMargin(facts, causes, state) is { } margin)
+        {
+            remarks = remarks.Append(margin);
+        }
+
+        if (facts.Log.IsFiltered)
+        {
+            remarks = remarks.Append(FilteredLogs.Describe(facts.Log));
+        }
+
+        // An incident that is over must not hide a replication that is broken now.
+        if (state.Absent.Count == 0 && causes.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null))
+        {
+            remarks = remarks.Concat(ReplicaCauses.DescribeLostPrimaries(facts))
+                .Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
+        }
+        else if ((HasFault(causes, state) || facts.AllOutages.Count > 0) && !facts.Log.IsFiltered)
+        {
+            remarks = remarks.Concat(StalledReplications.DescribeTimeouts(facts, state, others));
+            if (state.MayLackMembers)
+            {
+                remarks = remarks.Concat(ReplicaCauses.DescribeJustLostReplicas(facts));
+            }
+        }
+
+        return remarks;
+    }
 
     private static IEnumerable<Caution> Rescues(IEnumerable<string> texts) =>
         texts.Select(text => new Caution(text, HasRescue: true));

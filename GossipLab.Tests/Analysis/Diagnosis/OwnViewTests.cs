@@ -61,4 +61,8 @@ public sealed class OwnViewTests
     public void A_leader_that_only_a_minority_misses_has_its_majority() => Assert.DoesNotContain(
         Of("consul-kill-beside-a-cut-of-five-servers").Incidents,
         one => one.Advice.Contains("does not restore the majority", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_state_in_a_partition_says_that_the_larger_side_has_a_leader() => Assert.Contains(
+        "so its side had the quorum.", Of("consul-two-of-five-servers-are-cut-off").State?.Details);
 }
