@@ -101,6 +101,11 @@ internal static class AbsenceSentences
             return $" by {facts.NameOf(only)}";
         }
 
+        if (absent.IsOnlyUnlisted)
+        {
+            return ", or may run apart from the servers";
+        }
+
         if (absent.Kind != Absence.ListedAsFailed)
         {
             return "";
@@ -172,7 +177,8 @@ internal static class AbsenceSentences
             Absence.FailedInSecondPool => ($"is {DescribePool(facts, same)}", $"are {DescribePool(facts, same)}"),
             Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
             Absence.LeftOrRemoved =>
-                ("has left, or has failed and was removed", "have left, or have failed and were removed"),
+                ($"has left, or has failed and was removed{byWhom}",
+                    $"have left, or have failed and were removed{byWhom}"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };
         var times = same.ConvertAll(absent => DescribeStart(facts, absent));

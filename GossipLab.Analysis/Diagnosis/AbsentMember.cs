@@ -71,6 +71,9 @@ public sealed record AbsentMember(int Member, Absence Kind, StatedTime Since)
     /// <summary>Its own last line, if it wrote that after the last line against it; otherwise null.</summary>
     public TimeSpan? RanUntil { get; internal init; }
 
+    /// <summary>Whether a leader has only missed it in the gossip, which can also be apart from it.</summary>
+    internal bool IsOnlyUnlisted { get; init; }
+
     /// <summary>Whether it rests only on a few witnesses, which may be cut off themselves.</summary>
     internal bool IsOneSided { get; init; }
 

@@ -160,6 +160,7 @@ internal static class DiagnosisSteps
         causes.AddRange(FarSides.FindStopped(facts, causes));
         causes.AddRange(UnreachedVoters.FindStopped(facts, causes));
         causes.AddRange(ReservedNames.Find(facts));
+        causes.AddRange(OrphanedClients.Find(facts));
         causes.AddRange(UnassignedSlots.Find(facts));
         causes.AddRange(FullReplicaBuffers.Find(facts));
         causes.AddRange(FailedSynchronizations.Find(facts, causes));

@@ -41,7 +41,7 @@ internal static class EmptyServers
             return cause with { Title = title, Advice = advice };
         }
 
-        var rest = starts.Exists(start => LostQuorum.WasRemovedBefore(facts, start.Author))
+        var rest = starts.Exists(start => LostQuorum.WasRemovedBefore(facts, start.Author) || IsAdded(facts, start))
             ? "A leader has removed the old ID, and these logs end without one that could give the new ID a vote."
             : "Only a leader with a majority can replace the old ID, and these logs end without one.";
         return cause with
@@ -99,6 +99,9 @@ internal static class EmptyServers
             + $"{facts.NameOf(away)} was away, and the other server had no entries of Raft. Writes that had not "
             + $"reached {winner} are then gone. Copy the data folder of {facts.NameOf(away)} before it runs again: it "
             + "then drops them.") { HasRescue = true }).TakeLast(1);
+
+    private static bool IsAdded(LogFacts facts, LogEvent start) => facts.Log.Side.Of(LogEventKind.NonVoterAdded)
+        .Any(found => found.Subject == start.Author && found.At >= start.At);
 
     // The others report the election of a server whose log is missing.
     private static IEnumerable<LogEvent> FindWins(LogFacts facts) =>

@@ -24,7 +24,7 @@ internal static class IdleReplicas
 
     /// <summary>Returns a warning for each such replica that still has the keys of its time as a primary.</summary>
     public static IEnumerable<string> DescribeFormerPrimaries(LogFacts facts) =>
-        from member in FindIdle(facts)
+        from member in facts.Authors.Where(member => IsIdle(facts, member) || IsBlocked(facts, member)).Take(MaxIdle)
         let turn = FindDemotion(facts, member)
         where turn is not null
         select $"{facts.NameOf(member)} was a primary until {facts.TimeOf(turn.GetValueOrDefault().At)}, and cannot "
@@ -34,6 +34,11 @@ internal static class IdleReplicas
 
     private static IEnumerable<int> FindIdle(LogFacts facts) =>
         facts.Authors.Where(member => IsIdle(facts, member)).Take(MaxIdle);
+
+    private static bool IsBlocked(LogFacts facts, int member) =>
+        facts.By(member).LastOf(found => found.Kind is LogEventKind.Available or LogEventKind.Started
+            or LogEventKind.Promoted or LogEventKind.TooOldToTakeOver) is { Kind: LogEventKind.TooOldToTakeOver }
+        && facts.By(member, facts.End - 2 * Moment, facts.End).Any(found => found.Kind == LogEventKind.PrimaryRefused);
 
     // The process has served as a primary, and has copied nobody since.
     private static LogEvent? FindDemotion(LogFacts facts, int member)
@@ -56,7 +61,7 @@ internal static class IdleReplicas
 
         var copy = facts.By(member).LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Started);
         return facts.Log.Candidacies.Any(one => one.Author == member && !(one.At < copy?.At))
-            ? $"It has asked for votes. {ReplicaCauses.VoteAdvice}"
+            ? $"It has asked for votes. {ReplicaCauses.AdviseOnVotes(facts, member)}"
             : "Check its cluster-replica-no-failover, and that a majority of the primaries runs.";
     }
 

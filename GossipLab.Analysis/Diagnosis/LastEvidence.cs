@@ -109,7 +109,9 @@ internal static class LastEvidence
     /// <summary>Says why a suspicion that may last rules out health; null if there is none.</summary>
     public static string? DescribeSuspicion(LogFacts facts) => FindSuspicions(facts, [])
         .Select(found => $"{facts.NameOf(found.Author)} missed {facts.NameOf(found.Subject)} at "
-            + $"{facts.TimeOf(found.At)}, and no majority has agreed. If both run, check the network between the two.")
+            + $"{facts.TimeOf(found.At)}, and no majority has agreed. If both run, check the network between the two."
+            + (StaleReplicas.FindPrimary(facts, found.Author, found.At) == found.Subject
+                ? " That is its primary, so its replication may stall, and a failover would lose writes." : ""))
         .FirstOrDefault();
 
     /// <summary>Returns the reservations for verdicts that a fault of their authors can explain.</summary>

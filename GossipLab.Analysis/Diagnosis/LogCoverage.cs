@@ -233,7 +233,7 @@ internal static class LogCoverage
             .Where(found => found.Kind == LogEventKind.Suspicion && IsWithin(found) && !IsOfLaterFault(found))
             .SelectMany(BothOf));
         return !facts.Authors.Except(placed).Any(member =>
-            BeginsAfter(facts.Log.Members[member], across[0].At) && !JoinsAfter(facts, member, across[^1].At));
+            BeginsAfter(facts.Log.Members[member], across[0].At) && !JoinsAfter(facts, member, across[0].At));
 
         bool IsWithin(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject);
 

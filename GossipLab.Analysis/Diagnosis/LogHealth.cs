@@ -169,7 +169,7 @@ internal static class LogHealth
         {
             return $"{(HadElection(facts) ? Election : "No fault was found.")} After a restart, a member lists only "
                 + "those that it reaches. Add the log of a member that has run all the time, or compare the list of "
-                + "members with what you expect.";
+                + $"members with what you expect.{NewClusters.DescribeUnsure(facts)}";
         }
 
         var haveAllResumed = facts.Authors.Count > 1 && facts.Authors

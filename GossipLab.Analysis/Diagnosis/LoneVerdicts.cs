@@ -112,7 +112,8 @@ internal static class LoneVerdicts
 
         var name = facts.NameOf(accuser);
         var last = facts.OutagesOf(member).Last().To;
-        var others = facts.Authors.Where(other => other != accuser && !facts.OutagesOf(other).Any()).ToList();
+        var others = facts.Authors.Where(other => other != accuser && !facts.OutagesOf(other).Any())
+            .Where(other => !LogCoverage.JoinsAfter(facts, other, last)).ToList();
         if (others.Count > 0 && others.TrueForAll(other => LogCoverage.BeginsAfter(facts.Log.Members[other], last)))
         {
             return $"{name} accuses several members, and the logs of further witnesses begin later. So nothing tells "

@@ -30,6 +30,13 @@ internal static class NewClusters
         }
     }
 
+    /// <summary>Returns a space and a sentence if a cluster was formed, and no line tells why; or empty.</summary>
+    public static string DescribeUnsure(LogFacts facts) =>
+        facts.Log.Side.Of(LogEventKind.Bootstrapped).LastOrNull() is { } formed && facts.DataWarnings.Count == 0
+            ? $" The servers formed a new, empty cluster at {facts.TimeOf(formed.At)}. If there had been one before, "
+                + "its keys are gone."
+            : "";
+
     // A server that was away at the first election gets the first entries later, from a leader that is not new.
     private static LogEvent? FindForming(LogFacts facts)
     {

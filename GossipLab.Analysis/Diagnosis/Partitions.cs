@@ -225,9 +225,16 @@ internal static class Partitions
 
         var pairs = suspicions.Select(found => (found.Author, found.Subject)).ToHashSet();
         var isSplit = pairs.Any(pair => side.Contains(pair.Author) == side.Contains(pair.Subject));
-        return !isSplit ? null : suspicions.Select(found => found.Subject).Distinct().Cast<int?>()
-            .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > facts.Size / 2
-                && pairs.Count(pair => pair.Subject == member) >= facts.Size / 2
+        if (!isSplit)
+        {
+            return null;
+        }
+
+        // One that is cut off never learns of those that join later.
+        var size = Math.Min(facts.Size, facts.Sizes.At(suspicions[0].At));
+        return suspicions.Select(found => found.Subject).Distinct().Cast<int?>()
+            .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > size / 2
+                && pairs.Count(pair => pair.Subject == member) >= size / 2
                 && IsMissedAtOnce(member!.Value, suspicions) && IsMissedByAll(facts, member.Value, suspicions)
                 && MissesAll(facts, member.Value, suspicions));
     }

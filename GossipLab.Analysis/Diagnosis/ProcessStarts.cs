@@ -6,6 +6,7 @@ internal sealed class ProcessStarts
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ShutdownDuration = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(5);
@@ -147,13 +148,15 @@ internal sealed class ProcessStarts
     // If all logs begin anew, only the last to start has lines of others before it. The others have restarted too.
     private void AddSimultaneous()
     {
-        if (_restarts.FirstOf(start => BeginsLog(start) && IsResumed(start)) is not { } known)
+        var first = _restarts.FirstOf(start => BeginsLog(start) && (IsResumed(start) || IsOfWipedCluster(start)));
+        if (first is not { } known)
         {
             return;
         }
 
         var others = _facts.Within(known.At - StartDuration, known.At + StartDuration)
-            .Where(found => found.Kind == LogEventKind.Started && BeginsLog(found) && IsResumed(found))
+            .Where(found => found.Kind == LogEventKind.Started && BeginsLog(found))
+            .Where(found => IsResumed(found) || IsOfWipedCluster(found))
             .DistinctBy(found => found.Author).Where(found => !_restarts.Exists(one => IsSame(one, found))).ToList();
         foreach (var start in others)
         {
@@ -214,11 +217,27 @@ internal sealed class ProcessStarts
         .Any(found => found.Kind == LogEventKind.Started);
 
     // A server without its state remembers nobody, but the others go on to miss its earlier process.
-    private bool IsMissedAt(LogEvent start) => start.Number == 0
-        && _facts.About(start.Author, start.At - StartDuration, start.At + ShutdownDuration)
-            .FirstOf(found => found.Author != start.Author && !found.IsConnectionError)
-            is { Kind: LogEventKind.Suspicion or LogEventKind.DeclaredFailed or LogEventKind.Failed } miss
-        && !_facts.By(miss.Author, TimeSpan.MinValue, miss.At).Any(found => found.Kind == LogEventKind.Started);
+    private bool IsMissedAt(LogEvent start)
+    {
+        if (start.Number != 0 || _facts.About(start.Author, start.At - StartDuration, start.At + MaxDetection)
+                .FirstOf(found => found.Author != start.Author && !found.IsConnectionError)
+            is not { Kind: LogEventKind.Suspicion or LogEventKind.DeclaredFailed or LogEventKind.Failed } miss)
+        {
+            return false;
+        }
+
+        // A witness whose clock is behind has seen this very process join. No cluster has a leader before it forms.
+        var hadLeader = _facts.Log.Elections.Any(found => found.IsElection && found.At < start.At - ShutdownDuration);
+        var witnessStart = _facts.By(miss.Author, TimeSpan.MinValue, miss.At)
+            .LastOf(found => found.Kind == LogEventKind.Started);
+        return witnessStart is null ? miss.At <= start.At + ShutdownDuration || IsOfNewCluster(start)
+            : hadLeader && witnessStart?.At < start.At - ShutdownDuration && IsOfNewCluster(start);
+    }
+
+    private bool IsOfWipedCluster(LogEvent start) => start.Number == 0 && IsOfNewCluster(start);
+
+    private bool IsOfNewCluster(LogEvent start) => _facts.Log.Side.Of(LogEventKind.Bootstrapped)
+        .Any(found => found.At >= start.At && found.At <= start.At + MaxDetection);
 
     private bool IsResumed(LogEvent start) =>
         _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);

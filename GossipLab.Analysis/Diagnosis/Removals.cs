@@ -21,7 +21,10 @@ internal static class Removals
            where known.TrueForAll(one => one.Member != line.Subject)
                && !(facts.Log.Members[line.Subject].Last > line.At) && !facts.Log.IsFiltered
                && !facts.About(line.Subject, line.At, facts.End).Any(found => found.Kind == LogEventKind.Joined)
-           select new AbsentMember(line.Subject, Absence.LeftOrRemoved, new(line.At, TimeBasis.Noticed)),
+           select new AbsentMember(line.Subject, Absence.LeftOrRemoved, new(line.At, TimeBasis.Noticed))
+           {
+               IsOnlyUnlisted = true,
+           },
     ];
 
     /// <summary>Makes a removal a leave after an end on purpose, and a failure after a suspicion.</summary>

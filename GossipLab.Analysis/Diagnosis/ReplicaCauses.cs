@@ -166,11 +166,24 @@ internal static class ReplicaCauses
         { Kind: not FaultKind.FailoverBlocked } or { Problems: not [{ Kind: LogEventKind.ElectionLost }, ..] } => null,
         _ when FailedHandovers.IsOfEarlierFailover(facts, cause.Problems[^1]) =>
             "A replica tries again by itself four times cluster-node-timeout after its last attempt.",
-        { Period.Until: null } => $"{VoteAdvice} {usual}",
+        { Period.Until: null } => $"{AdviseOnVotes(facts, cause.Problems[^1].Author)} {usual}",
         _ when FailedHandovers.HadPrimaryAgain(facts, cause.Problems[^1]) =>
             "Its primary was back by then, so no failover was needed. Do not force one.",
         _ => $"That is over, so force no failover now. {VoteAdvice}",
     };
+
+    /// <summary>Returns what to check for a replica that still lacks votes.</summary>
+    public static string AdviseOnVotes(LogFacts facts, int replica)
+    {
+        var since = facts.By(replica).LastOf(found => found.IsFailure)?.At ?? facts.End;
+        var voters = facts.About(replica, since - Moment, facts.End).Where(found => found.Line >= 0)
+            .Where(found => facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[found.Line]) == true)
+            .Select(found => found.Author).Distinct().Order().ToList();
+        var primaries = facts.Authors.Count(member => IsPrimary(facts, member));
+        return voters.Count < 2 || 2 * voters.Count <= primaries ? VoteAdvice
+            : $"{facts.NamesOf(voters)} have given theirs, which can have got lost on the way: check that they reach "
+                + $"the port of the cluster bus of {facts.NameOf(replica)}.";
+    }
 
     /// <summary>Returns a sentence for each replica whose last word on its primary is that it lost it.</summary>
     public static IEnumerable<string> DescribeLostPrimaries(LogFacts facts) => facts.Authors

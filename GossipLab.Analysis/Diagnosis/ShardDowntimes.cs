@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds primaries that were shut down and started again before anybody flagged them. No node reports that outage, but
-/// their slots took no requests. Seen with Redis 8.8.0 and Valkey 9.1.0.
+/// Finds primaries that were started again before anybody flagged them, or with no refusal in between. No node reports
+/// that outage, but their slots took no requests. Seen with Redis 8.8.0 and Valkey 9.1.0.
 /// </summary>
 internal static class ShardDowntimes
 {
@@ -12,8 +12,20 @@ internal static class ShardDowntimes
     // Clients try again for about that long.
     private static readonly TimeSpan MinDowntime = TimeSpan.FromSeconds(3);
 
+    private static readonly TimeSpan MaxSettling = TimeSpan.FromSeconds(10);
+
     /// <summary>Returns the last of those times.</summary>
-    public static IEnumerable<Interruption> Find(LogFacts facts) =>
+    public static IEnumerable<Interruption> Find(LogFacts facts) => FindShutdowns(facts).Concat(FindFailures(facts));
+
+    /// <summary>Returns an incident for each of those shutdowns that none of the causes is about.</summary>
+    public static List<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> causes) =>
+    [
+        .. from downtime in FindDowntimes(facts)
+        where !causes.Exists(cause => IsAbout(cause, downtime.Stop, downtime.Start))
+        select Describe(facts, downtime.Stop, downtime.Start),
+    ];
+
+    private static IEnumerable<Interruption> FindShutdowns(LogFacts facts) =>
         from downtime in FindDowntimes(facts)
         let stop = downtime.Stop.At
         let start = downtime.Start.At
@@ -24,13 +36,31 @@ internal static class ShardDowntimes
                 + "shut down, and no replica took over.",
         };
 
-    /// <summary>Returns an incident for each of those shutdowns that none of the causes is about.</summary>
-    public static List<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> causes) =>
-    [
-        .. from downtime in FindDowntimes(facts)
-        where !causes.Exists(cause => IsAbout(cause, downtime.Stop, downtime.Start))
-        select Describe(facts, downtime.Stop, downtime.Start),
-    ];
+    // Without full coverage, no node refuses commands while a shard is down.
+    private static IEnumerable<Interruption> FindFailures(LogFacts facts) => (
+        from start in facts.Restarts.TakeLast(MaxStarts)
+        where !facts.Log.IsFiltered && facts.Log.Program.IsOfReplica is not null && HadShard(facts, start)
+        from outage in facts.OutagesOf(start.Author)
+        where outage is { IsFailed: true, First.Kind: not LogEventKind.Unheard } && outage.Contains(start.At)
+        where outage.From < start.At && HasNoSequel(facts, outage.From, start)
+        select new Interruption([start.Author], outage.From, start.At, IsOngoing: false)
+        {
+            Basis = TimeBasis.Noticed,
+            Text = $"The slots of {facts.AuthorOf(start)} took no requests from before {facts.TimeOf(outage.From)} to "
+                + $"{facts.TimeOf(start.At)}: it was flagged as failed, and no replica took over.",
+        }).TakeLast(MaxTold);
+
+    private static bool HadShard(LogFacts facts, LogEvent start) => facts.By(start.Author, TimeSpan.MinValue, start.At)
+        .LastOf(found => found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Promoted or LogEventKind.Following)
+        is { Kind: not LogEventKind.Following };
+
+    // A primary that was replaced turns into a replica as soon as it is back.
+    private static bool HasNoSequel(LogFacts facts, TimeSpan from, LogEvent start) =>
+        facts.By(start.Author, start.At, facts.End).FirstOf(found => found.Kind
+            is LogEventKind.Available or LogEventKind.Following) is { Kind: LogEventKind.Available }
+        && !facts.By(start.Author, start.At, start.At + MaxSettling).Any(found => found.Kind == LogEventKind.Following)
+        && !facts.Within(from - MaxSettling, start.At + MaxSettling).Any(found => MajorityLosses.IsRefusal(found)
+            || found.Kind is LogEventKind.Promoted or LogEventKind.Mentioned);
 
     private static bool IsAbout(LikelyCause cause, LogEvent stop, LogEvent start) =>
         cause.Members.Contains(stop.Author) && cause.Period.From <= start.At && !(cause.Period.Until < stop.At);

@@ -49,7 +49,8 @@ internal static class StaleReplicas
         var isReplaced = incident.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown
             && incident.Affected is [var node]
             && state.Absent.Any(one => one.Member == node && one.Kind == Absence.Down && MayBeReplaced(facts, one));
-        return !isReplaced || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
+        var isLossless = ReplicaCauses.IsHandover(facts, incident);
+        return !isReplaced || isLossless || DataLosses.IsWarnedOf(facts, incident.From) ? incident : incident with
         {
             Advice = $"{incident.Advice} If its last writes matter, copy its files before it runs again: it then "
                 + "drops those that its successor did not get.",

@@ -29,6 +29,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private const string OutOfSight = "The node that answers is no member of any cluster: it knows no other node and "
         + "has no slots. The state of the cluster is unknown from here. Ask another node.";
 
+    private const string NoServer = "Those that answer list no server, so their writes fail.";
     private const string RefusedWrites = "A primary refuses writes or holds them back.";
 
     private const string GossipOnlyHint = "To check only the membership, use --gossip-only. In the dashboard, choose "
@@ -148,7 +149,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             _ when down > 0 && facts.IsOutageUnanimous =>
                 (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off. Requests fail."),
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down or cut off."),
-            _ when facts.HasOnlyClients => (VerdictKind.Down, "The cluster has no server, and so no leader."),
+            _ when facts.HasOnlyClients => (VerdictKind.Down, NoServer),
             _ when leader is { Kind: VerdictKind.Down } => (leader.Kind, leader.Headline),
             _ when facts.Outsider is not null =>
                 (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
@@ -189,7 +190,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         { Shortage: { } servers } when down > 0 && 2 * servers.Answering <= servers.Expected
             && leader is { Kind: VerdictKind.Unknown, IsChecked: true } => leader.Headline,
         { IsOutageUnanimous: false } when down > 0 && 2 * facts.Refusing > Expected => "Most members refuse requests.",
-        { HasOnlyClients: true } when down > 0 => "Those that answer list no server, so their writes fail.",
+        { HasOnlyClients: true } when down > 0 => NoServer,
         { RefusesWrites: true, IsOutageUnanimous: false } when down + Disputed.Count > 0 => RefusedWrites,
         _ => null,
     };
@@ -212,6 +213,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("No longer a server:", facts.FormerServers),
         Sentence("Servers that have left:",
             facts is { MissingServers: 0, Shortage: not null } ? facts.LeftServers : []),
+        facts.HasOnlyClients ? "Servers can run apart from them, and have a leader: enter their addresses too. If "
+            + "they do, tell the clients to join them." : null,
         OutageNote(members, facts),
         Sentence("If the cluster is complete without these forgotten ids, start the watch again:", facts.Forgotten),
         Sentence("Removed after a failure; if the cluster is complete without them, start the watch again:",
@@ -321,8 +324,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     // The obvious repair can destroy the last copy of some keys.
     private static string? RescueNote(IReadOnlyList<MemberReading> members, ClusterFacts facts) => facts switch
     {
-        { Unlinked: [_, ..] } when AllAnswer(members) => "Compare INFO keyspace of both, and save the one with more, "
-            + "before you repair the link or fail over: either step drops what only one of them has.",
+        { Unlinked: [_, ..] } when AllAnswer(members) => "Compare INFO keyspace of the replica and its primary, and "
+            + "save the one with more, before you repair the link or fail over: either step drops what only one has.",
         _ when AllAnswer(members) => null,
         { Outage: not null } or { Unlinked: [_, ..] } => "Before you start a node or repair the network, copy the data "
             + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "

@@ -31,4 +31,26 @@ public sealed class FailoverEvidenceTests
     [Fact]
     public void A_replica_was_in_sync_also_if_its_primary_has_restarted_since() => Assert.EndsWith(
         "whether the failover at 03:53:53 lost any.", Of("redis-shutdown-in-sync-and-a-later-start").State?.Headline);
+
+    // n1 is cut off, and its successor n5 is killed. Starting n5 emptied the shard.
+    [Fact]
+    public void A_former_primary_that_may_not_take_over_is_named_as_the_one_with_the_keys() => Assert.Contains(
+        Of("valkey-successor-is-killed-before-the-repair").Cautions,
+        caution => caution.Contains("The return of the successor drops these keys", StringComparison.Ordinal));
+
+    // n5 listens only on loopback.
+    [Fact]
+    public void Votes_that_were_given_point_to_the_way_back() => Assert.Contains(
+        Of("redis-granted-votes-do-not-arrive").Notes,
+        note => note.Contains("n2 and n3 have given theirs", StringComparison.Ordinal));
+
+    // With cluster-require-full-coverage no, n2 and its replica are killed, and n2 is started again.
+    [Fact]
+    public void A_shard_that_was_down_without_a_refusal_is_still_told_afterward() => Assert.StartsWith(
+        "The slots of n2 took no requests",
+        Assert.Single(Of("redis-shard-is-down-without-full-coverage").Interruptions).Text);
+
+    [Fact]
+    public void A_replica_that_alone_misses_its_primary_must_not_take_over() =>
+        Assert.EndsWith("a failover would lose writes.", Of("valkey-replica-misses-only-its-primary").Summary);
 }

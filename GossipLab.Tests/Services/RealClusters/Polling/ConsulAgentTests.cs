@@ -19,7 +19,8 @@ public sealed class ConsulAgentTests
         using var agents = await SerfAgents.StartConsulAsync(1, options);
         await using var watch = new PollRig(PollRig.Memberlist("", Key));
         await watch.FindAsync(agents.AddressOf(0));
-        await watch.UntilAsync(() => watch.Verdict.Headline == "The cluster has no server, and so no leader.");
+        await watch.UntilAsync(() =>
+            watch.Verdict.Headline == "Those that answer list no server, so their writes fail.");
         foreach (var port in ChildNode.Ports.Reserve(2))
         {
             await agents.AddAsync(

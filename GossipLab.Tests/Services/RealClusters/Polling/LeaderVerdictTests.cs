@@ -327,7 +327,7 @@ public sealed class LeaderVerdictTests
         _members[1] = _members[1] with { State = MemberState.Left };
         _members[2] = _members[2] with { State = MemberState.Left };
 
-        Assert.StartsWith("Down: The cluster has no server, and so no leader.", Lasting());
+        Assert.StartsWith("Down: Those that answer list no server, so their writes fail.", Lasting());
     }
 
     [Theory]
