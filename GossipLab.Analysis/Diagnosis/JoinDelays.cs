@@ -10,6 +10,9 @@ internal static class JoinDelays
     // Members that start together meet within this time.
     private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(20);
 
+    // An attempt waits 10 s for each of its contacts, and then reports all errors.
+    private static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(45);
+
     /// <summary>Returns an incident for each member that stayed alone although a contact had been started.</summary>
     public static IEnumerable<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> causes) =>
         from delay in Find(facts)
@@ -70,10 +73,11 @@ internal static class JoinDelays
             return null;
         }
 
+        var since = new[] { start.At - MinDelay / 4, attempts[^1].At - MaxAttempt }.Max();
         return new Delay(attempts, met?.At, attempts.Select(found => found.Subject).Distinct().Any(WasRunning));
 
-        bool WasRunning(int contact) => facts.Log.Members[contact].First < start.At - MinDelay / 4
-            && !facts.By(contact, start.At - MinDelay / 4, end).Any(OwnLines.IsStartOrStop) && !facts.HasLeft(contact);
+        bool WasRunning(int contact) => facts.Log.Members[contact].First < since
+            && !facts.By(contact, since, end).Any(OwnLines.IsStartOrStop) && !facts.HasLeft(contact);
     }
 
     private sealed record Delay(List<LogEvent> Attempts, TimeSpan? MetAt, bool HasRunningContact)

@@ -57,6 +57,17 @@ internal static class LoneLeaders
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
             + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them.";
 
+    /// <summary>Warns of such an election in logs that show missing members, but not which were servers.</summary>
+    public static IEnumerable<string> DescribeWithoutOthers(LogFacts facts, EndState state) =>
+        from alone in facts.Log.Side.Of(LogEventKind.ElectedAlone).TakeLast(1)
+        where FindOthers(facts, alone).Length == 0 && !facts.AreAllServersKnown
+        where FindEnd(facts, alone) is null && FindAddition(facts, alone) is null
+        let missing = state.Absent.Where(one => !facts.By(one.Member).Any()).Select(one => one.Member).ToList()
+        where missing.Count > 0
+        select $"{facts.NameOf(alone.Author)} was elected as the only voter at {facts.TimeOf(alone.At)}. If "
+            + $"{facts.NamesOf(missing)} had been among the servers, do not start them with their old data: they may "
+            + "elect a second leader.";
+
     /// <summary>Returns how to bring back some servers after such an election; null if it does not matter.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="servers">The servers that the advice is about.</param>

@@ -20,7 +20,7 @@ internal static class RaftServers
         from last in FindLostVotes(facts, state)
         let change = last.Kind == LogEventKind.PeerRemoved
             ? $"was removed from Raft on request (remove-peer) at {facts.TimeOf(last.At)}, and no known line adds it "
-                + "again. The leader does that within a minute if the server still runs."
+                + "again. That needs a leader, and then takes up to a minute if the server still runs."
             : $"was added to Raft without a vote at {facts.TimeOf(last.At)}, and no known line gives it one. That "
                 + "needs a leader, and then usually takes up to 30 s."
         select $"{facts.NameOf(last.Subject)} {change} Check that it is a voter before you stop another server.";

@@ -64,6 +64,7 @@ internal static class StateRemarks
         .. Rescues(IdleReplicas.DescribeFormerPrimaries(facts)),
         .. Rescues(StaleReplicas.DescribeSuccessions(facts, state)),
         .. Rescues(LoneLeaders.FindCautions(facts, causes)),
+        .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
         .. Warnings(FailedHandovers.DescribeTimeouts(facts)),
         .. Rescues(StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts)),
         .. Warnings(DuplicateIds.Describe(facts)),

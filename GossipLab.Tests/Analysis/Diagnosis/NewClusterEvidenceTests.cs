@@ -45,4 +45,14 @@ public sealed class NewClusterEvidenceTests
     public void An_id_that_a_leader_has_replaced_is_not_to_be_replaced() => Assert.Contains(
         Of("consul-leader-dies-after-it-replaced-an-id").Incidents,
         one => one.Title.Contains("A leader has removed the old ID", StringComparison.Ordinal));
+
+    // s1 and s2 are killed, and s3 is recovered from peers.json before the logs begin.
+    [Fact]
+    public void An_election_with_one_vote_warns_against_starting_the_missing_members() => Assert.StartsWith(
+        "s3 was elected as the only voter", Assert.Single(Of("consul-tails-after-a-recovery-of-one-server").Cautions));
+
+    [Fact]
+    public void A_join_that_fails_a_minute_after_the_start_of_its_contacts_is_an_incident() => Assert.Contains(
+        Of("consul-firewall-delays-a-first-join").Incidents,
+        one => one.Title.StartsWith("c1 could not join", StringComparison.Ordinal));
 }
