@@ -19,6 +19,11 @@ internal enum SkewKind
 /// <param name="Kind">What they show.</param>
 internal sealed record ClockSkew(int Author, TimeSpan Shift, SkewKind Kind)
 {
+    /// <summary>Returns a possible skew as a constant one if it removes an impossible order of lines.</summary>
+    public ClockSkew WithProof(List<ProvedSkew> proved) =>
+        Kind == SkewKind.Possible && proved.Exists(one => one.IsRemovedBy(this))
+            ? this with { Kind = SkewKind.Constant } : this;
+
     /// <summary>Returns a log within which the clock was set; null if there is none.</summary>
     /// <param name="log">The log in which the skews were found.</param>
     /// <param name="sources">Its sources, shifted by the constant skews.</param>

@@ -223,12 +223,14 @@ internal sealed class ClusterLogBuilder
     {
         var log = FindMembers(sources, program);
         log = Shift(log, sources, LogClocks.FindShifts(log).Index());
-        var skews = new ClockSkewSearch(log).Find();
+        var proved = CausalOrder.FindSkews(log);
+        var skews = new ClockSkewSearch(log).Find().ConvertAll(skew => skew.WithProof(proved));
         var constant = skews.Where(skew => skew.Kind == SkewKind.Constant);
         var shifted = Shift(log, sources, constant.Select(skew => (skew.Author, skew.Shift)));
         return shifted with
         {
-            SteppedLog = ClockSkew.FindStepped(log, sources, skews),
+            SteppedLog = ClockSkew.FindStepped(log, sources, skews)
+                ?? proved.Find(one => !constant.Any(skew => skew.Author == one.Author))?.ToUnusable(log),
             ClockDoubt = ClockSkew.DescribePossible(log, skews),
         };
     }

@@ -137,6 +137,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => ReservedNames.WithNamesake(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
+        amended = amended.ConvertAll(cause => RestartedPrimaries.AsStandalone(facts, cause));
         amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));
@@ -213,6 +214,7 @@ internal static class DiagnosisSteps
         others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));
         others.AddRange(LastTimeouts.Find(facts, state, [.. causes, .. others]));
+        others.AddRange(CutsAfterStarts.Find(facts, [.. causes, .. others]));
         others.AddRange(CommonLosses.Find(facts, [.. causes, .. others]));
         others.AddRange(ReplicationPeers.FindRepaired(facts, [.. causes, .. others]));
         others.AddRange(StalledReplications.Find(facts, state, [.. causes, .. others]));

@@ -33,9 +33,10 @@ internal static class DuplicateIds
 
         var changes = LogFacts.Split(all.Where(found => found.Subject == member), MaxPause)[0].ToHashSet();
         var addresses = LogFacts.List([.. changes.Select(facts.AddressOf).Distinct().Order(StringComparer.Ordinal)]);
+        var order = DescribeOrder(facts, first);
         var cause = new LikelyCause(FaultKind.NameConflict, [member])
         {
-            Title = $"The nodes at {addresses} have the same id, that of {facts.NameOf(member)}.",
+            Title = $"The nodes at {addresses} have the same id.{order}",
             Advice = "Stop the one that was copied from the other, and delete its nodes.conf before you add it again. "
                 + "If both addresses lead to one process, set its cluster-announce-ip.",
             IsStated = true,
@@ -43,8 +44,7 @@ internal static class DuplicateIds
         };
         return new Explanation(cause, found => changes.Contains(found) || IsStartOfCopy(found))
         {
-            Recurrence = new(Recovery.Silence,
-                $"The nodes at {addresses} had the same id, that of {facts.NameOf(member)}."),
+            Recurrence = new(Recovery.Silence, $"The nodes at {addresses} had the same id.{order}"),
         };
 
         bool IsStartOfCopy(LogEvent found) => found.Kind == LogEventKind.Started && found.Author == member
@@ -68,6 +68,11 @@ internal static class DuplicateIds
         from member in facts.AlternatingAddresses.Select(found => found.Subject).Distinct().Order()
         let end = FindShutdownOfOne(facts, member) is { } stop ? $" One was shut down at {facts.TimeOf(stop.At)}." : ""
         select $"The name {facts.NameOf(member)} stands for either of the two nodes with its id.{end}";
+
+    // The name of the member is that of either log, so only the addresses tell the two apart.
+    private static string DescribeOrder(LogFacts facts, LogEvent first) =>
+        facts.Log.Members[first.Author].First < first.At - MaxPause
+            ? $" The one at {facts.AddressOf(first)} appeared later, at {facts.TimeOf(first.At)}." : "";
 
     // A node reports the same address again each time that it has dropped it.
     private static int CountChanges(List<LogEvent> run) =>

@@ -70,6 +70,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>Tells whether a line about a finished synchronization shows that the replica kept its data.</summary>
     internal Func<string, bool>? IsPartialResync { get; init; }
 
+    /// <summary>Returns whether a line says that its author follows a node that has taken its slots.</summary>
+    internal Func<string, bool>? IsDemotion { get; init; }
+
     /// <summary>Its words for a member that others take for failed, as in "n1 was listed as failed".</summary>
     internal string FailedWord { get; init; } = "listed as failed";
 

@@ -318,7 +318,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         };
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
         var missing = gone.Count == 1 ? "1 is missing" : $"{gone.Count} are missing";
-        var returned = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had been removed";
+        var returned = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had no vote";
         return new LostQuorum(
             $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",
             $"Of the servers {facts.NamesOf(servers)}, {missing}{returned}, and {facts.NameOf(miss.Author)} still "

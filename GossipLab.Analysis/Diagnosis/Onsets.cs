@@ -468,6 +468,13 @@ internal static class Onsets
         var witnesses = facts.OutagesOf(accusation.Author)
             .Where(outage => outage.From <= accusation.At + Noticing && (outage.IsOpen || outage.End >= accusation.At))
             .SelectMany(outage => outage.Accusers.Union(outage.Listers)).Distinct().Count();
-        return witnesses > 1 && 2 * witnesses >= Math.Min(facts.Authors.Count, MaxCounted);
+        return (witnesses > 1 && 2 * witnesses >= Math.Min(facts.Authors.Count, MaxCounted))
+            || IsRemoved(facts, accusation);
     }
+
+    // An excerpt can have only the removal of a member that is cut off, and none of the verdicts before it.
+    private static bool IsRemoved(LogFacts facts, LogEvent accusation) => facts
+        .About(accusation.Author, TimeSpan.MinValue, accusation.At)
+        .LastOf(found => found.Author != accusation.Author && !found.IsSecondPool
+            && found.Kind is LogEventKind.Left or LogEventKind.Joined) is { Kind: LogEventKind.Left, IsForced: true };
 }

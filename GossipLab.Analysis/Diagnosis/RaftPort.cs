@@ -245,8 +245,8 @@ internal static class RaftPort
         foreach (var found in FindExclusions(facts).Take(MaxNotes))
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
-                + "and no election follows. A leader removes a failed server, and only a leader can add it again. So "
-                + "its return does not restore the majority: bring back the other servers. If they run and "
+                + "and no election follows. Only a leader can give a vote to a new server, or to one that it has "
+                + "removed. So this one does not restore the majority: bring back the other servers. If they run and "
                 + "reach each other, wait for their election.";
         }
 

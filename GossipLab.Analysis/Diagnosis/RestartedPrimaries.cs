@@ -113,6 +113,28 @@ internal static class RestartedPrimaries
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
 
+    /// <summary>Replaces the guess that such a node has ended or hangs: it runs, but answers no other node.</summary>
+    public static LikelyCause AsStandalone(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.StoppedOrHung, Members: [var member], Period.Until: null }
+            || facts.By(member).LastOf(OwnLines.IsStartOrStop) is not { } start || !IsWithoutCluster(facts, start))
+        {
+            return cause;
+        }
+
+        var lines = facts.Log.StandaloneStarts.Where(found => found.Author == member && found.At >= start.At);
+        return cause with
+        {
+            Kind = FaultKind.NeverJoined,
+            Title = $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so the "
+                + "others miss it.",
+            Advice = "Turn cluster-enabled on, and restart it.",
+            IsStated = true,
+            For = [new("Its last start reports that mode.", facts.LinesOf(lines))],
+            Against = [],
+        };
+    }
+
     // A failover saves nothing if the replica has restarted too, and has replicated only from this process since.
     private static IEnumerable<DataWarning> DescribeRestartedSuccessor(LogFacts facts, List<LogEvent> run) =>
         from request in run.Where(found => found.Kind == LogEventKind.ReplicaConnected).Take(1)

@@ -273,6 +273,11 @@ internal static class StaleReplicas
             && facts.By(copy.Author, TimeSpan.MinValue, won.At - Moment).LastOrNull() is { } before
             && IsOfPrimary(facts, before));
 
+    private static LogEvent? FindRestartOfPrimary(LogFacts facts, LogEvent won) =>
+        FindPrimary(facts, won.Author, won.At - Moment) is { } primary
+        && facts.By(primary, won.At, facts.End).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started } start
+            ? start : null;
+
     private static DataWarning Warn(LogFacts facts, LogEvent won, string reason)
     {
         var name = facts.NameOf(won.Author);
@@ -288,6 +293,9 @@ internal static class StaleReplicas
                 + facts.TimeOf(own.At),
             { } copy =>
                 $"only it had them. They are gone if it is the node that copied {name} at {facts.TimeOf(copy.At)}",
+            null when FindRestartOfPrimary(facts, won) is { } start => "only it had them. It was restarted at "
+                + $"{facts.TimeOf(start.At)}, and still has those that it had saved, until it rejoins. Run SAVE there "
+                + "if it runs, and copy its files, before you repair a cut that lasts",
             null => "only it has them: in its files if it has saved, otherwise in memory while it runs. Copy its "
                 + $"files before it runs again: it then drops its data. {RescueOfHung}",
         };

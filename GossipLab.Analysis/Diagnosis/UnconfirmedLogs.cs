@@ -33,8 +33,8 @@ internal static class UnconfirmedLogs
                 + "at the same time as the others.";
     }
 
-    // The authors outside the largest group of logs that are tied to each other.
-    private static List<int> Find(ClusterLog log)
+    /// <summary>Returns the authors outside the largest group of logs that are tied to each other.</summary>
+    public static List<int> Find(ClusterLog log)
     {
         var groups = new DisjointSets(log.Members.Count);
         var latest = new Dictionary<SharedReport, LogEvent>();

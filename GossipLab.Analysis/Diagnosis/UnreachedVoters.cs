@@ -180,7 +180,7 @@ internal static class UnreachedVoters
         var count = LogFacts.Count(attempts.Count, "connection");
         var result = attempts[^1].Kind == LogEventKind.RaftRefused ? "was refused" : "timed out";
         var ownSide = authors is [var only] && attempts[^1].Kind != LogEventKind.RaftRefused
-            ? $" If others reach it, look at the network of {facts.NameOf(only)}." : "";
+            ? AdviseOnSide(facts, voter, only, attempts) : "";
         var start = attempts[^1].Kind == LogEventKind.RaftRefused
             ? " If it is down, start it with its data: writes need a majority of the voters." : "";
         var repair = FindRepair(facts, attempts);
@@ -199,5 +199,15 @@ internal static class UnreachedVoters
             Period = new IncidentPeriod(attempts[0].At, repair) { LastSeen = attempts[^1].At },
             For = [new($"At least {count} failed.", facts.LinesOf(attempts))],
         };
+    }
+
+    // Only a leader dials its followers, so one author does not show that the fault is at its end.
+    private static string AdviseOnSide(LogFacts facts, int voter, int author, List<LogEvent> attempts)
+    {
+        var other = facts.About(voter, attempts[0].At - MaxDial, attempts[^1].At + MaxDial)
+            .FirstOf(found => found.Kind == LogEventKind.ConnectionTimeout && found.Author != author);
+        return other is { } timeout
+            ? $" {facts.AuthorOf(timeout)} could not connect to it either, so look at its firewall first."
+            : $" Only if others can connect to that port, look at the network of {facts.NameOf(author)}.";
     }
 }

@@ -98,6 +98,7 @@ internal static class RedisLog
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) is { } role ? role == 'S' : null,
                 IsVote = line => line.Contains("Failover auth granted", StringComparison.Ordinal),
+                IsDemotion = line => line.Contains("Reconfiguring myself as a replica", StringComparison.Ordinal),
                 IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
                 Advice = Advice,
             },

@@ -65,4 +65,19 @@ public sealed class OwnViewTests
     [Fact]
     public void The_state_in_a_partition_says_that_the_larger_side_has_a_leader() => Assert.Contains(
         "so its side had the quorum.", Of("consul-two-of-five-servers-are-cut-off").State?.Details);
+
+    // s4 joins, and two of the three old servers are killed before it gets a vote.
+    [Fact]
+    public void A_new_server_is_not_said_to_have_been_removed() =>
+        Assert.Contains("s4 had no vote", Of("consul-new-server-has-no-vote-yet").State?.Text);
+
+    // The firewall of s1 drops new connections. s2 leads.
+    [Fact]
+    public void A_leader_is_not_blamed_for_a_server_that_a_client_misses_too() => Assert.EndsWith(
+        "so look at its firewall first.", Of("consul-follower-drops-new-connections").OngoingFirst[0].Advice);
+
+    // s3 is cut off before the logs begin, and lists c2 as failed at 04:37:05. c2 is killed at 04:37:09.
+    [Fact]
+    public void The_verdict_of_a_removed_server_does_not_date_an_end() =>
+        Assert.Contains("c2 is down (noticed at 04:37:11)", Of("consul-excerpt-of-a-removed-accuser").State?.Headline);
 }
