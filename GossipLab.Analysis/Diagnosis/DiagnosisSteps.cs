@@ -227,6 +227,7 @@ internal static class DiagnosisSteps
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
+        .. NewAddresses.DescribeConfirmed(facts),
         .. MutualSuspicions.Describe(facts, incidents),
         .. MissedMembers.DescribeSecondFault(facts, incidents),
         .. LostService.DescribeUnprotected(facts, state),

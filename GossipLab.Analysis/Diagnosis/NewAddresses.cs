@@ -33,6 +33,17 @@ internal static class NewAddresses
                 && facts.AddressOf(own) == LogAddress.Host(facts.AddressOf(change)));
     }
 
+    /// <summary>Tells of the last nodes that have moved to an address which a replication has used since.</summary>
+    public static IEnumerable<string> DescribeConfirmed(LogFacts facts)
+    {
+        var moves = facts.Log.Events.LatestFirst().Where(found => found.Kind == LogEventKind.AddressChanged)
+            .DistinctBy(found => found.Subject).Except(facts.UnconfirmedAddresses)
+            .Where(change => !facts.AlternatingAddresses.Contains(change) && HadOtherAddress(facts, change)).ToList();
+        return moves.Count > MaxTold ? [] : moves.OrderBy(change => change.At).Select(change =>
+            $"{facts.NameOf(change.Subject)} has announced the new address {facts.AddressOf(change)} at "
+            + $"{facts.TimeOf(change.At)}.");
+    }
+
     /// <summary>Returns whether a node announces such an address from a start on.</summary>
     public static bool ComesWithUnconfirmed(LogFacts facts, LogEvent start) => facts.UnconfirmedAddresses
         .Exists(change => change.Subject == start.Author && (change.At - start.At).Duration() <= Together);
@@ -84,4 +95,9 @@ internal static class NewAddresses
     private static bool IsCleared(LogFacts facts, LogEvent change) => facts.About(change.Subject, change.At, facts.End)
         .LastOf(found => found.IsFailure || found.Kind == LogEventKind.Joined)
         is { Kind: LogEventKind.Joined, IsInferred: false };
+
+    // A new port of the cluster bus gives the same line, with the old address.
+    private static bool HadOtherAddress(LogFacts facts, LogEvent change) => facts.Log.OwnHosts.Any(own =>
+        own.Author == change.Subject && own.At < change.At
+        && facts.AddressOf(own) != LogAddress.Host(facts.AddressOf(change)));
 }

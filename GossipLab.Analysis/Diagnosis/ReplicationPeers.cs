@@ -50,7 +50,7 @@ internal static class ReplicationPeers
         var address = facts.AddressOf(request);
         return facts.NodeAt(address) ?? facts.Within(request.At - Moment, request.At + Moment)
             .FirstOf(found => found.Kind == LogEventKind.ReplicaConnected && HadAddress(found.Author))?.Author
-            ?? FindAt(facts, address, request.At);
+            ?? FindAt(facts, address, request);
 
         bool HadAddress(int member) => facts.Log.OwnHosts.LastOf(found => found.Author == member) is { } own
             && RefusingPrimaries.FindAddress(facts, member, own.At) == address;
@@ -239,7 +239,10 @@ internal static class ReplicationPeers
         static bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.Following;
     }
 
-    // A node that has restarted since need not report its address again.
-    private static int? FindAt(LogFacts facts, string address, TimeSpan at) => facts.Authors
-        .Where(member => RefusingPrimaries.FindAddress(facts, member, at) == address).Cast<int?>().FirstOrDefault();
+    // A node that has restarted need not report its address again. A replica follows the move of its primary at once.
+    private static int? FindAt(LogFacts facts, string address, LogEvent request) =>
+        facts.By(request.Author, request.At - Moment, request.At)
+            .LastOf(found => found.Kind == LogEventKind.AddressChanged && facts.AddressOf(found) == address)?.Subject
+        ?? facts.Authors.Where(member => RefusingPrimaries.FindAddress(facts, member, request.At) == address)
+            .Cast<int?>().FirstOrDefault();
 }

@@ -26,4 +26,13 @@ public sealed class RestartedNodeTests
     public void Of_two_nodes_with_one_id_the_later_address_is_named() => Assert.Contains(
         Of("redis-copy-of-a-running-replica").Causes,
         cause => cause.Title.Contains("The one at 10.9.0.17:6379 appeared later", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_primary_that_returns_at_a_new_address_is_told_and_keeps_its_replica()
+    {
+        var diagnosis = Of("redis-primary-returns-at-a-new-address");
+
+        Assert.Contains("n2 has announced the new address 10.3.0.22:6379 at 04:39:54.", diagnosis.Notes);
+        Assert.Contains(diagnosis.State?.Roles ?? [], node => node.Role == "replica of n2");
+    }
 }
