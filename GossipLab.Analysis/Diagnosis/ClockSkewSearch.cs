@@ -108,8 +108,10 @@ internal sealed class ClockSkewSearch(ClusterLog log)
         var against = shared.FindAll(found => !IsAmong(found with { At = found.At + shift }, others));
         var mutual = own.FindAll(found => IsMutual(found, others));
         against.AddRange(mutual.Except(against).Where(one => !IsMutual(one with { At = one.At + shift }, others)));
+        var isTied = own.Exists(found => IsOfSameElection(found, others)
+            && !IsOfSameElection(found with { At = found.At + shift }, others));
         if (isUnique && best.Exists(match => IsTelling(match, others)) && KindOf(best, against) is { } kind
-            && !MayBeSecondStart(best, others))
+            && !MayBeSecondStart(best, others) && !(isTied && kind == SkewKind.Constant))
         {
             return new ClockSkew(own[0].Author, shift, kind);
         }
@@ -122,6 +124,17 @@ internal sealed class ClockSkewSearch(ClusterLog log)
     private bool IsMutual(LogEvent join, List<LogEvent> others) => join.Kind == LogEventKind.Joined
         && others.Exists(other => other.Kind == join.Kind && other.Author == join.Subject
             && other.Subject == join.Author && (other.At - join.At).Duration() <= Spread);
+
+    // The failovers of a rolling restart come at equal intervals, but each has another winner.
+    private bool IsOfSameElection(LogEvent line, List<LogEvent> others) => WinnerOf(line) is { } winner
+        && others.Exists(other => WinnerOf(other) == winner && (other.At - line.At).Duration() <= Spread);
+
+    private static int? WinnerOf(LogEvent line) => line.Kind switch
+    {
+        LogEventKind.Promoted => line.Author,
+        LogEventKind.Mentioned => line.Subject,
+        _ => null,
+    };
 
     // A new container has a new log, and each start takes the same course. Only a verdict is unique to one run.
     private bool MayBeSecondStart(List<Match> matches, List<LogEvent> others)

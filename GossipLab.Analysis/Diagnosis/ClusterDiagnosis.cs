@@ -46,7 +46,7 @@ public sealed record ClusterDiagnosis
                 .. incidents.OrderBy(one => one.Period.Status == IncidentStatus.Over)
                     .ThenBy(HoursSince)
                     .ThenBy(one => State?.IsOneSided(one) == true || one.IsOvertakenBy(Causes))
-                    .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !MayBePlanned(one))
+                    .ThenByDescending(one => one.Period.Status == IncidentStatus.Ongoing && !one.MayBePlanned)
                     .ThenByDescending(one => State?.CostsQuorum(one) == true)
                     .ThenByDescending(one => one.Period.LastSeen)
                     .ThenBy(one => one.Period.Status == IncidentStatus.Ongoing
@@ -157,10 +157,6 @@ public sealed record ClusterDiagnosis
             (WithoutFirstCause() with { Summary = DiagnosisSteps.SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
-
-    // A shutdown after which service is lost, or a start fails, has other advice.
-    private static bool MayBePlanned(LikelyCause incident) =>
-        incident.Advice is StoppedProcesses.ShutdownAdvice or Removals.RetirementAdvice;
 
     private ClusterDiagnosis WithoutFirstCause() => this with
     {

@@ -99,6 +99,7 @@ internal static class DiagnosisSteps
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
         dated = Reservations.WithKeptSetting(facts, dated);
+        dated = RenamedAgents.WithAdvice(facts, dated);
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
@@ -137,6 +138,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => UnnamedLogs.WithReservation(facts, cause));
         amended = amended.ConvertAll(cause => ReservedNames.WithNamesake(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
+        amended = amended.ConvertAll(cause => RefusingMembers.Amend(facts, cause));
         amended = amended.ConvertAll(cause => RestartedPrimaries.AsStandalone(facts, cause));
         amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));

@@ -84,6 +84,11 @@ internal static class ImpairedObservers
                 || (found.Author == member && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing));
     }
 
+    /// <summary>Returns the last time at which a member behind a cut got an answer over TCP only; or null.</summary>
+    /// <remarks>Such a member joins over its own connections while the cut lasts, so a join is no repair.</remarks>
+    public static TimeSpan? FindLastMiss(LikelyCause cause, int member) => cause.Kind != FaultKind.Partition ? null
+        : cause.Problems.LastOf(found => found.Kind == LogEventKind.OnlyTcpAnswered && found.Author == member)?.At;
+
     /// <summary>Returns whether a member ran undisturbed before a time. One with a wrong address never does.</summary>
     public static bool WasReached(LogFacts facts, int member, TimeSpan before) =>
         facts.Log.Members[member].First < before - AfterStart && !WrongAddresses.IsNeverReached(facts, member)

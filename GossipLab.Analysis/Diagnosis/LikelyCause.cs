@@ -167,6 +167,9 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
     /// <summary>Whether the others refuse its member, for its key, its id or its data center.</summary>
     internal bool IsRejection => Kind is FaultKind.KeyMismatch or FaultKind.Rejected;
 
+    /// <summary>Whether it may be planned. A shutdown that costs service has other advice.</summary>
+    internal bool MayBePlanned => Advice is StoppedProcesses.ShutdownAdvice or Removals.RetirementAdvice;
+
     /// <summary>Share of the reported problems that the cause explains; 0 to 1.</summary>
     public double Share { get; init; }
 

@@ -77,7 +77,7 @@ internal static class MemberCauses
         // The newcomer is the one whose join fails. Without its log, it is the one that the others name.
         var lines = FirstOccurrence.UntilAccepted(facts, all.FindAll(found => found.Kind == kind));
         var member = lines.Where(found => found.IsJoin).Select(found => found.Author)
-            .FirstOrDefault(lines.CountBy(found => found.Subject).MaxBy(one => one.Value).Key);
+            .FirstOrDefault(FindMostNamed(facts, lines));
         var own = lines.FindAll(found => found.Concerns(member));
         int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except([member]).Order()];
         int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
@@ -116,6 +116,14 @@ internal static class MemberCauses
         {
             Recurrence = new(Recovery.Join, $"{who} was rejected: {Reason("had", "ran", "was")}.{crash}"),
         };
+    }
+
+    // An agent that has a new name reports the conflict with its old one.
+    private static int FindMostNamed(LogFacts facts, List<LogEvent> lines)
+    {
+        var named = lines.CountBy(found => found.Subject).MaxBy(one => one.Value).Key;
+        var newName = RenamedAgents.FindNewName(facts, named)?.Subject;
+        return lines.FirstOf(found => found.Author == newName)?.Author ?? named;
     }
 
     // A process with the id and the address of a member that has ended is that member under a new name.

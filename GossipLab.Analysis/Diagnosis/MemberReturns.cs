@@ -65,6 +65,11 @@ internal static class MemberReturns
             return cause with { Title = $"{title}.", Returned = back };
         }
 
+        if (back.Any(member => ImpairedObservers.FindLastMiss(cause, member) > at - Moment))
+        {
+            return cause;
+        }
+
         // Only a member that runs on after the return of the others shows that a part of the cut has remained.
         var isShown = Array.Exists(rest, member => facts.Log.Members[member].Last > at + Moment);
         var last = FindLastSign(facts, cause, at);

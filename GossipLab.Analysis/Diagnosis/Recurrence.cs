@@ -113,7 +113,8 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         var isOut = outages.Exists(outage => outage.IsOpen);
         if (!isOut && FindRecovery(facts, cause, outages) is { } end)
         {
-            return new IncidentPeriod(cause.From, end) { MayEndEarlier = true };
+            var lastMiss = cause.Members.Max(member => ImpairedObservers.FindLastMiss(cause, member));
+            return new IncidentPeriod(cause.From, lastMiss > end ? lastMiss : end) { MayEndEarlier = true };
         }
 
         if (isOut || Recovery is Recovery.Join or Recovery.NewAddress)

@@ -173,6 +173,7 @@ internal static class SecondPool
         problems.RemoveAll(found => accusers.Count == 1 && MissesSeveral(facts, found));
         problems.RemoveAll(found => IsListedInFirst(facts, found));
         problems.RemoveAll(found => IsUnmetInFirst(facts, found));
+        problems.RemoveAll(found => IsOfOldName(facts, found));
 
         // Both pools miss a server that has ended, but a tail can lack the lines of the first.
         var ended = facts.Servers.FindAll(server => facts.Log.Members[server].HasLog
@@ -210,6 +211,11 @@ internal static class SecondPool
     private static bool MissesInFirst(LogFacts facts, int server, List<LogEvent> problems) =>
         problems.FirstOf(found => found.Concerns(server)) is { } first
         && MissesSeveral(facts, first with { Author = server });
+
+    // Pings that arrive at an agent with another name show that the port is open.
+    private static bool IsOfOldName(LogFacts facts, LogEvent problem) => facts
+        .About(problem.Subject, problem.At - After, problem.At + Before)
+        .Any(found => found is { Kind: LogEventKind.UnexpectedPing, IsSecondPool: true });
 
     // A process that has never met a server in the first pool cannot miss it there.
     private static bool IsUnmetInFirst(LogFacts facts, LogEvent problem)

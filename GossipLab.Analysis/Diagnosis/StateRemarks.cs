@@ -35,6 +35,8 @@ internal static class StateRemarks
             amended = amended.WithHeadline(lone);
         }
 
+        var newNames = RenamedAgents.Describe(facts, causes, state);
+        amended = newNames.Aggregate(amended, (told, next) => told.WithHeadline(next));
         amended = FarSides.WithSilence(facts, causes, amended);
         if (MemberLists.DescribeContradiction(facts.Log, state) is { } listed)
         {

@@ -139,4 +139,13 @@ public sealed class ClockSkewTests
 
     private static string[] IncidentsOf(ClusterDiagnosis diagnosis) =>
         [.. diagnosis.Incidents.Select(one => $"{one.Kind} {string.Join('+', one.Members)} {one.Period.Status}")];
+
+    // A script restarts the nodes of Valkey 9.1.0 in turn, with a failover every 7.5 s. All have one clock.
+    [Fact]
+    public void Failovers_at_equal_intervals_are_no_difference_of_clocks()
+    {
+        var diagnosis = Of("valkey-excerpt-of-evenly-spaced-failovers");
+
+        Assert.All(diagnosis.Log.Members, member => Assert.Equal(TimeSpan.Zero, member.Shift));
+    }
 }

@@ -144,4 +144,13 @@ public sealed class FirewallTests
         Assert.Matches("^The process of s2 is frozen or hangs.* as with a firewall.$", freeze.Title);
         Assert.StartsWith("Let the server continue", freeze.Advice);
     }
+
+    // From 06:36:12, the firewall of s1 rejects TCP and drops the rest. Its log is missing.
+    [Fact]
+    public void A_server_that_refuses_connections_and_accuses_others_has_not_stopped()
+    {
+        var cause = Assert.Single(Of("consul-firewall-rejects-a-server-without-its-log").Causes);
+
+        Assert.StartsWith("s1 refuses connections, but it still ran at about 06:36:47.", cause.Title);
+    }
 }

@@ -36,4 +36,22 @@ public sealed class NewNameTests
     public void A_node_with_a_new_id_need_not_be_started() => Assert.DoesNotContain(
         CopiedAt("redis-replica-with-a-new-id-has-the-last-copy", "06:08:41").Incidents,
         one => one.Advice.Contains("those that are down"));
+
+    // s2 is shut down, and started as s2new with its data folder. Autopilot then removes the id that both have.
+    [Fact]
+    public void A_server_that_runs_under_a_new_name_is_not_to_be_started_again()
+    {
+        var diagnosis = Of("consul-server-restarts-under-a-new-name");
+
+        Assert.Contains("s2new has had the address of s2 since 06:35:31", diagnosis.State?.Headline);
+        Assert.StartsWith("If s2 now runs as s2new, do not start it", Assert.Single(diagnosis.Incidents).Advice);
+    }
+
+    [Fact]
+    public void A_member_of_another_cluster_at_an_old_address_is_no_new_name()
+    {
+        var diagnosis = Diagnose(Read("deployments/consul-info-merged"));
+
+        Assert.DoesNotContain("under a new name", diagnosis.State?.Text);
+    }
 }

@@ -180,4 +180,12 @@ public sealed class NextStepTests
     [Fact]
     public void Members_that_start_together_have_not_ended_together_if_one_wrote_on() => Assert.DoesNotContain(
         Of("consul-tails-of-kills-in-turn").Causes, cause => cause.Members.Count > 1);
+
+    [Fact]
+    public void The_replica_of_a_failed_node_is_not_offered_as_its_log()
+    {
+        var diagnosis = TailsOf("valkey-new-replica-is-refused-by-a-dead-primary", 30);
+
+        Assert.Contains(diagnosis.Incidents, one => one.Advice.Contains("It can be n2: if", StringComparison.Ordinal));
+    }
 }

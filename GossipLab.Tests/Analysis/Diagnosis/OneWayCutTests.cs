@@ -57,4 +57,21 @@ public sealed class OneWayCutTests
 
         Assert.Null(LogReplay.Build(diagnosis, cut, delay: TimeSpan.Zero));
     }
+
+    // From 06:28:05 to 06:30:06, the firewall of c1 drops UDP and new connections. c1 joins again every few seconds.
+    [Fact]
+    public void A_join_over_its_own_connection_is_no_sign_of_a_repair()
+    {
+        var cut = Assert.Single(CopiedAt("consul-client-is-cut-off-in-one-direction", "06:30:06").Incidents);
+
+        Assert.EndsWith("but nothing else reaches it.", cut.Title);
+    }
+
+    [Fact]
+    public void A_cut_in_one_direction_does_not_end_before_its_last_missed_answer()
+    {
+        var diagnosis = Of("consul-client-is-cut-off-in-one-direction");
+
+        Assert.Contains("until 06:30:05 at the latest", diagnosis.Describe(Assert.Single(diagnosis.Incidents)));
+    }
 }
