@@ -443,4 +443,7 @@ public enum LogEventKind
 
     /// <summary>The author, a primary that shuts down, asks a replica that has all its writes to take over.</summary>
     HandedOver,
+
+    /// <summary>The author erases the subject from its list on request, where it was listed as left.</summary>
+    Pruned,
 }

@@ -69,17 +69,14 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // The line of a removal lists the voters that remain. The gossip can lack that server, or know it under a new ID.
     private static bool IsOutsideLastList(LogFacts facts, int server, TimeSpan lost)
     {
-        if (facts.Log.Side.Of(LogEventKind.VoterRemoved).LastOf(found => found.At <= lost) is not { Line: >= 0 } removal
+        if (facts.Log.Side.Of(LogEventKind.VoterRemoved).LastOf(found => found.At <= lost) is not { } removal
             || facts.Log.VoteChanges.Any(found => found.At >= removal.At)
             || facts.Log.Elections.Any(found => found.IsElection && found.At > removal.At + MaxRemoval))
         {
             return false;
         }
 
-        var text = facts.Log.Texts[removal.Line];
-        var listed = facts.Servers.FindAll(one => facts.Log.Members[one].Addresses
-            .Any(address => text.Contains($":{LogAddress.Host(address)}:", StringComparison.Ordinal)));
-        return listed.Count == removal.Number && !listed.Contains(server);
+        return RaftMembers.Lack(facts, removal, server);
     }
 
     // A server of Raft uses a new list of voters as soon as it has written it, also if that is never committed.

@@ -7,9 +7,16 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class RenamedAgents
 {
     private const int MaxTold = 3;
+    private const int MaxRemovals = 20;
 
     // The old name is missed only when it is next probed.
     private static readonly TimeSpan MaxLead = TimeSpan.FromSeconds(10);
+
+    // A leader replaces another id at the same address at once.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    // A leader compares Raft with the gossip every minute.
+    private static readonly TimeSpan MaxCalm = TimeSpan.FromMinutes(3);
 
     /// <summary>Returns the first line about the name that has followed a member at its host; or null.</summary>
     public static LogEvent? FindNewName(LogFacts facts, int member)
@@ -41,8 +48,7 @@ internal static class RenamedAgents
         where absent.Kind != Absence.Retired && !causes.Exists(cause => cause.Kind == FaultKind.MergedClusters)
         let start = FindNewName(facts, absent.Member)
         where start is not null
-        select $"{facts.NameOf(start.Value.Subject)} has had the address of {facts.NameOf(absent.Member)} since "
-            + $"{facts.TimeOf(start.Value.At)}, and may be the same agent under a new name.").Take(MaxTold);
+        select Describe(facts, absent.Member, start.Value)).Take(MaxTold);
 
     /// <summary>Puts a condition before the advice to start such a server again.</summary>
     public static LikelyCause WithAdvice(LogFacts facts, LikelyCause incident)
@@ -55,6 +61,18 @@ internal static class RenamedAgents
 
         var name = facts.NameOf(member);
         var newName = facts.NameOf(start.Subject);
+        if (FindLastingRemoval(facts, member, start) is { } removal)
+        {
+            var told = new LogEvidence($"Raft lost {newName} too, although it ran.", facts.LinesOf([removal]));
+            return incident with
+            {
+                For = [.. incident.For, told],
+                Advice = $"Do not start {name} beside {newName}. Run force-leave -prune {name}: while the old name is "
+                    + "listed, the leader can remove their common node id every minute. Stop no other server "
+                    + $"until Raft lists {newName} as a voter again.",
+            };
+        }
+
         var vote = !facts.AllServers.Contains(start.Subject) ? "" : $" Check that Raft lists {newName} as a voter: "
             + "the removal of the old name takes its vote too if both have the same node id.";
         return incident with
@@ -62,5 +80,55 @@ internal static class RenamedAgents
             Advice = $"If {name} now runs as {newName}, do not start it a second time.{vote} If these are two agents: "
                 + incident.Advice,
         };
+    }
+
+    /// <summary>Returns whether the removal of a server keeps taking the vote of the one at its address.</summary>
+    public static bool TakesNewVote(LogFacts facts, int server) =>
+        FindNewName(facts, server) is { } start && FindLastingRemoval(facts, server, start) is not null;
+
+    /// <summary>Returns a space and the advice to erase a replaced server that may only be renamed; or "".</summary>
+    public static string AdvisePruning(LogFacts facts, Replacement replacement) =>
+        FindNewName(facts, replacement.Server)?.Subject != replacement.Successor || IsPruned(facts, replacement.Server)
+            ? ""
+            : $" If {facts.NameOf(replacement.Successor)} has its data folder, run force-leave -prune "
+                + $"{facts.NameOf(replacement.Server)}, or the leader will remove their common node id again.";
+
+    private static bool IsPruned(LogFacts facts, int member) =>
+        facts.Log.Side.Of(LogEventKind.Pruned).LastOf(found => found.Subject == member) is { } pruned
+        && !facts.About(member, pruned.At, TimeSpan.MaxValue).Any(found => found.Kind == LogEventKind.Joined);
+
+    private static string Describe(LogFacts facts, int member, LogEvent start)
+    {
+        var newName = facts.NameOf(start.Subject);
+        var address = $"{newName} has had the address of {facts.NameOf(member)} since {facts.TimeOf(start.At)}";
+        return FindLastingRemoval(facts, member, start) is { } removal
+            ? $"{address}, and was removed from Raft with that name, last at {facts.TimeOf(removal.At)}. It has no "
+                + "lasting vote."
+            : $"{address}, and may be the same agent under a new name.";
+    }
+
+    // The leader removes a name that has left by its node id, each time that it compares Raft with the gossip.
+    private static LogEvent? FindLastingRemoval(LogFacts facts, int member, LogEvent start)
+    {
+        var server = start.Subject;
+        var leave = facts.About(member).LastOf(found => found is { Kind: LogEventKind.Left, IsSecondPool: false });
+        if (leave is null || !facts.AllServers.Contains(server) || facts.OutagesOf(server).Any()
+            || facts.HasLeft(server) || IsPruned(facts, member))
+        {
+            return null;
+        }
+
+        var removals = facts.Log.Side.Of(LogEventKind.VoterRemoved).TakeLast(MaxRemovals).Where(HasSeenJoin)
+            .Where(removal => RaftMembers.Lack(facts, removal, server)).ToList();
+        var isReplacement = removals is [var only]
+            && facts.Log.VoteChanges.Any(found => found.At >= only.At && found.At <= only.At + Moment);
+        var last = removals.LastOrNull();
+        var hasSettled = facts.Log.VoteChanges.LastOf(found => found.Subject == server) is { } added
+            && added.At > last?.At && facts.End - added.At > MaxCalm;
+        return isReplacement || hasSettled ? null : last;
+
+        bool HasSeenJoin(LogEvent removal) => facts.About(server, start.At, removal.At - Moment)
+            .Where(found => found.Author == removal.Author)
+            .Any(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false });
     }
 }

@@ -27,12 +27,13 @@ internal static class ReplacedServers
         var changes = added.Concat(removed).OrderBy(found => found.At).ToList();
         var newcomers = added.DistinctBy(found => found.Subject).Where(found => IsNew(facts, found))
             .UnionBy(FindLateFirstStarts(facts, servers), found => found.Subject).OrderBy(found => found.At).ToList();
-        var leaves = servers.Select(server => FindFinalLeave(facts, server)).OfType<LogEvent>();
+        var leaves = servers.Select(server => FindFinalLeave(facts, server)).OfType<LogEvent>()
+            .Where(leave => !RenamedAgents.TakesNewVote(facts, leave.Subject));
         var replacements = new List<Replacement>();
         foreach (var leave in newcomers.Count == 0 ? [] : leaves.OrderBy(found => found.At).ToList())
         {
-            // Without a leader, the removal waits for the next one.
-            var removal = removed.FirstOf(found => found.At >= leave.At - Moment);
+            // Without a leader, the removal waits for the next one. A successor at the same address brings it forward.
+            var removal = removed.FirstOf(found => found.At >= leave.At - 2 * Moment);
             var newcomer = newcomers.FirstOf(found => CanReplace(facts, found, leave));
 
             // While several servers are replaced, the number is even in between.
@@ -67,10 +68,11 @@ internal static class ReplacedServers
         }
 
         var successors = facts.NamesOf(own.ConvertAll(one => one.Successor));
+        var pruning = string.Concat(own.Select(one => RenamedAgents.AdvisePruning(facts, one)));
         return incident with
         {
             Title = $"{incident.Title} Raft then had {successors} in place of {facts.NamesOf(incident.Members)}.",
-            Advice = "A server that was replaced need not be started again.",
+            Advice = $"A server that was replaced need not be started again.{pruning}",
             Period = incident.Period with { Until = own.Max(one => one.At), MayEndEarlier = false },
         };
     }

@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>A new machine often gets the address of the one that it replaces. The time tells which is meant.</summary>
 internal static class ReusedAddresses
 {
+    // A member that is replaced at once is declared failed only after its successor has joined.
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(20);
+
     /// <summary>Returns the log with the lines about such an address tied to the member that had it then.</summary>
     public static ClusterLog Resolve(ClusterLog log)
     {
@@ -48,7 +51,12 @@ internal static class ReusedAddresses
         var areInTurn = tenures.Zip(tenures.Skip(1)).All(pair => IsGoneBefore(pair.First, pair.Second[0]));
         return areInTurn ? tenures.ConvertAll(lines => lines[0]) : [];
 
-        static bool IsGoneBefore(List<LogEvent> lines, LogEvent next) => next.Kind == LogEventKind.Joined
-            && lines.LatestFirst().TakeWhile(found => found.Kind != LogEventKind.Joined).Any(gone => gone.At < next.At);
+        bool IsGoneBefore(List<LogEvent> lines, LogEvent next)
+        {
+            var hasEnded = log.Members[lines[0].Subject].Last < next.At;
+            var limit = hasEnded ? next.At + MaxDetection : next.At;
+            return next.Kind == LogEventKind.Joined && lines.LatestFirst()
+                .TakeWhile(found => found.Kind != LogEventKind.Joined).Any(gone => gone.At < limit);
+        }
     }
 }

@@ -28,6 +28,7 @@ internal static class SerfLog
             new("EventMemberUpdate: ", LogEventKind.Updated),
             new("EventMemberLeave: ", LogEventKind.Left),
             new("EventMemberLeave (forced): ", LogEventKind.Left) { IsForced = true },
+            new("EventMemberReap (forced): ", LogEventKind.Pruned),
             new("attempting reconnect to ", LogEventKind.Reconnecting),
             OfJoin("Join failed: dial "),
             OfJoin("Error joining the cluster: dial "),

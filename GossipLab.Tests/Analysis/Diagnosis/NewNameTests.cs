@@ -41,11 +41,43 @@ public sealed class NewNameTests
     [Fact]
     public void A_server_that_runs_under_a_new_name_is_not_to_be_started_again()
     {
-        var diagnosis = Of("consul-server-restarts-under-a-new-name");
+        var diagnosis = CopiedAt("consul-server-restarts-under-a-new-name", "06:35:41");
 
         Assert.Contains("s2new has had the address of s2 since 06:35:31", diagnosis.State?.Headline);
         Assert.StartsWith("If s2 now runs as s2new, do not start it", Assert.Single(diagnosis.Incidents).Advice);
     }
+
+    // n2 is killed, and starts 40 s later as new2 with its data. At the end, list-peers had only n1 and n3.
+    [Fact]
+    public void A_renamed_server_that_keeps_losing_its_vote_has_replaced_nobody()
+    {
+        var diagnosis = Of("consul-renamed-server-keeps-losing-its-vote");
+
+        var incident = Assert.Single(diagnosis.Incidents);
+        Assert.Contains("last at 08:17:03. It has no lasting vote", diagnosis.State?.Headline);
+        Assert.Equal(IncidentStatus.Ongoing, incident.Period.Status);
+        Assert.Contains("Run force-leave -prune n2", incident.Advice);
+    }
+
+    [Fact]
+    public void A_first_vote_under_a_new_name_comes_with_the_advice_to_prune_the_old_one() => Assert.Contains(
+        "run force-leave -prune n2",
+        Assert.Single(CopiedAt("consul-renamed-server-keeps-losing-its-vote", "08:15:50").Incidents).Advice);
+
+    // The same after a shutdown, with force-leave -prune at 08:10:26. new2 then kept its vote for four minutes.
+    [Fact]
+    public void Pruning_the_old_name_ends_the_incident()
+    {
+        var incident = Assert.Single(Of("consul-old-name-of-a-server-is-pruned").Incidents);
+
+        Assert.Equal(IncidentStatus.Over, incident.Period.Status);
+        Assert.DoesNotContain("prune", incident.Advice);
+    }
+
+    // The leader n1 is killed. A second later, new1 starts at its address without data, and becomes a voter.
+    [Fact]
+    public void A_server_is_replaced_also_if_its_successor_joins_before_it_is_missed() => Assert.Contains(
+        "n1 was replaced by a new server", Of("consul-leader-is-replaced-at-once").State?.Headline);
 
     [Fact]
     public void A_member_of_another_cluster_at_an_old_address_is_no_new_name()
