@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using System.Net.Sockets;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;
 using GossipLab.Operations.RealClusters.Nodes;
@@ -121,8 +122,9 @@ internal static class WatchCommand
 
             if (refusal is not null)
             {
+                var hint = given.GetValue(Redis) ? "" : SuggestPorts(given.GetRequiredValue(Address), addresses);
                 return interrupt.IsCancellationRequested
-                    ? ExitCode.Interrupted : throw new FormatException(refusal.Text);
+                    ? ExitCode.Interrupted : throw new FormatException(refusal.Text + hint);
             }
 
             return await RunAsync(poller, writer, given.GetValue(Once), interrupt);
@@ -134,6 +136,18 @@ internal static class WatchCommand
                 };
         });
         return command;
+    }
+
+    /// <summary>Returns a further sentence with the ports of other programs if none was given; or empty.</summary>
+    /// <param name="given">The argument.</param>
+    /// <param name="addresses">Its addresses, each with a port.</param>
+    internal static string SuggestPorts(string given, string[] addresses)
+    {
+        var ports = ProgramCatalog.All
+            .Where(program => program.Query is { DefaultPort: not MemberlistQuery.DefaultPort })
+            .Select(program => $"{program.Query?.DefaultPort} for {program.Name}");
+        return given.Contains(addresses[0], StringComparison.Ordinal) ? ""
+            : $". If this is not its port, give HOST:PORT, usually with {string.Join(", ", ports)}";
     }
 
     private static async Task<int> RunAsync(

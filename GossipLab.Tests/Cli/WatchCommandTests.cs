@@ -113,6 +113,13 @@ public sealed class WatchCommandTests : IDisposable
         Assert.Contains("primary without slots", $"{_out}", StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_host_without_a_port_that_does_not_answer_gets_the_ports_of_other_programs()
+    {
+        Assert.Contains("8301 for Consul", WatchCommand.SuggestPorts("10.0.0.7", ["10.0.0.7:7946"]));
+        Assert.Empty(WatchCommand.SuggestPorts("10.0.0.7:7946", ["10.0.0.7:7946"]));
+    }
+
     [Theory]
     [InlineData("--networks must be networks such as 10.0.0.0/8", "127.0.0.1", "--networks", "10.0.0.1")]
     [InlineData("--metrics must be PORT or IP:PORT", "127.0.0.1", "--metrics", "70000")]

@@ -204,6 +204,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         LoneViewNote(members) ?? MinorityNote(members, facts),
         facts.AreAllSlotsServed && members.Any(member => member.Condition == MemberCondition.Down)
             ? "Every slot has a primary that answers." : null,
+        Sentence("Primaries without a working replica:",
+            WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
         RivalNote(members, facts) ?? RescueNote(members, facts),
         Sentence("Without any other known node, as after CLUSTER RESET:", facts.Lone),
         DataLossNote(facts),
@@ -222,8 +224,6 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         Sentence("Removed after a failure; if the cluster is complete without them, start the watch again:",
             facts.Removed),
         facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
-        Sentence("Primaries without a working replica:",
-            WithAddresses(facts.AreAllSlotsServed ? facts.Unprotected : [])),
         Sentence("Primaries without slots:", WithAddresses(facts.AreAllSlotsServed ? facts.Idle : [])),
         Sentence("Replicas whose link to their primary is down:", WithAddresses(facts.Unlinked)),
         Sentence("Replicas that take over only by CLUSTER FAILOVER (nofailover):",

@@ -417,7 +417,8 @@ public sealed class ClusterVerdictTests
     {
         _answer = _answer with { OwnShare = 0.5, LacksReplica = true };
 
-        Assert.EndsWith("Every slot has a primary that answers. Primaries without a working replica: n0, n1.",
+        Assert.Contains(
+            "Every slot has a primary that answers. Primaries without a working replica: n0, n1. A failed node drops",
             Round([Dead]).Verdict.Text);
     }
 
