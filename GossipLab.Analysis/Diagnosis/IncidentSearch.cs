@@ -275,7 +275,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
         var byWhom = DividedViews.ByWhom(facts, outages);
         var title = $"{facts.NameOf(member)} was {what}{pool}{byWhom}{extent}. No cause was found.";
-        var advice = OpenQuestions.NextStep(facts, [member]);
+        var advice = WrongAddresses.Advise(facts, outages[0]) ?? OpenQuestions.NextStep(facts, [member]);
         var first = facts.TimeOf(facts.Log.Members[member].First.GetValueOrDefault());
         if (LogCoverage.BeginsLate(facts, outages[0]) && first != facts.TimeOf(outages[0].From))
         {

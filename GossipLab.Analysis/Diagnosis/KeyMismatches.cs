@@ -112,6 +112,11 @@ internal static class KeyMismatches
     // end the mismatch. Returns the default in all other cases.
     private static IncidentPeriod FindPeriod(LogFacts facts, Exclusion exclusion, List<LogEvent> lastLines)
     {
+        if (FindReadMessage(facts, exclusion.Member, lastLines[0]) is { } read && !(exclusion.AcceptedAt < read.At))
+        {
+            return new IncidentPeriod(exclusion.From, read.At) { MayEndEarlier = true };
+        }
+
         if (exclusion is not { Member: var member, AcceptedAt: { } accepted })
         {
             return default;
@@ -128,6 +133,12 @@ internal static class KeyMismatches
         return ends.Max() > accepted + Moment
             ? new IncidentPeriod(exclusion.From, ends.Max()) { MayEndEarlier = true } : default;
     }
+
+    // A rejection for another reason shows that the message was decrypted.
+    private static LogEvent? FindReadMessage(LogFacts facts, int member, LogEvent last) =>
+        facts.Next(member, LogEventKind.Started, last.At) is not { } start ? null
+            : facts.About(member, start.At - Moment, facts.End).Where(found => found.At > last.At)
+                .FirstOf(found => found.Kind is LogEventKind.OtherDatacenter or LogEventKind.SameId);
 
     // A member lists all that its contact does. So its own line counts only if the log of the peer is missing.
     private static TimeSpan? FindEnd(LogFacts facts, int member, LogEvent last)

@@ -204,6 +204,7 @@ internal static class NetworkCauses
         if (ends.Any(end => facts.By(end).Any(found => found.Kind == LogEventKind.OnlyTcpAnswered)
             && !facts.About(end).Any(found => found.Kind == LogEventKind.OnlyTcpAnswered)
             && (facts.Problems.Any(found => found.Subject == end && found.IsFailure) || IsOnBridge(facts, end)
+                || facts.OutagesOf(end).Any(outage => outage.IsFailed && outage.Contains(answers[answers.Count / 2].At))
                 || facts.By(end, answers[0].At + facts.ProbeInterval, TimeSpan.MaxValue)
                     .Any(found => found.Kind == LogEventKind.Refutation))))
         {

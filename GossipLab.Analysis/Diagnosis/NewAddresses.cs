@@ -78,10 +78,14 @@ internal static class NewAddresses
             one is { Kind: not FaultKind.Unknown, Period.Until: null } && one.Members.Contains(change.Subject)))
         .Where(change => !HasFailedLater(facts, change))
         .Take(MaxTold)
-        .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}"
+        .Select(change => $"{facts.NameOf(change.Subject)} announces {DescribeChange(facts, change)}"
             + (IsCleared(facts, change) ? ". The others reach its cluster bus; no known line shows whether clients "
                 + "can connect." : ", and no known line shows that it is reached there. Check that the other nodes can "
                 + "connect to it."));
+
+    private static string DescribeChange(LogFacts facts, LogEvent change) => HadOtherAddress(facts, change)
+        ? $"a new address, {facts.AddressOf(change)}"
+        : $"a new address or bus port (now at {facts.AddressOf(change)})";
 
     // At a wrong address, it would have been flagged sooner.
     private static bool HasFailedLater(LogFacts facts, LogEvent change)

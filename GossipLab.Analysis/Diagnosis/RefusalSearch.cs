@@ -184,10 +184,13 @@ internal static class RefusalSearch
             return false;
         }
 
-        var serving = outage.Listers.Count(lister => facts.By(lister, TimeSpan.MinValue, outage.To + SameEnd)
-            .LastOf(one => one.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(one))
-            is { Kind: LogEventKind.Available } state && state.At < outage.From);
-        return 2 * serving > facts.Authors.Count;
+        // A tail can lack every line about the state.
+        var states = outage.Listers.Except([refusal.Author])
+            .Select(lister => facts.By(lister, TimeSpan.MinValue, outage.To + SameEnd)
+                .LastOf(one => one.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(one)))
+            .OfType<LogEvent>().ToList();
+        var serving = states.Count(state => state.Kind == LogEventKind.Available && state.At < outage.From);
+        return 2 * serving > facts.Authors.Count || (serving >= MinWitnesses && serving == states.Count);
     }
 
     private static string DescribeRefusal(LogFacts facts, List<InterruptionReport> same, List<AbsentMember> silent)

@@ -94,8 +94,10 @@ internal static class Removals
     }
 
     /// <summary>Returns whether a member had left before a forced leave, which is then only a late view.</summary>
+    /// <remarks>It tells the others first, and those that list it as failed write "(forced)".</remarks>
     public static bool FollowsOwnLeave(LogFacts facts, LogEvent removal) =>
-        HasLeftItself(facts, removal.Subject, removal.At);
+        HasLeftItself(facts, removal.Subject, removal.At) || facts.By(removal.Subject, removal.At, removal.At + Waking)
+            .Any(own => own is { Kind: LogEventKind.Left, IsForced: false } && own.Subject == own.Author);
 
     /// <summary>Returns whether the log of a member has its leave before a time, and no return since.</summary>
     public static bool HasLeftItself(LogFacts facts, int member, TimeSpan before) =>

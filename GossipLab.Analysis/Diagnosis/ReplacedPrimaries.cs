@@ -125,8 +125,19 @@ internal static class ReplacedPrimaries
 
     private static IEnumerable<ReplacedPrimary> FindCutOff(LogFacts facts) => facts.Log.Events
         .Where(loss => loss.Kind == LogEventKind.LostMajority && StaleReplicas.IsOfPrimary(facts, loss))
-        .Where(loss => Resets.FindAt(facts, loss) is null && WasReplaced(facts, loss))
+        .Where(loss => Resets.FindAt(facts, loss) is null)
+        .Where(loss => WasReplaced(facts, loss) || WasReplacedBeforeStart(facts, loss))
         .Select(loss => FindWrites(facts, loss.Author, loss)).OfType<ReplacedPrimary>();
+
+    // A refusal in the same cut before the restart has a warning of its own.
+    private static bool WasReplacedBeforeStart(LogFacts facts, LogEvent loss) =>
+        FindServiceAfterRestart(facts, loss) is { } served
+        && facts.OutagesOf(loss.Author).Where(outage => outage.Contains(loss.At))
+            .Where(outage => !facts.By(loss.Author, outage.From - MaxDetection / 2, served.At)
+                .Any(found => found.Kind == LogEventKind.LostMajority))
+            .SelectMany(outage => facts.Within(outage.From, loss.At))
+            .Any(won => won.Kind == LogEventKind.Promoted
+                && StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) == loss.Author);
 
     private static bool WasReplaced(LogFacts facts, LogEvent loss)
     {

@@ -128,7 +128,9 @@ internal static class ReservedNames
         };
         if (FindNamesake(facts, agent) is { } log)
         {
-            return OfNamesake(cause, log, name);
+            // A registration under that name can be one of the first agent.
+            var unknownEnd = new IncidentPeriod(refusals[0].At, Until: null) { LastSeen = last };
+            return OfNamesake(cause with { Period = unknownEnd }, log, name);
         }
 
         return refusals[0].Kind == LogEventKind.NameTaken && FindOwner(facts, refusals[0]) is { } owner

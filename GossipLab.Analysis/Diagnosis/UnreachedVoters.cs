@@ -132,8 +132,9 @@ internal static class UnreachedVoters
         return name is null ? $"at {address}" : $"{name} at {address}";
     }
 
-    private static LikelyCause DescribeStopped(LogFacts facts, int voter, List<LogEvent> refusals) =>
-        new(FaultKind.StoppedProcess, [voter])
+    private static LikelyCause DescribeStopped(LogFacts facts, int voter, List<LogEvent> refusals)
+    {
+        var cause = new LikelyCause(FaultKind.StoppedProcess, [voter])
         {
             Title = $"The Raft peer {NameOf(facts, voter, refusals[0])} had stopped by "
                 + $"{facts.TimeOf(refusals[0].At)}: it refuses connections, and has not joined since "
@@ -147,6 +148,14 @@ internal static class UnreachedVoters
             For = [RaftPort.Cite(facts, refusals)],
             Against = facts.Log.Members[voter].HasFile ? [] : [StoppedProcesses.MayBeRejected],
         };
+        var removal = facts.Log.Side.Of(LogEventKind.VoterRemoved)
+            .LastOf(found => found.At > refusals[0].At && RaftMembers.Lack(facts, found, voter));
+        return removal is null || facts.Log.Members[voter].Addresses.Count == 0 ? cause : cause with
+        {
+            Title = $"{cause.Title} A leader had removed it from Raft by {facts.TimeOf(removal.Value.At)}.",
+            Advice = "It is no voter any more. Once it runs and has joined, the leader adds it again.",
+        };
+    }
 
     // A leader shows only its own way to the voter.
     private static TimeSpan? FindRepair(LogFacts facts, List<LogEvent> attempts) =>

@@ -6,6 +6,11 @@ internal static class WrongAddresses
     private const string SetAddress = "Set the advertise address (-advertise, advertise_addr, "
         + "--cluster.advertise-address) to one that all members can reach.";
 
+    private const string CheckAddress = "Check the announced address and port first: behind a container bridge or a "
+        + $"NAT they must be those of the host. {SetAddress} If they are right, check the inbound firewall.";
+
+    private const int MinAnswers = 3;
+
     // A new member is probed by somebody within a few intervals, and declared failed some intervals later.
     private const int ProbesToFail = 12;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
@@ -16,7 +21,8 @@ internal static class WrongAddresses
         var involved = facts.Problems.Select(found => found.Author).Union(facts.Accused())
             .Where(member => member < facts.MemberCount).Order().ToList();
         return Loopback(facts, involved) ?? Warned(facts) ?? Shared(facts) ?? Unreachable(facts, involved)
-            ?? Misdirected(facts) ?? Scattered(facts);
+            ?? Misdirected(facts) ?? Scattered(facts)
+            ?? involved.Select(member => Changed(facts, member)).FirstOrDefault(found => found is not null);
     }
 
     /// <summary>Returns whether a member runs while others miss it from the moment of its join.</summary>
@@ -52,6 +58,21 @@ internal static class WrongAddresses
             true => own.Any(found => found.Kind == LogEventKind.OnlyTcpAnswered),
         };
         return isAtOnce && isRunning && 2 * returns.Count(found => IsReconnect(facts, found)) <= returns.Count;
+    }
+
+    /// <summary>Says what to check if only the connections of a failed member work; otherwise null.</summary>
+    public static string? Advise(LogFacts facts, LogOutage outage)
+    {
+        var until = outage.IsOpen ? facts.End : outage.End;
+        if (!ReachesOnlyOutward(facts, outage.Member, outage.From, until)
+            || facts.Next(outage.Member, LogEventKind.Started, outage.From + Moment)?.At < until
+            || facts.About(outage.Member, outage.From, until).FirstOf(found => found.IsAnnouncement) is not { } listing)
+        {
+            return null;
+        }
+
+        return $"It reached the others over TCP, but they did not reach it at {facts.AddressOf(listing)}. Check that "
+            + "this is its address, and then its inbound firewall.";
     }
 
     /// <summary>Returns whether a join is the result of a connection to the member's address.</summary>
@@ -151,14 +172,56 @@ internal static class WrongAddresses
         int[] members = [.. unreached.Where(member => IsOdd(AddressOf(facts, member))).Order()];
         return members.Length == 0 ? null : Describe(facts, members,
             $"{Announce(facts, members)}, where the others get no answer, neither over UDP nor over TCP.",
-            "Check the announced address and port first: behind a container bridge or a NAT they must be those of the "
-            + "host. " + SetAddress + " If they are right, check the inbound firewall.");
+            CheckAddress);
 
         bool IsOdd(string address) => address.Length > 0 && (
             (!networks.Contains(LogAddress.NetworkOf(address))
                 && (LogAddress.IsOfBridge(address) || (networks.Count == 1 && others.Count > 1)))
             || (!LogAddress.IsLocal(address) && LogAddress.Port(address) is { Length: > 0 } port
                 && !ports.Contains(port) && !IsUsualPort(port) && ports.Count <= 1));
+    }
+
+    // The answers to its pings go to the address that it announces. Only its own connections still work.
+    private static Explanation? Changed(LogFacts facts, int member)
+    {
+        if (facts.Problems.LastOf(found => found.Kind == LogEventKind.OnlyTcpAnswered && found.Author == member)
+            is not { } answer || FindChangeOfHost(facts, member, answer.At) is not { } change)
+        {
+            return null;
+        }
+
+        var until = facts.Next(member, LogEventKind.Started, answer.At)?.At ?? facts.End;
+
+        // After a crash, the others accept the new address only when they have forgotten the old one.
+        var listedAt = facts.About(member, change.At, until).Where(found => found.Author != member)
+            .FirstOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })?.At;
+        var isMissedAtOnce = listedAt is { } at && facts.About(member, at, at + ProbesToFail * facts.ProbeInterval)
+            .Any(found => found.Author != member && IsMissed(found));
+        if (!isMissedAtOnce || !ReachesOnlyOutward(facts, member, change.At, until))
+        {
+            return null;
+        }
+
+        var title = $"{facts.NameOf(member)} announces the new address {LogAddress.Host(facts.AddressOf(change))}, "
+            + "where the others get no answer, neither over UDP nor over TCP.";
+        return Describe(facts, [member], title, CheckAddress, found => found.At <= until
+            && found.At >= (found.Kind == LogEventKind.OnlyTcpAnswered ? change.At : listedAt));
+    }
+
+    private static bool ReachesOnlyOutward(LogFacts facts, int member, TimeSpan from, TimeSpan until) =>
+        facts.By(member, from, until).Count(found => found.Kind == LogEventKind.OnlyTcpAnswered) >= MinAnswers
+        && !facts.About(member, from, until).Any(found => found.Author != member
+            && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent);
+
+    // Returns the join with which a member has moved to the host that it announces at a time.
+    private static LogEvent? FindChangeOfHost(LogFacts facts, int member, TimeSpan at)
+    {
+        var joins = facts.About(member, TimeSpan.MinValue, at)
+            .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false, Address: >= 0 }).ToList();
+        var lastElsewhere = joins.FindLastIndex(join => HostOf(join) != HostOf(joins[^1]));
+        return lastElsewhere < 0 ? null : joins[lastElsewhere + 1];
+
+        string HostOf(LogEvent join) => LogAddress.Host(facts.AddressOf(join));
     }
 
     private static bool IsUsualPort(string port) => port is "7946" or "8301" or "8302" or "4648" or "9094";
@@ -205,19 +268,21 @@ internal static class WrongAddresses
         $"{facts.NamesOf(members)} announce{(members.Length == 1 ? "s" : "")} "
         + LogFacts.List([.. members.Select(member => AddressOf(facts, member)).Distinct()]);
 
-    private static Explanation Describe(LogFacts facts, int[] members, string title, string advice)
+    private static Explanation Describe(
+        LogFacts facts, int[] members, string title, string advice, Func<LogEvent, bool>? isInTime = null)
     {
         var named = members.ToHashSet();
+        var lines = isInTime is null ? facts.Events : [.. facts.Events.Where(isInTime)];
         LogEvidence[] evidence =
         [
-            facts.Cite("The lines about joins have the announced address.",
+            facts.Cite("The lines about joins have the announced address.", lines,
                 found => found.IsAnnouncement && named.Contains(found.Subject)),
-            facts.Cite("The program warns of it.",
+            facts.Cite("The program warns of it.", lines,
                 found => found.Kind == LogEventKind.Unroutable && named.Contains(found.Author)),
-            facts.Cite("Pings arrive at the wrong member.",
+            facts.Cite("Pings arrive at the wrong member.", lines,
                 found => found.Kind == LogEventKind.UnexpectedPing && named.Contains(found.Subject)),
-            facts.Cite("Others get no answer.", found => IsMissed(found) && named.Contains(found.Subject)),
-            facts.Cite("The process runs: it reaches others over TCP, or refutes their suspicions.", found =>
+            facts.Cite("Others get no answer.", lines, found => IsMissed(found) && named.Contains(found.Subject)),
+            facts.Cite("The process runs: it reaches others over TCP, or refutes their suspicions.", lines, found =>
                 found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.Refutation && named.Contains(found.Author)),
         ];
         return new Explanation(new LikelyCause(FaultKind.WrongAddress, members)
@@ -225,7 +290,7 @@ internal static class WrongAddresses
             Title = title,
             Advice = advice,
             For = [.. evidence.Where(one => one.Lines.Count > 0)],
-        }, found => named.Contains(found.Subject) || named.Contains(found.Author))
+        }, found => (named.Contains(found.Subject) || named.Contains(found.Author)) && isInTime?.Invoke(found) != false)
         {
             Recurrence = new(Recovery.NewAddress,
                 $"{facts.NamesOf(members)} announced an address at which the others got no answer."),

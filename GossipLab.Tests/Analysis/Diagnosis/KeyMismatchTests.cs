@@ -48,4 +48,14 @@ public sealed class KeyMismatchTests
     [Fact]
     public void A_member_with_another_key_that_misses_the_others_does_not_point_to_the_network() =>
         Assert.DoesNotContain("network", Of("consul-client-misses-a-new-key").State?.Text);
+
+    // n5 starts with a key that the others lack, and at 08:07:20 without it, but in another data center.
+    [Fact]
+    public void A_rejection_for_another_reason_shows_that_the_key_is_right()
+    {
+        var diagnosis = CopiedAt("consul-wrong-settings-before-all-are-killed", "08:07:55");
+
+        var mismatch = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.KeyMismatch);
+        Assert.Equal(IncidentStatus.Over, mismatch.Period.Status);
+    }
 }

@@ -86,4 +86,13 @@ public sealed class NewNameTests
 
         Assert.DoesNotContain("under a new name", diagnosis.State?.Text);
     }
+
+    // A second agent runs as n4 until 08:06:39. The real n4 registers again at 08:09:54.
+    [Fact]
+    public void The_registration_of_one_agent_does_not_end_the_refusal_of_its_namesake()
+    {
+        var causes = Of("consul-wrong-settings-before-all-are-killed").Causes;
+
+        Assert.Null(Assert.Single(causes, cause => cause.Title.StartsWith("The servers refused")).Period.Until);
+    }
 }

@@ -39,4 +39,10 @@ public sealed class OneShardTests
     [Fact]
     public void A_node_that_was_called_possibly_failing_has_been_suspected() =>
         Assert.DoesNotContain("shows a suspicion", Of("valkey-only-log-of-a-cut-link").Summary);
+
+    // Only n4 requires full coverage. The others flag n3 too, and serve on; the tail of n6 has no line about its state.
+    [Fact]
+    public void Tails_of_one_node_that_requires_full_coverage_show_no_outage_of_the_cluster() => Assert.DoesNotContain(
+        Of("valkey-tails-of-one-node-with-full-coverage").Interruptions,
+        one => one.Text.Contains("The cluster is unavailable"));
 }

@@ -73,4 +73,15 @@ public sealed class RaftServerTests
         evidence => evidence.Text.EndsWith("01:23:25. That takes no vote away unless there is a leader."));
 
     private static ClusterDiagnosis Of(string recording) => Diagnose(Read($"sequences/consul-{recording}"));
+
+    // All are killed, and n1, n2 and n4 return. At the end, list-peers had only n1 and n2.
+    [Fact]
+    public void A_stopped_peer_that_the_leader_has_removed_is_no_voter()
+    {
+        var causes = Of("wrong-settings-before-all-are-killed").Causes;
+
+        var peer = Assert.Single(causes, cause => cause.Title.StartsWith("The Raft peer n3"));
+        Assert.EndsWith("A leader had removed it from Raft by 08:10:04.", peer.Title);
+        Assert.DoesNotContain("A voter that is down", peer.Advice);
+    }
 }

@@ -54,4 +54,10 @@ public sealed class RestartBesideCutTests
         Assert.StartsWith("noticed at 01:56:02", diagnosis.Describe(restart));
         Assert.Contains(diagnosis.Incidents, one => one.Title.StartsWith("s1 was listed as failed for 33.6 s."));
     }
+
+    // n3 is cut off, is replaced at 08:16:24, and restarts 18 s later.
+    [Fact]
+    public void A_replaced_primary_that_serves_again_behind_a_cut_can_have_the_only_copy_of_writes() => Assert.Contains(
+        Of("valkey-primary-restarts-late-behind-a-cut").DataWarnings,
+        text => text.Contains("n3 restarted behind the cut, and served as a primary between 08:16:44 and 08:17:00"));
 }
