@@ -75,6 +75,9 @@ internal static class BlockedStarts
         }
 
         var joined = first with { To = next.To };
-        return (member with { Silences = [.. earlier, joined, .. later] }, joined);
+
+        // The process id changes to that of the failed start, and back.
+        var processes = member.NewProcesses.Where(at => at < lines.From || at > joined.To);
+        return (member with { Silences = [.. earlier, joined, .. later], NewProcesses = [.. processes] }, joined);
     }
 }

@@ -212,6 +212,8 @@ internal sealed class ClusterLogBuilder
         var links = new MemberLinks(_names.Names, _addresses.Names, _store.Events, sources, Listed)
         {
             IsOfReplica = found => found.Line >= 0 && program.IsOfReplica?.Invoke(texts[found.Line]) == true,
+            IsReturnOfReplica = found =>
+                found.Line >= 0 && program.IsReturnOfReplica?.Invoke(texts[found.Line]) == true,
             Labels = _labels,
             FormerNames = _formerNames,
         };

@@ -4,7 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal sealed class IncidentSearch(LogFacts facts)
 {
     private const string MayBeSwapped = "Nodes that were away at the same time are told apart only by their roles "
-        + "and the order of their return, so they can have each other's times and quoted lines.";
+        + "and the order of their return, so they can have each other's state, times and quoted lines.";
 
     private const int MaxPeriods = 50;
     private const int MaxOfKind = 8;

@@ -206,10 +206,13 @@ internal static class LastEvidence
         let replica = refusal.First.Author
         where !state.MayLackMembers || (state.Refusing.SequenceEqual([replica]) && facts.OnlyAuthor < 0)
         where facts.Next(replica, LogEventKind.Promoted, refusal.Last) is null
+        where !TotalOutages.FindLasting(facts).Any()
+        let what = OwnLines.FindFinalShutdown(facts, replica) is null
+            ? "has not replaced" : "was shut down before it had replaced"
         select new Interruption([replica], refusal.First.At, Until: null, IsOngoing: true)
         {
             Basis = TimeBasis.Latest,
-            Text = $"{facts.NameOf(replica)} has not replaced its primary at {refusal.Address}, which has refused its "
+            Text = $"{facts.NameOf(replica)} {what} its primary at {refusal.Address}, which has refused its "
                 + $"connections {SinceOf(facts, [refusal])}. If clients are refused too, requests to that shard fail.",
         };
 

@@ -64,6 +64,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <remarks>It returns null for a line without a role, as in syslog.</remarks>
     internal Func<string, bool?>? IsOfReplica { get; init; }
 
+    /// <summary>Tells whether a line about the return of a node says that it is a replica.</summary>
+    internal Func<string, bool>? IsReturnOfReplica { get; init; }
+
     /// <summary>Tells whether a line that mentions a replica is a vote for it; null if there are no votes.</summary>
     internal Func<string, bool>? IsVote { get; init; }
 

@@ -37,6 +37,9 @@ internal sealed partial class MemberLinks(
     /// <summary>Whether a line is known to be that of a replica.</summary>
     public required Func<LogEvent, bool> IsOfReplica { get; init; }
 
+    /// <summary>Whether a line is known to be about the return of a replica.</summary>
+    public required Func<LogEvent, bool> IsReturnOfReplica { get; init; }
+
     /// <summary>For a node id, the address or name that the lines give with it.</summary>
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
@@ -199,7 +202,8 @@ internal sealed partial class MemberLinks(
         parts = logs.ToLookup(log => log.Path);
 
         var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
-        var clues = new UnnamedLogs.Clues(_aliases.ContainsKey, IsOfReplica, HasHostOf, HasAddressOf);
+        var clues = new UnnamedLogs.Clues(
+            _aliases.ContainsKey, IsOfReplica, IsReturnOfReplica, HasHostOf, HasAddressOf);
         foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, clues))
         {
             authors[log.Index] = LabelOf(log);

@@ -10,6 +10,7 @@ internal static class UnassignedSlots
         + "cause the same lines while all nodes run: CLUSTER INFO then shows fewer than 16384 slots assigned.";
 
     private const int MaxIncidents = 10;
+    private const int MaxOutages = 100;
     private const string Advice = "CLUSTER NODES on a node that refuses commands shows which slots it lacks. If their "
         + "primary runs and was forgotten, wait a minute, then run CLUSTER MEET there with its address. Otherwise run "
         + "CLUSTER ADDSLOTS on the primary that has their keys.";
@@ -92,16 +93,50 @@ internal static class UnassignedSlots
             or LogEventKind.Stopped or LogEventKind.Reset);
 
     /// <summary>Warns of failed primaries without which the others serve again, although nobody took over.</summary>
-    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => (
-        from outage in facts.Log.Program.ReportsProbes || facts.Log.IsFiltered ? [] : facts.AllOutages
-        where outage.IsOpen
-        from served in facts.About(outage.Member, outage.From, outage.To)
-            .Select(verdict => FindServiceWithout(facts, verdict)).OfType<LogEvent>().Take(1)
-        let name = facts.NameOf(outage.Member)
-        select new DataWarning(served.At, $"Data may be lost: the cluster served again at {facts.TimeOf(served.At)} "
-            + $"without {name}, and these logs have no failover. If its slots were given to another node (CLUSTER "
-            + $"ADDSLOTS, --cluster fix), their keys are only in the files of {name} and of its replicas: keep those."))
-        .Take(MaxIncidents);
+    public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>
+        facts.Log.Program.ReportsProbes || facts.Log.IsFiltered ? []
+            : facts.AllOutages.TakeLast(MaxOutages).Select(outage => DescribeLoss(facts, outage))
+                .OfType<DataWarning>().Take(MaxIncidents);
+
+    private static DataWarning? DescribeLoss(LogFacts facts, LogOutage outage)
+    {
+        var name = facts.NameOf(outage.Member);
+        var until = outage.IsOpen ? facts.End : outage.End - Moment;
+        var served = facts.About(outage.Member, outage.From, outage.To)
+            .Select(verdict => FindServiceWithout(facts, verdict)).OfType<LogEvent>().FirstOf(one => one.At <= until);
+        if ((served ?? FindDesertion(facts, outage, until)) is not { } sign)
+        {
+            return null;
+        }
+
+        var what = served is null
+            ? $"{facts.NameOf(sign.Author)} left its failed primary {name} for another at {facts.TimeOf(sign.At)}"
+            : $"the cluster served again at {facts.TimeOf(sign.At)} without {name}";
+        var start = $"Data may be lost: {what}, and these logs have no failover. If its slots were given to another "
+            + "node (CLUSTER ADDSLOTS, --cluster fix), their keys";
+        if (outage.IsOpen)
+        {
+            return new DataWarning(
+                sign.At, $"{start} are only in the files of {name} and of its replicas: keep those.");
+        }
+
+        // It has lost its slots, so it becomes a replica.
+        return facts.Next(outage.Member, LogEventKind.Synchronized, sign.At) is { } copy
+            ? new DataWarning(sign.At, $"{start} were only in the files of {name} and of its replicas. {name} dropped "
+                + $"them with the copy that it got at {facts.TimeOf(copy.At)}: look for a backup.")
+            { Extent = LossExtent.PerhapsAll }
+            : null;
+    }
+
+    // Without full coverage, no primary refuses commands. But a replica follows the node that has got the slots.
+    private static LogEvent? FindDesertion(LogFacts facts, LogOutage outage, TimeSpan until) => facts
+        .Within(outage.From - MajorityLosses.Together, until).TakeWhile(found => found.Kind != LogEventKind.Promoted)
+        .Where(found => found is { Kind: LogEventKind.Mentioned, Line: >= 0 } && found.At > outage.From)
+        .Where(found => facts.Log.Program.IsDemotion?.Invoke(facts.Log.Texts[found.Line]) == true)
+        .FirstOf(turn => StaleReplicas.FindPrimary(facts, turn.Author, turn.At - SameStep) == outage.Member
+            && facts.By(turn.Subject, TimeSpan.MinValue, outage.From).LastOrNull() is { } before
+            && StaleReplicas.IsOfPrimary(facts, before)
+            && facts.Next(turn.Subject, LogEventKind.Promoted, before.At) is null);
 
     // A primary writes its vote for a successor, also if the log of that one is missing.
     private static LogEvent? FindServiceWithout(LogFacts facts, LogEvent verdict)

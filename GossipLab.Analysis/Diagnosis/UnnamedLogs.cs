@@ -58,6 +58,12 @@ internal static class UnnamedLogs
             // Of those that stay failed, only a primary is replaced, or takes slots with it.
             var isLasting = group.TrueForAll(id => id.ReturnedAt == TimeSpan.MaxValue);
             var primaries = isLasting ? FindPrimaries(events, group) : [];
+            if (!isLasting && group.FindAll(id => !id.HasReturnedAsReplica(clues)) is var others
+                && others.Count == taken.Count(log => !EndsAsReplica(log)))
+            {
+                primaries = [.. others.OrderBy(id => id.ReturnedAt)];
+            }
+
             var ordered = primaries.Union(group.OrderBy(id => id.ReturnedAt));
             var owners = taken.OrderBy(log => primaries.Count > 0 && EndsAsReplica(log));
             matches.AddRange(ordered.Select(id => id.Name).Zip(owners));
@@ -218,11 +224,12 @@ internal static class UnnamedLogs
     /// <summary>What is known beside the events.</summary>
     /// <param name="HasLog">Whether the log of an id is known.</param>
     /// <param name="IsOfReplica">Whether a line is known to be that of a replica.</param>
+    /// <param name="IsReturnOfReplica">Whether a line is known to be about the return of a replica.</param>
     /// <param name="HasHostOf">Whether a log is known to be from the host of an id.</param>
     /// <param name="HasAddressOf">Whether a line has the address of an id.</param>
     internal sealed record Clues(
-        Func<string, bool> HasLog, Func<LogEvent, bool> IsOfReplica, Func<LogSource, string, bool> HasHostOf,
-        Func<LogEvent, string, bool> HasAddressOf);
+        Func<string, bool> HasLog, Func<LogEvent, bool> IsOfReplica, Func<LogEvent, bool> IsReturnOfReplica,
+        Func<LogSource, string, bool> HasHostOf, Func<LogEvent, string, bool> HasAddressOf);
 
     private sealed class FailedNode(string name, List<LogEvent> lines, List<LogSource> logs)
     {
@@ -239,5 +246,8 @@ internal static class UnnamedLogs
 
         public TimeSpan ReturnedAt => lines.Where(found => found.Kind == LogEventKind.Joined).Select(found => found.At)
             .Append(TimeSpan.MaxValue).Min();
+
+        public bool HasReturnedAsReplica(Clues clues) =>
+            lines.Exists(found => found.Kind == LogEventKind.Joined && clues.IsReturnOfReplica(found));
     }
 }

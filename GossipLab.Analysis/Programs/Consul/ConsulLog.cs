@@ -15,6 +15,13 @@ internal static class ConsulLog
 
     private static readonly string[] WanMarks = ["memberlist.wan", "serf.wan"];
 
+    // Consul 1.7.3 writes these without a time, and ends.
+    private static readonly string[] ConfigurationErrors =
+    [
+        "Error parsing ", "config: ", "data_dir cannot be empty", "encrypt has invalid key", "'bootstrap_expect > 0'",
+        "Multiple private IPv4 addresses",
+    ];
+
     public static LogVocabulary Format { get; } = new()
     {
         ReadMember = ReadMember,
@@ -79,7 +86,7 @@ internal static class ConsulLog
             OfAuthor("agent: Endpoints down", LogEventKind.Exited),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAuthor("Error creating agent", LogEventKind.StartFailed),
-            OfAuthor("==> Error parsing ", LogEventKind.ConfigurationRejected),
+            .. ConfigurationErrors.Select(text => OfAuthor($"==> {text}", LogEventKind.ConfigurationRejected)),
             OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAddress("failed to make requestVote RPC", LogEventKind.RaftRefused),
             OfAddress("pipelining replication", LogEventKind.RaftReached) with { Read = ReadPeer },

@@ -97,6 +97,7 @@ internal static class RedisLog
                     + "CLUSTER FAILOVER FORCE on its replica. Then run CLUSTER FORGET with the old id on every node, "
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) is { } role ? role == 'S' : null,
+                IsReturnOfReplica = line => line.Contains("replica is reachable again", StringComparison.Ordinal),
                 IsVote = line => line.Contains("Failover auth granted", StringComparison.Ordinal),
                 IsDemotion = line => line.Contains("Reconfiguring myself as a replica", StringComparison.Ordinal),
                 IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),

@@ -331,7 +331,7 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             + "files of its shard. Then run SAVE on those of its nodes that still run, and copy that file too: a node "
             + "that returns can drop its keys, or empty another.",
         _ when !members.Any(member => member.Condition == MemberCondition.Down) => null,
-        { AreAllSlotsServed: true, Unprotected: [_, ..] } => "A failed node drops its own keys when it returns as a "
+        { AreAllSlotsServed: true } => "A failed node drops its own keys when it returns as a "
             + "replica, also if its primary has fewer or none. If they matter, first copy its files, block its way to "
             + "that primary, and run SAVE on the failed node as soon as it answers. Save the primary too: it drops its "
             + "keys if the failed node was forced to take over behind a cut.",

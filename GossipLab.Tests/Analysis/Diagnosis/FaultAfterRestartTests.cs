@@ -106,4 +106,9 @@ public sealed class FaultAfterRestartTests
                 + "tells whether the failovers at 06:07:00 and 06:07:01 lost any.",
             diagnosis.State?.Headline);
     }
+
+    // A second process of n1 finds its port in use, and ends. 20 s later, the first is frozen for 40 s.
+    [Fact]
+    public void A_second_start_by_mistake_does_not_hide_a_later_freeze() => Assert.Equal(
+        FaultKind.FrozenProcess, Assert.Single(Of("redis-freeze-after-a-second-start").Causes).Kind);
 }

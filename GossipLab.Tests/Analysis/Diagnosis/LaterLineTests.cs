@@ -40,4 +40,14 @@ public sealed class LaterLineTests
     public void A_rejected_configuration_is_quoted_unless_the_log_goes_on(string later, bool isQuoted) => Assert.Equal(
         isQuoted,
         Diagnose(Rejected, later).Notes.Any(note => note.Contains("n1 could not start", StringComparison.Ordinal)));
+
+    [Theory]
+    [InlineData("config: Open failed on /etc/consul.hcl. open /etc/consul.hcl: no such file or directory")]
+    [InlineData("data_dir cannot be empty")]
+    [InlineData("encrypt has invalid key: illegal base64 data at input byte 0")]
+    [InlineData("'bootstrap_expect > 0' requires 'server = true'")]
+    [InlineData("Multiple private IPv4 addresses found. Please configure one with 'bind' and/or 'advertise'.")]
+    public void An_error_in_the_configuration_of_consul_at_the_end_of_a_log_is_quoted(string error) => Assert.Contains(
+        Diagnose(Rejected.Replace("Error parsing flags-1.hcl: 1 error occurred:", error)).Notes,
+        note => note.Contains(error[..20]));
 }

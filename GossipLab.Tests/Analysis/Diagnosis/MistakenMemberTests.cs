@@ -58,4 +58,9 @@ public sealed class MistakenMemberTests
     [Fact]
     public void The_only_witness_of_a_failure_in_the_WAN_pool_is_named() => Assert.Contains(
         "only according to s1", Of("consul-cut-off-server-accuses-the-leader-in-the-wan-pool").State?.Headline);
+
+    // n6 takes over behind a cut, and flags the four others. After the repair it has cleared only the two replicas.
+    [Fact]
+    public void Ids_that_return_as_replicas_belong_to_the_logs_of_replicas() => Assert.Contains(
+        "n1 and n3 run, but are still flagged", Of("valkey-tails-after-a-takeover-behind-a-cut").State?.Headline);
 }

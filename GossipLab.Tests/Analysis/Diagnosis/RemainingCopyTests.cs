@@ -137,4 +137,16 @@ public sealed class RemainingCopyTests
     public void A_start_from_an_old_snapshot_is_not_told_as_a_failover() => Assert.Contains(
         "not in the snapshot from which that one had restarted",
         Assert.Single(Of("redis-shutdown-without-saving").DataWarnings));
+
+    // n2 and its replica are killed. --cluster fix gives their slots to the others, and both are started again.
+    [Fact]
+    public void The_warning_of_slots_that_were_given_away_outlasts_the_return_of_their_primary() => Assert.Contains(
+        "n2 dropped them with the copy that it got at 09:09:24",
+        Assert.Single(Of("redis-shard-returns-after-its-slots-were-given-away").DataWarnings));
+
+    // The same with cluster-require-full-coverage no. Only the replica n6 is started, before the fix.
+    [Fact]
+    public void A_replica_that_leaves_its_failed_primary_shows_that_the_slots_may_be_given_away() => Assert.Contains(
+        "n6 left its failed primary n2 for another at 09:06:40",
+        Assert.Single(Of("redis-slots-are-given-away-without-full-coverage").DataWarnings));
 }

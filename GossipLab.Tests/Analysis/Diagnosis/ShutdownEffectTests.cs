@@ -67,4 +67,15 @@ public sealed class ShutdownEffectTests
     public void A_member_that_is_shut_down_at_the_end_has_an_incident_that_lasts() => Assert.Equal(
         "r2 was shut down, and has not come back.",
         Assert.Single(Of("valkey-shutdown-after-a-restart").Incidents, one => one.Period.Until is null).Title);
+
+    // The primaries n1 to n3 get SIGTERM, and then the replicas, each 4 s after the last.
+    [Fact]
+    public void A_shutdown_of_all_nodes_is_the_only_effect_that_lasts() => Assert.StartsWith(
+        "All 6 members of these logs are shut down",
+        Assert.Single(Of("redis-primaries-are-shut-down-before-their-replicas").Interruptions).Text);
+
+    [Fact]
+    public void A_replica_that_is_shut_down_too_is_not_awaited() => Assert.Contains(
+        CopiedAt("redis-primaries-are-shut-down-before-their-replicas", "08:59:03").Interruptions,
+        one => one.Text.StartsWith("n5 was shut down before it had replaced its primary"));
 }

@@ -76,7 +76,7 @@ public sealed class SideClaimTests
 
     [Fact]
     public void Two_nodes_without_ids_that_have_not_returned_may_be_swapped() => Assert.Contains(
-        Diagnose(Read("sequences/redis-two-down-without-ids")).Notes, note => note.Contains("each other's times"));
+        Diagnose(Read("sequences/redis-two-down-without-ids")).Notes, note => note.Contains("each other's state"));
 
     [Fact]
     public void A_suspicion_without_a_verdict_may_have_been_refuted() =>

@@ -62,4 +62,15 @@ public sealed class VerdictNoteTests
         Assert.Contains("Save the primary too", ClusterVerdict.Of(members, replaced).Text);
         Assert.Contains("copy the data files", ClusterVerdict.Of(members, new() { Outage = "No slots." }).Text);
     }
+
+    // After --cluster fix, the other primaries have their replicas, and only the failed nodes have the old keys.
+    [Fact]
+    public void The_files_of_a_failed_node_are_to_be_copied_also_if_each_primary_has_a_replica()
+    {
+        var failed = new MemberReading("n2", MemberCondition.Down) { HasFailed = true };
+
+        var verdict = ClusterVerdict.Of([Answering, failed], new ClusterFacts { AreAllSlotsServed = true });
+
+        Assert.Contains("first copy its files", verdict.Text);
+    }
 }
