@@ -314,17 +314,20 @@ internal static class LogHealth
     // A failure is reported once, so it can lie between the end of one log and the first line of all others.
     private static string? FindUncovered(LogFacts facts)
     {
-        var logs = facts.Authors.Select(member => facts.Log.Members[member]).OrderBy(log => log.First).ToList();
-        var until = logs.FirstOrDefault()?.Last;
-        foreach (var log in logs.Skip(1))
+        TimeSpan? until = null;
+        foreach (var author in facts.Authors.OrderBy(member => facts.Log.Members[member].First))
         {
+            var log = facts.Log.Members[author];
             if (until is { } from && log.First is { } to && to - from > MinSpan)
             {
-                return $"No fault was found, but no log covers the time {facts.Between(from, to)}. Use logs of the "
-                    + "same time.";
+                return LogCoverage.JoinsAfter(facts, author, from)
+                    ? $"No fault was found, but no log has a line {facts.Between(from, to)}, when {log.Name} starts. "
+                        + "That is normal if it was added to a quiet cluster. Otherwise use logs of the same time."
+                    : $"No fault was found, but no log covers the time {facts.Between(from, to)}. Use logs of the "
+                        + "same time.";
             }
 
-            if (log.Last > until)
+            if (until is null || log.Last > until)
             {
                 until = log.Last;
             }

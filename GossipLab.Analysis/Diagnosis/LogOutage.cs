@@ -173,8 +173,11 @@ public sealed class LogOutage
     internal bool HasLapsed(TimeSpan time) => !IsFailed && time - To > ProblemPeriod.Pause;
 
     /// <summary>Returns the last line of its listers, if the member ran on after that until another outage.</summary>
-    internal TimeSpan? FindEndOfWitnesses(ClusterLog log) => IsOpen && Next is not null && _listers.Count <= MaxFew
-        && log.Program.ReportsProbes && ListedUntil(log) is var last && last < Next.From
+    internal TimeSpan? FindEndOfWitnesses(ClusterLog log) => FindEndOfWitnesses(log, Next?.From);
+
+    /// <summary>Returns the last line of its listers, if the member ran on after that until a later fault.</summary>
+    internal TimeSpan? FindEndOfWitnesses(ClusterLog log, TimeSpan? nextFault) => IsOpen && _listers.Count <= MaxFew
+        && log.Program.ReportsProbes && ListedUntil(log) is var last && last < nextFault
         && log.Members[Member].Last > last + NewFault ? last : null;
 
     // A member can restart or wake up within its side of a partition. That is no return to the other side.

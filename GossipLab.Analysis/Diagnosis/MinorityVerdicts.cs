@@ -18,6 +18,20 @@ internal static class MinorityVerdicts
         .. facts.AllOutages.Where(outage => IsOfFormerProcess(facts, outage)),
     ];
 
+    /// <summary>Returns whether its only witness listed running members too, and fell silent long before.</summary>
+    public static bool IsOfLostWitness(LogFacts facts, LogOutage outage, TimeSpan at)
+    {
+        if (!facts.Log.Program.ReportsProbes || outage.Listers.Union(outage.Accusers).ToList() is not [var witness]
+            || facts.Log.Members[witness].Last is not { } last || at - last <= Near)
+        {
+            return false;
+        }
+
+        return facts.By(witness, outage.From, last).Where(found => found.IsFailure && found.Subject != outage.Member)
+            .Any(verdict => facts.Log.Members[verdict.Subject].Last > last + Ending
+                && facts.Next(verdict.Subject, LogEventKind.Started, outage.From) is null);
+    }
+
     /// <summary>Returns an absence with the answer to the same question.</summary>
     public static AbsentMember Mark(LogFacts facts, AbsentMember absent) => absent with
     {

@@ -255,6 +255,12 @@ internal static class Onsets
             return from;
         }
 
+        if (cause is { Kind: FaultKind.StoppedProcess, Period.Until: { } back }
+            && own.TrueForAll(outage => MinorityVerdicts.IsOfLostWitness(facts, outage, back)))
+        {
+            return back;
+        }
+
         // A loss of the majority that was over before anybody was missed belongs to an earlier fault.
         if (cause is { Kind: FaultKind.Partition, Problems: [{ Kind: LogEventKind.LostMajority } loss, ..] }
             && facts.Next(loss.Author, LogEventKind.Available, loss.At) is { } served
@@ -263,10 +269,13 @@ internal static class Onsets
             return cause.Problems.FirstOf(found => found.At > served.At + Noticing)?.At ?? from;
         }
 
-        if (cause.Kind == FaultKind.Partition && facts.Log.Program.ReportsProbes)
-        {
-            return StartOfCut(facts, cause, own);
-        }
+        var isCut = cause.Kind == FaultKind.Partition && facts.Log.Program.ReportsProbes;
+        return isCut ? StartOfCut(facts, cause, own) : StartOfOutages(facts, cause, own);
+    }
+
+    private static TimeSpan StartOfOutages(LogFacts facts, LikelyCause cause, List<LogOutage> own)
+    {
+        var from = cause.Period.From;
 
         // A member that has written since an outage had not ended then.
         if (Consistency.IsEnd(cause) && cause.Period.Until is null && own.Exists(outage => outage.IsOpen))

@@ -77,7 +77,8 @@ public sealed record OutageBar(
             }
 
             var to = EndOf(outage, cause, absent, state);
-            if (kind == OutageBarKind.Failed && outage.FindEndOfWitnesses(diagnosis.Log) is { } last)
+            var nextFault = outage.Next?.From ?? absent?.Since.At;
+            if (kind == OutageBarKind.Failed && outage.FindEndOfWitnesses(diagnosis.Log, nextFault) is { } last)
             {
                 kind = OutageBarKind.OneSided;
                 to = last;

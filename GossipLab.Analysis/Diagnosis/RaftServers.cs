@@ -99,8 +99,13 @@ internal static class RaftServers
         }
 
         var present = facts.Servers.Except(state.Absent.Select(one => one.Member));
-        return [.. present.Where(server => server != won.Author && IsOutside(facts, server, won.At))];
+        return [.. present.Except([won.Author]).Where(one => IsOutside(facts, one, won.At) || IsUnlisted(facts, one))];
     }
+
+    // A leader removes itself at its old address, and the gossip shows nothing of that.
+    private static bool IsUnlisted(LogFacts facts, int server) =>
+        facts.Log.Side.Of(LogEventKind.VoterRemoved) is [.., var removal] && removal.Author == server
+        && RaftMembers.Lack(facts, removal, server) && !facts.Log.VoteChanges.Any(found => found.At > removal.At);
 
     private static bool IsOutside(LogFacts facts, int server, TimeSpan election) =>
         facts.About(server).LastOf(found => found.Kind == LogEventKind.Left) is { } leave

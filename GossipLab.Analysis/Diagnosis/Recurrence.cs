@@ -44,7 +44,7 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     public LikelyCause Apply(LogFacts facts, LikelyCause cause, List<LogOutage> outages)
     {
         var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause)
-            && !MayHaveJoined(facts, cause);
+            && !MayHaveJoined(facts, cause) && !RenamedAgents.HasNewNameInItsLog(facts, cause);
         var period = cause.Period == default ? PeriodOf(facts, cause, outages, isRecent) : cause.Period;
 
         // The present tense has to hold for each member.

@@ -82,6 +82,19 @@ internal static class RenamedAgents
         };
     }
 
+    /// <summary>Returns whether the log of a rejected agent goes on under another name, with new settings.</summary>
+    public static bool HasNewNameInItsLog(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { IsRejection: true, Members: [var member] })
+        {
+            return false;
+        }
+
+        var old = facts.Log.Members[member];
+        return facts.Log.Members.Any(other => other != old && other.Paths.Intersect(old.Paths).Any()
+            && (other.SecondLog?.First ?? other.First) is { } start && start > old.Last && start > cause.To);
+    }
+
     /// <summary>Returns whether the removal of a server keeps taking the vote of the one at its address.</summary>
     public static bool TakesNewVote(LogFacts facts, int server) =>
         FindNewName(facts, server) is { } start && FindLastingRemoval(facts, server, start) is not null;

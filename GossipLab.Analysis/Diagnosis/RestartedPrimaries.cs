@@ -215,9 +215,15 @@ internal static class RestartedPrimaries
     {
         var role = facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found =>
             found.Kind is LogEventKind.Promoted or LogEventKind.Following or LogEventKind.ReplicaConnected);
-        return facts.Within(role?.At ?? TimeSpan.MinValue, start.At).Any(won => won.Kind == LogEventKind.Promoted
-            && won.Author != start.Author
-            && StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == start.Author);
+        return facts.Within(role?.At ?? TimeSpan.MinValue, start.At).Any(one => IsTakeover(one) || IsElection(one));
+
+        bool IsTakeover(LogEvent won) => won.Kind == LogEventKind.Promoted && won.Author != start.Author
+            && StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == start.Author;
+
+        // The winner has no log, but the restarted node turns to it.
+        bool IsElection(LogEvent vote) => UnseenPromotions.IsVoteForUnseenWinner(facts, vote)
+            && facts.OutagesOf(start.Author).Any(outage => outage.Contains(vote.At) && outage.Contains(start.At))
+            && facts.Next(start.Author, LogEventKind.Mentioned, start.At)?.Subject == vote.Subject;
     }
 
     // A copy begins seconds after the request. If the primary fails before, its replica takes over with the old keys.

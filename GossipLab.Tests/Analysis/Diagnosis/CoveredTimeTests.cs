@@ -62,4 +62,8 @@ public sealed class CoveredTimeTests
         Assert.Contains("from 04:22:09 on, when that of s1 begins", Of("consul-tails-with-a-stale-leave").Coverage);
         Assert.Null(Of("redis-two-primaries-killed-after-a-cut").Coverage);
     }
+
+    [Fact]
+    public void A_node_that_is_added_to_a_quiet_cluster_shows_no_gap_in_the_logs() => Assert.Contains(
+        "normal if it was added to a quiet cluster", Of("redis-node-is-added-to-a-quiet-cluster").Summary);
 }

@@ -95,4 +95,14 @@ public sealed class NewNameTests
 
         Assert.Null(Assert.Single(causes, cause => cause.Title.StartsWith("The servers refused")).Period.Until);
     }
+
+    // n6 is rejected for its data center. It then starts with the right one, but under the name n4.
+    [Fact]
+    public void A_rejection_does_not_go_on_under_a_new_name()
+    {
+        var causes = Of("consul-rejected-agent-starts-under-a-used-name").Causes;
+
+        var rejection = Assert.Single(causes, cause => cause.Title.StartsWith("n6 was rejected"));
+        Assert.NotEqual(IncidentStatus.Ongoing, rejection.Period.Status);
+    }
 }

@@ -60,4 +60,10 @@ public sealed class RestartBesideCutTests
     public void A_replaced_primary_that_serves_again_behind_a_cut_can_have_the_only_copy_of_writes() => Assert.Contains(
         Of("valkey-primary-restarts-late-behind-a-cut").DataWarnings,
         text => text.Contains("n3 restarted behind the cut, and served as a primary between 08:16:44 and 08:17:00"));
+
+    // n2 is cut off, is replaced by n6, restarts without keys, and copies n6 after the repair. n6 has no log.
+    [Fact]
+    public void A_primary_that_was_replaced_by_a_node_without_a_log_takes_no_keys_with_it() => Assert.DoesNotContain(
+        Of("valkey-replaced-primary-restarts-without-the-log-of-its-successor").DataWarnings,
+        text => text.Contains("went on as primary"));
 }

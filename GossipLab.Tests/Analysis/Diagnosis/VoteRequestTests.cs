@@ -33,4 +33,13 @@ public sealed class VoteRequestTests
     [Fact]
     public void A_request_over_the_only_repaired_link_does_not_end_the_cut() => Assert.DoesNotContain(
         Of("consul-only-the-link-to-the-leader-is-repaired").Incidents, one => one.Title.Contains("for a vote"));
+
+    // n3 has moved, leads two wiped servers, and removes its own old entry. list-peers then had only n1 and n2.
+    [Fact]
+    public void A_leader_that_has_removed_itself_is_named_at_once()
+    {
+        var state = Of("consul-moved-leader-removes-itself").State;
+
+        Assert.Contains("No known line adds n3 to Raft again", state?.Headline);
+    }
 }
