@@ -33,7 +33,7 @@ internal static class EmptyServers
 
         var names = facts.NamesOf([.. starts.Select(start => start.Author).Distinct().Order()]);
         var title = $"{cause.Title} {names} came back without the state of Raft, as after the loss of the data "
-            + "directory. If its file node-id is gone too, it has a new node ID, unless that is configured.";
+            + "directory. A server whose file node-id is gone too has a new node ID, unless that is configured.";
         if (!facts.Vacancies.Exists(vacancy => vacancy.Election is null
             && (vacancy.SilentSince ?? vacancy.From) <= starts[^1].At + Replacing))
         {
