@@ -77,7 +77,8 @@ internal sealed class LateElections
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
             || StaysFailedForAuthor(winner, report) || RefusesAround(winner, report.At)
             || (term is null
-                && (ComesWithReturn(winner, report) || BeginsWithoutLeading(winner, report) || IsReplayed(report)));
+                && (ComesWithReturn(winner, report) || ComesWithExchange(winner, report)
+                    || BeginsWithoutLeading(winner, report) || IsReplayed(report)));
     }
 
     // A member that has lost its data gets old reports once more. Nobody else reports it, and its misses go on.
@@ -114,6 +115,19 @@ internal sealed class LateElections
         && !StartsAndStops.Of(report.Author, report.At - MaxQuiet, report.At + MaxQuiet).Any()
         && Misses.Of(report.Author, report.At - MaxQuiet, report.At).Any()
         && Misses.Of(report.Author, report.At + Ending, report.At + MaxQuiet).Any();
+
+    // An old report can also wait for the next exchange of all state. Those that have stayed reported it long before.
+    private bool ComesWithExchange(int winner, LogEvent report)
+    {
+        var hasMet = Listings.Of(winner, report.At - MaxQuiet, report.At)
+            .Any(found => found.Kind == LogEventKind.Joined && found.Author == report.Author);
+        var others = EventIndex.Within(EventIndex.AsArray(_log.Elections), TimeSpan.MinValue, report.At + Ending)
+            .Where(found => found.IsElection && found.Author != report.Author)
+            .Reverse().TakeWhile(found => FindWinner(found) == winner).ToList();
+        return hasMet && others is [var last, ..] && report.At - last.At > Ending
+            && report.At - others[^1].At > MaxQuiet
+            && Misses.Of(report.Author, report.At, report.At + MaxQuiet).Count() > 1;
+    }
 
     // A member reports each election once. So of two reports, only the second is about one that follows the first.
     private bool IsRepeated(int winner, LogEvent report) => Reports.Of(report.Author, report.At, report.At + Ending)

@@ -320,7 +320,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     // most servers find none.
     private LeaderVacancy WithMisses(LogFacts facts)
     {
-        var lastLine = facts.Log.Members[Leader].FindSilenceStart(End.At - Moment);
+        var lastLine = FindLastSilence(facts)?.From ?? facts.Log.Members[Leader].FindSilenceStart(End.At - Moment);
         if (IsSilenceVacant || lastLine is not { } since || !HasLogsOfAllServers(facts, since))
         {
             return this;

@@ -29,9 +29,14 @@ internal static class ShardDowntimes
         from downtime in FindDowntimes(facts)
         let stop = downtime.Stop.At
         let start = downtime.Start.At
+
+        // A primary that waits for its replicas pauses writes, and still serves reads.
+        let hasWaited = facts.Log.Members[downtime.Start.Author].Silences
+            .Any(silence => silence.From >= stop && silence.To < start - MinDowntime)
+        let what = hasWaited ? "writes" : "requests"
         select new Interruption([downtime.Start.Author], stop, start, IsOngoing: false)
         {
-            Text = $"The slots of {facts.AuthorOf(downtime.Start)} took no requests for "
+            Text = $"The slots of {facts.AuthorOf(downtime.Start)} took no {what} for "
                 + $"{LogFacts.Duration(start - stop)}, from {facts.TimeOf(stop)} to {facts.TimeOf(start)}: it was "
                 + "shut down, and no replica took over.",
         };
