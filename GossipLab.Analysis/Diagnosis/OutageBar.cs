@@ -232,6 +232,7 @@ public sealed record OutageBar(
         ClusterDiagnosis diagnosis, EndState state, ILookup<int, OutageBar> bars) =>
         from server in state.NonVoters
         let turns = diagnosis.Log.VoteChanges.Where(found => found.Kind == LogEventKind.PeerRemoved)
+            .Concat(diagnosis.Log.Elections.Where(found => found.Kind == LogEventKind.LeadershipLost))
             .Concat(diagnosis.Restarts).Where(found => found.Subject == server)
         let returns = bars[server].Where(bar => bar.Kind is not OutageBarKind.MissedByImpaired && bar.To < state.At)
         from since in returns.Select(bar => bar.To).Concat(turns.Select(found => found.At)).Order().TakeLast(1)

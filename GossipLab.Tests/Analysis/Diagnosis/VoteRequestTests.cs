@@ -42,4 +42,13 @@ public sealed class VoteRequestTests
 
         Assert.Contains("No known line adds n3 to Raft again", state?.Headline);
     }
+
+    [Fact]
+    public void A_server_is_not_drawn_without_a_vote_while_it_leads()
+    {
+        var diagnosis = Of("consul-moved-leader-removes-itself");
+
+        var bar = Assert.Single(OutageBar.Of(diagnosis), one => one.Kind == OutageBarKind.WithoutVote);
+        Assert.Equal("09:28:14", diagnosis.Log.Times.Write(bar.From));
+    }
 }
