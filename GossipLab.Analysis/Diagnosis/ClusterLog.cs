@@ -19,6 +19,9 @@ public sealed record ClusterLog
     /// <summary>The lines about the leader of the servers. They are no events of the gossip.</summary>
     internal IReadOnlyList<LogEvent> Elections { get; init; } = [];
 
+    /// <summary>The last report of an election, if it may be about an old one; otherwise null.</summary>
+    internal LogEvent? DoubtfulElection { get; init; }
+
     /// <summary>The lines of servers that name their leader, but report no election.</summary>
     internal IReadOnlyList<LogEvent> KnownLeaders => Side.Of(LogEventKind.LeaderKnown);
 
@@ -257,6 +260,9 @@ public sealed record LogMember(string Name)
 
     /// <summary>Whether no line has its id, so that its log was recognized as the one that never names it.</summary>
     public bool IsInferred { get; init; }
+
+    /// <summary>When the file with its last line was last written, in UTC; null if that is not known.</summary>
+    internal TimeSpan? Saved { get; init; }
 
     /// <summary>The gossip port that it has reported at its last start; null if its log lacks that.</summary>
     internal string? GossipPort { get; init; }

@@ -67,6 +67,7 @@ public sealed class ClusterLogReader
     private bool _hasTime; // Whether a line of the file has a time.
     private bool _isConverted;
     private string? _name;
+    private TimeSpan? _saved;
     private bool _isWithinFile; // Whether the file was begun by a line of another one.
 
     /// <summary>Creates a reader that has read nothing.</summary>
@@ -80,11 +81,13 @@ public sealed class ClusterLogReader
 
     /// <summary>Starts a new file. Its name is used until a line tells the name of the member.</summary>
     /// <param name="name">Name or path of the file, or name of the member.</param>
-    public void BeginFile(string name)
+    /// <param name="saved">When the file was last written, in UTC since the start of year 1. Default: unknown.</param>
+    public void BeginFile(string name, TimeSpan? saved = null)
     {
         ArgumentNullException.ThrowIfNull(name);
         EndFile();
         _name = name;
+        _saved = saved;
         _hasTime = false;
         _hasText = false;
         _isWithinFile = false;
@@ -323,6 +326,7 @@ public sealed class ClusterLogReader
         }
 
         source.Advance(now);
+        source.Saved = _saved;
         source.Filter.Add(line);
         source.HasKnownForm = source.HasKnownForm || LogForms.IsKnown(line);
         source.HasLineOfCluster |= source.HasKnownForm;

@@ -48,12 +48,12 @@ internal static class InterruptionSearch
             .ThenByDescending(one => (one.Until ?? TimeSpan.MaxValue) - one.From).Take(MaxListed);
         var searches = FindGaps(facts, facts.Log.ServerSearches).Where(IsTelling).Select(WithDoubt);
         var serverless = Longest(facts, Group(searches, IsSameGap));
+        var ownViews = gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) });
         return RefusalSearch.Find(facts, state, silent, doubted)
             .Concat(TotalOutages.Find(facts))
             .Concat(FailedSaves.Find(facts, state))
             .Concat(FailedAppends.Find(facts, state))
-            .Concat(leaderless)
-            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same, state) }))
+            .Concat(leaderless.Concat(ownViews).Select(gap => LateElections.WithDoubt(facts, gap)))
             .Concat(serverless.Select(same => Summarize(same) with { Text = DescribeServerless(facts, same) }));
 
         bool IsTelling(InterruptionReport gap) => gap.IsTelling(state);

@@ -43,7 +43,7 @@ internal sealed class LateElections
     private EventIndex Listings => field ??= new(_log, found => found.Subject,
         found => !found.IsSecondPool && (found.IsFailure || found.Kind == LogEventKind.Joined));
 
-    /// <summary>Returns the log without these reports.</summary>
+    /// <summary>Returns the log without these reports, and with its last report marked if that may be one.</summary>
     public static ClusterLog Remove(ClusterLog log)
     {
         if (log.Elections.Count == 0)
@@ -52,8 +52,22 @@ internal sealed class LateElections
         }
 
         var search = new LateElections(log);
-        return log with { Elections = [.. log.Elections.Where(found => !search.IsLate(found))] };
+        LogEvent[] elections = [.. log.Elections.Where(found => !search.IsLate(found))];
+        var last = elections.LastOf(found => found.IsElection);
+        var isDoubtful = last is { } report && search.MayBeOld(report)
+            && log.Members[report.Author].Last - report.At <= MaxQuiet;
+        return log with { Elections = elections, DoubtfulElection = isDoubtful ? last : null };
     }
+
+    /// <summary>Adds a reservation to a time without a leader that ends only with such a marked report.</summary>
+    public static Interruption WithDoubt(LogFacts facts, Interruption gap) =>
+        facts.Log.DoubtfulElection is { } report && (gap.Until - report.At)?.Duration() <= Ending
+            ? gap with
+            {
+                Text = $"{gap.Text} That can be a late report of an old election, as {facts.AuthorOf(report)} had "
+                    + "just come back: check that there is a leader now.",
+            }
+            : gap;
 
     /// <summary>Returns the name with which the report of an election ends; null for another line.</summary>
     public static string? NameOfWinner(ClusterLog log, LogEvent report) =>
@@ -76,20 +90,30 @@ internal sealed class LateElections
 
         return HasTermEnded(winner, term, report) || (IsSilentAndFailed(winner, report.At) && !IsBehindCut(report))
             || StaysFailedForAuthor(winner, report) || RefusesAround(winner, report.At)
-            || (term is null
-                && (ComesWithReturn(winner, report) || ComesWithExchange(winner, report)
-                    || BeginsWithoutLeading(winner, report) || IsReplayed(report)));
+            || (term is null && BeginsWithoutLeading(winner, report))
+            || (MayBeOld(report) && Misses.Of(report.Author, report.At + Moment, report.At + MaxQuiet).Any());
     }
 
-    // A member that has lost its data gets old reports once more. Nobody else reports it, and its misses go on.
-    private bool IsReplayed(LogEvent report)
+    // The winner's log lacks the election, and only members that are catching up report it now.
+    private bool MayBeOld(LogEvent report) => FindWinner(report) is { } winner
+        && !_terms.Of(winner, TimeSpan.MinValue, report.At + MaxSkew).Any()
+        && EventIndex.Within(EventIndex.AsArray(_log.Elections), report.At - Ending, report.At + Ending)
+            .Where(found => found.IsElection).All(found => IsCatchingUp(found, winner));
+
+    // A member that finds the winner again gets old reports at once, or with the next exchange of all state. One that
+    // has lost its data gets them once more.
+    private bool IsCatchingUp(LogEvent report, int winner)
     {
-        var name = NameOfWinner(_log, report);
-        return Reports.Of(report.Author, TimeSpan.MinValue, report.At - Ending).LastOrNull() is { } earlier
-            && NameOfWinner(_log, earlier) == name && StartsAndStops.Of(report.Author, earlier.At, report.At).Any()
-            && Misses.Of(report.Author, report.At, report.At + 2 * Ending).Any()
-            && !EventIndex.Within(EventIndex.AsArray(_log.Elections), report.At - Ending, report.At + Ending)
-                .Any(other => other.IsElection && other.Author != report.Author);
+        var author = report.Author;
+        if (Reports.Of(author, TimeSpan.MinValue, report.At - Ending).LastOrNull() is { } earlier
+            && FindWinner(earlier) == winner && StartsAndStops.Of(author, earlier.At, report.At).Any())
+        {
+            return true;
+        }
+
+        return !StartsAndStops.Of(author, report.At - MaxQuiet, report.At + MaxQuiet).Any()
+            && Listings.Of(winner, report.At - MaxQuiet, report.At)
+                .Any(found => found.Kind == LogEventKind.Joined && found.Author == author);
     }
 
     // Its log has ended, and no process listens at its port of Raft before and after the report.
@@ -108,26 +132,6 @@ internal sealed class LateElections
         && Misses.Of(winner, report.At, report.At + MaxQuiet).FirstOrNull() is { } miss
         && !_terms.Of(winner, TimeSpan.MinValue, miss.At + Moment).Any()
         && !StartsAndStops.Of(winner, TimeSpan.MinValue, miss.At).Any();
-
-    // Without the winner's lines, a report is old if it comes as the author finds the winner, and the misses go on.
-    private bool ComesWithReturn(int winner, LogEvent report) => Listings.Of(winner, report.At - Ending, report.At)
-            .Any(found => found.Kind == LogEventKind.Joined && found.Author == report.Author)
-        && !StartsAndStops.Of(report.Author, report.At - MaxQuiet, report.At + MaxQuiet).Any()
-        && Misses.Of(report.Author, report.At - MaxQuiet, report.At).Any()
-        && Misses.Of(report.Author, report.At + Ending, report.At + MaxQuiet).Any();
-
-    // An old report can also wait for the next exchange of all state. Those that have stayed reported it long before.
-    private bool ComesWithExchange(int winner, LogEvent report)
-    {
-        var hasMet = Listings.Of(winner, report.At - MaxQuiet, report.At)
-            .Any(found => found.Kind == LogEventKind.Joined && found.Author == report.Author);
-        var others = EventIndex.Within(EventIndex.AsArray(_log.Elections), TimeSpan.MinValue, report.At + Ending)
-            .Where(found => found.IsElection && found.Author != report.Author)
-            .Reverse().TakeWhile(found => FindWinner(found) == winner).ToList();
-        return hasMet && others is [var last, ..] && report.At - last.At > Ending
-            && report.At - others[^1].At > MaxQuiet
-            && Misses.Of(report.Author, report.At, report.At + MaxQuiet).Count() > 1;
-    }
 
     // A member reports each election once. So of two reports, only the second is about one that follows the first.
     private bool IsRepeated(int winner, LogEvent report) => Reports.Of(report.Author, report.At, report.At + Ending)

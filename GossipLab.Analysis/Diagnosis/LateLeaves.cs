@@ -2,15 +2,17 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// A member can end before memberlist has spread its leave. Memberlist then declares it failed, but Serf knows of the
-/// intent, and lists it as left. Seen with Consul 1.7.3.
+/// intent, and lists it as left. A member that remembers an earlier removal does so also after a real failure. Seen
+/// with Consul 1.7.3.
 /// </summary>
 internal static class LateLeaves
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.1);
+    private static readonly TimeSpan Spreading = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Near = TimeSpan.FromMinutes(1);
 
-    /// <summary>Returns the log without those verdicts, unless some member did list the subject as failed.</summary>
-    public static ClusterLog WithoutVerdicts(ClusterLog log)
+    /// <summary>Drops the verdicts that stand for a leave, and turns leaves into the verdicts they stand for.</summary>
+    public static ClusterLog Classify(ClusterLog log)
     {
         if (!log.Program.ReportsProbes || !log.Events.Any(IsLeave))
         {
@@ -19,7 +21,20 @@ internal static class LateLeaves
 
         var leaves = new EventIndex(log, found => found.Subject, IsLeave);
         var failures = new EventIndex(log, found => found.Subject, IsListedAsFailed);
-        return log with { Events = log.Events.Where(found => !IsOfLeave(found)).ToArray() };
+        var signs = new EventIndex(log, found => found.Subject,
+            found => found.Kind is LogEventKind.Suspicion or LogEventKind.Stopped && !found.IsSecondPool);
+        var events = log.Events.Where(found => !IsOfLeave(found))
+            .Select(found => IsOfFailure(found) ? found with { Kind = LogEventKind.Failed } : found);
+        return log with { Events = events.ToArray() };
+
+        // Its author has missed the member, which reports no exit, and another lists that as failed in the same moment.
+        bool IsOfFailure(LogEvent found) => IsLeave(found)
+            && failures.Of(found.Subject, found.At - Spreading, found.At + Spreading).ToList() is [_, ..] others
+            && others.TrueForAll(other => other.Kind == LogEventKind.Failed)
+            && signs.Of(found.Subject, found.At - ProblemPeriod.Pause, found.At).Any(one => one.Author == found.Author)
+            && !signs.Of(found.Subject, found.At - Near, found.At + Near)
+                .Concat(leaves.Of(found.Subject, found.At - Near, found.At + Near))
+                .Any(one => one.Author == one.Subject);
 
         bool IsOfLeave(LogEvent found) => found is { Kind: LogEventKind.DeclaredFailed, IsSecondPool: false }
             && !failures.Of(found.Subject, found.At - Near, found.At + Near).Any()

@@ -15,8 +15,15 @@ internal static class LogCoverage
     private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Short = TimeSpan.FromMinutes(2);
 
-    /// <summary>Says which time all logs cover, if one lacks its start and begins late; otherwise null.</summary>
+    /// <summary>Says which logs begin late or were copied early; null if none is known to.</summary>
     public static string? Describe(LogFacts facts)
+    {
+        string[] sentences = [.. new[] { EarlyCopies.Describe(facts), DescribeStart(facts) }.OfType<string>()];
+        return sentences.Length == 0 ? null : string.Join(' ', sentences);
+    }
+
+    // Says which time all logs cover, if one lacks its start and begins late.
+    private static string? DescribeStart(LogFacts facts)
     {
         if (facts.Log.KeptFrom is { } kept)
         {

@@ -446,4 +446,7 @@ public enum LogEventKind
 
     /// <summary>The author erases the subject from its list on request, where it was listed as left.</summary>
     Pruned,
+
+    /// <summary>The author shuts down, and takes no writes while it waits for its replicas.</summary>
+    ReplicasAwaited,
 }

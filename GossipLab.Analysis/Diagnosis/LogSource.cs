@@ -92,6 +92,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Time of the last line.</summary>
     public TimeSpan Last { get; private set; } = TimeSpan.MinValue;
 
+    /// <summary>When the file with its latest line was last written, in UTC; null if that is not known.</summary>
+    public TimeSpan? Saved { get; set; }
+
     /// <summary>Whether a line has a time.</summary>
     public bool HasTimes => First <= Last;
 
@@ -184,6 +187,7 @@ internal sealed class LogSource(int index, string path)
         Now = Last;
         Advance(later.First);
         Last = later.Last;
+        Saved = later.Saved;
         _silences.AddRange(later._silences);
         LimitSilences();
         later._ownNames.ForEach(AddOwnName);

@@ -376,6 +376,7 @@ internal sealed partial class MemberLinks(
         GossipPort = logs.MaxBy(log => log.Last)?.GossipPort,
         IsUnfiltered = logs.Any(log => log.Filter.HasOtherLine),
         Shift = logs.MaxBy(log => log.Last)!.Shift,
+        Saved = logs.MaxBy(log => log.Last)?.Saved,
         Warnings =
         [
             .. from log in logs

@@ -12,6 +12,7 @@ internal static class ShardDowntimes
     // Clients try again for about that long.
     private static readonly TimeSpan MinDowntime = TimeSpan.FromSeconds(3);
 
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxSettling = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the last of those times.</summary>
@@ -31,8 +32,8 @@ internal static class ShardDowntimes
         let start = downtime.Start.At
 
         // A primary that waits for its replicas pauses writes, and still serves reads.
-        let hasWaited = facts.Log.Members[downtime.Start.Author].Silences
-            .Any(silence => silence.From >= stop && silence.To < start - MinDowntime)
+        let hasWaited = EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicasAwaited), stop - Moment, start)
+            .Any(found => found.Author == downtime.Start.Author)
         let what = hasWaited ? "writes" : "requests"
         select new Interruption([downtime.Start.Author], stop, start, IsOngoing: false)
         {

@@ -166,19 +166,11 @@ internal static class Witnesses
         .. facts.About(member)
             .Concat(facts.Log.Side.Of(LogEventKind.Reaped).Where(found => IsLastWord(facts, found, member)))
             .Where(found => found.Author >= 0 && found.Author != member)
-            .Select(found => IsVerdictAsLeave(facts, found) ? found with { Kind = LogEventKind.Failed } : found)
             .Where(found => IsCharge(found) || found is { Kind: LogEventKind.Joined, IsInferred: false })
             .Reverse().DistinctBy(found => (found.Author, found.IsSecondPool)).Where(IsCharge)
             .SelectMany(found => found.Kind == LogEventKind.Unheard ? FindShared(facts, found).Prepend(found) : [found])
             .DistinctBy(found => found.Author).OrderBy(found => found.Author),
     ];
-
-    // A member that remembers an earlier removal writes the verdict of another as a leave.
-    private static bool IsVerdictAsLeave(LogFacts facts, LogEvent leave) =>
-        leave is { Kind: LogEventKind.Left, IsForced: false } && Removals.IsDoubtful(facts, leave)
-        && facts.About(leave.Subject, leave.At - Moment, leave.At).Any(found => found.IsFailure)
-        && facts.By(leave.Author, leave.At - ProblemPeriod.Pause, leave.At)
-            .Any(found => found.Kind == LogEventKind.Suspicion && found.Subject == leave.Subject);
 
     // Without a majority, no line names the missing nodes. All that have lacked it since then are witnesses.
     private static IEnumerable<LogEvent> FindShared(LogFacts facts, LogEvent charge) =>

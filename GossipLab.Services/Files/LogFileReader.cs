@@ -49,6 +49,11 @@ public sealed class LogFileReader
     public static bool IsArchive(string name) =>
         Has(name, ".zip") || Has(name, ".tar") || Has(name, ".tgz") || Has(name, ".tar.gz");
 
+    /// <summary>Starts a new file.</summary>
+    /// <param name="name">Name or path of the file.</param>
+    /// <param name="saved">When it was last written, which can tell when it was copied; null if not known.</param>
+    public void BeginFile(string name, DateTimeOffset? saved) => Log.BeginFile(name, saved - DateTimeOffset.MinValue);
+
     /// <summary>Reads text that continues the file that was begun last.</summary>
     /// <param name="text">The text as UTF-8.</param>
     /// <param name="advanced">Called after each piece.</param>
@@ -66,13 +71,15 @@ public sealed class LogFileReader
 
     /// <summary>Reads a whole file: a text, a compressed text, or an archive of such files.</summary>
     /// <param name="name">Name of the file. Its ending tells the format.</param>
-    /// <param name="content">The bytes of the file.</param>
+    /// <param name="content">The bytes of the file. If that is a file on disk, its time counts as well.</param>
     /// <param name="advanced">Called after each piece.</param>
     /// <param name="cancel">Stops reading.</param>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
     public async Task ReadFileAsync(string name, Stream content, Action? advanced, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(content);
+        DateTimeOffset? saved = content is FileStream { CanSeek: true } file
+            ? File.GetLastWriteTimeUtc(file.SafeFileHandle) : null;
         try
         {
             if (Has(name, ".zip"))
@@ -81,7 +88,7 @@ public sealed class LogFileReader
             }
             else if (UnpacksAllFormats && PackedLogs.IsPacked(name))
             {
-                await ReadPackedAsync(name, content, advanced, cancel);
+                await ReadPackedAsync(name, saved, content, advanced, cancel);
             }
             else if (IsArchive(name))
             {
@@ -91,7 +98,7 @@ public sealed class LogFileReader
             else
             {
                 await using var text = Has(name, Compressed) ? Unpack(content) : content;
-                Log.BeginFile(name);
+                BeginFile(name, saved);
                 await ReadAsync(text, advanced, cancel);
             }
         }
@@ -152,7 +159,8 @@ public sealed class LogFileReader
         ShouldRecursePredicate = (ref entry) => !entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
     };
 
-    private async Task ReadPackedAsync(string name, Stream content, Action? advanced, CancellationToken cancel)
+    private async Task ReadPackedAsync(
+        string name, DateTimeOffset? saved, Stream content, Action? advanced, CancellationToken cancel)
     {
         await using var unpacked = await PackedLogs.OpenAsync(name, content, cancel);
         if (PackedLogs.IsArchive(name))
@@ -162,7 +170,7 @@ public sealed class LogFileReader
         }
 
         await using var text = new MeteredStream(unpacked, TryUnpack);
-        Log.BeginFile(name);
+        BeginFile(name, saved);
         await ReadAsync(text, advanced, cancel);
 
         // Of several xz files that were joined into one, the library reads the first.
@@ -195,7 +203,7 @@ public sealed class LogFileReader
         _unpacked += Math.Clamp(entry.CompressedLength, 0, MaxUnpackedBytes);
         await using var opened = await entry.OpenAsync(cancel);
         await using var bytes = new MeteredStream(opened, TryUnpack);
-        await ReadEntryAsync(name, entry.FullName, bytes, advanced, cancel);
+        await ReadEntryAsync(name, (entry.FullName, entry.LastWriteTime), bytes, advanced, cancel);
     }
 
     // The list of entries is at the end. The library loads all of it, so they are counted before.
@@ -230,12 +238,14 @@ public sealed class LogFileReader
     private async Task ReadTarEntryAsync(string name, TarEntry entry, Action? advanced, CancellationToken cancel)
     {
         await using var data = new MeteredStream(entry.DataStream ?? Stream.Null, _ => true);
-        await ReadEntryAsync(name, entry.Name, data, advanced, cancel);
+        await ReadEntryAsync(name, (entry.Name, entry.ModificationTime), data, advanced, cancel);
     }
 
     private async Task ReadEntryAsync(
-        string archive, string path, Stream content, Action? advanced, CancellationToken cancel)
+        string archive, (string Path, DateTimeOffset Saved) entry, Stream content, Action? advanced,
+        CancellationToken cancel)
     {
+        var (path, saved) = entry;
         if (path.Split('/').Any(part => part is ['.', not '.', ..] or "__MACOSX"))
         {
             return;
@@ -249,11 +259,11 @@ public sealed class LogFileReader
 
         if (UnpacksAllFormats && PackedLogs.IsPacked(path))
         {
-            await ReadPackedAsync($"{archive}/{path}", content, advanced, cancel);
+            await ReadPackedAsync($"{archive}/{path}", saved, content, advanced, cancel);
             return;
         }
 
-        Log.BeginFile($"{archive}/{path}");
+        BeginFile($"{archive}/{path}", saved);
         if (!Has(path, Compressed))
         {
             await ReadAsync(content, advanced, cancel);

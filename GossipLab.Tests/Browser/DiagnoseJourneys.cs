@@ -66,6 +66,21 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_times_of_the_chosen_files_tell_that_one_was_copied_before_the_others()
+    {
+        var folder = Directory.CreateTempSubdirectory("gossiplab-logs");
+        EarlyCopyTests.Copy(folder.FullName, member => member == "n1" ? "09:57:10" : "09:57:57", TimeSpan.Zero);
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/diagnose");
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+
+        await files.SetInputFilesAsync(Directory.GetFiles(folder.FullName));
+
+        await Expect(visit.Find("diagnose-answer")).ToContainTextAsync("The log of n1 was saved 47 s before");
+        folder.Delete(recursive: true);
+    }
+
+    [Fact]
     public async Task The_timeline_of_several_days_shows_the_latest_changes_and_offers_the_earlier_ones()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);

@@ -25,6 +25,7 @@ public sealed class CollectedLogReader
     private readonly List<string> _notes = [];
     private readonly List<string> _packed = [];
     private string? _name;
+    private TimeSpan? _saved;
     private LogLayout? _layout;
     private bool _isDecided;
     private bool _isPacked;
@@ -38,11 +39,13 @@ public sealed class CollectedLogReader
 
     /// <summary>Starts a new file.</summary>
     /// <param name="name">Name or path of the file, or name of the member.</param>
-    public void BeginFile(string name)
+    /// <param name="saved">When the file was last written, in UTC since the start of year 1. Default: unknown.</param>
+    public void BeginFile(string name, TimeSpan? saved = null)
     {
         ArgumentNullException.ThrowIfNull(name);
         EndFile();
         _name = name;
+        _saved = saved;
     }
 
     /// <summary>Reads the next piece of the text. A piece may end within a line.</summary>
@@ -171,11 +174,11 @@ public sealed class CollectedLogReader
         // Several files can have the same prefix, so it only helps to find the member.
         if (_layout?.OnlyAuthor is { } author)
         {
-            _reader.BeginFile($"{author}/{_name ?? "log"}");
+            _reader.BeginFile($"{author}/{_name ?? "log"}", _saved);
         }
         else if (_name is not null)
         {
-            _reader.BeginFile(_name);
+            _reader.BeginFile(_name, _saved);
         }
 
         Pass(start);
@@ -293,6 +296,7 @@ public sealed class CollectedLogReader
 
         _skipped = 0;
         _name = null;
+        _saved = null;
         _isDecided = false;
         _isPacked = false;
     }

@@ -169,6 +169,7 @@ internal static class RedisLog
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
             OfAuthor("failover primary request accepted", LogEventKind.FailoverRequested),
             OfAuthor("Manual failover timed out", LogEventKind.FailoverTimedOut),
+            OfAuthor("Waiting for replicas before shutting down", LogEventKind.ReplicasAwaited),
             OfAuthor("Lagging replica ", LogEventKind.ReplicaLagging) with { Read = ReadAddress },
             OfAuthor("Perform auto failover to replica ", LogEventKind.HandedOver),
             OfAuthor("replicas are in sync when shutting down", LogEventKind.ReplicasCompared),

@@ -26,4 +26,24 @@ public sealed class DelayedReportTests
     public void A_primary_that_waits_for_its_replica_still_serves_reads() => Assert.Contains(
         Of("valkey-primary-waits-for-a-frozen-replica-and-restarts").Interruptions,
         one => one.Text.StartsWith("The slots of n1 took no writes for 15.2 s"));
+
+    [Fact]
+    public void A_verdict_that_is_written_as_a_leave_counts_for_the_cause() => Assert.Contains(
+        Of("consul-verdict-is-written-as-a-leave").Causes, cause => cause.Title.StartsWith("n2 probably stopped"));
+
+    [Fact]
+    public void The_log_of_one_server_shows_an_old_election_by_the_misses_that_follow()
+    {
+        var own = LinesOf("sequences/consul-old-election-comes-long-after-a-repair").Where(line => line.Author == "n2");
+
+        var gap = Assert.Single(Diagnose(TextOf(own)).Interruptions);
+
+        Assert.True(gap.IsOngoing);
+        Assert.StartsWith("n2, the leader, stepped down at 09:48:16, and no election follows", gap.Text);
+    }
+
+    [Fact]
+    public void An_election_that_only_a_returning_member_reports_at_the_end_of_the_logs_may_be_old() => Assert.Contains(
+        CopiedAt("consul-old-election-comes-long-after-a-repair", "09:50:12").Interruptions,
+        one => one.Text.Contains("can be a late report of an old election"));
 }

@@ -18,8 +18,13 @@ internal static class BrowserLogs
     {
         await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
         var files = await module.InvokeAsync<ChosenFile[]>("list", input);
-        return [.. files.Select((file, index) => new LogUpload(
-            WithoutEnding(file), file.Size, cancel => PartsAsync(js, (input, index), file, cancel)))];
+        return [.. files.Select(ToUpload)];
+
+        LogUpload ToUpload(ChosenFile file, int index) =>
+            new(WithoutEnding(file), file.Size, cancel => PartsAsync(js, (input, index), file, cancel))
+            {
+                Saved = file.Saved,
+            };
     }
 
     /// <summary>Returns the text of a field; an empty list if there is none.</summary>
@@ -67,5 +72,5 @@ internal static class BrowserLogs
     private static string WithoutEnding(ChosenFile file) =>
         IsCompressed(file) ? file.Name[..^Compressed.Length] : file.Name;
 
-    private sealed record ChosenFile(string Name, long Size);
+    private sealed record ChosenFile(string Name, long Size, DateTimeOffset? Saved);
 }

@@ -23,6 +23,9 @@ public sealed record LogUpload(
         typeof(LogUpload).Assembly.GetManifestResourceStream(typeof(LogUpload), "Example.log")!, // It is embedded.
     }.ToAsyncEnumerable());
 
+    /// <summary>When the file was last written; null if that is not known.</summary>
+    public DateTimeOffset? Saved { get; init; }
+
     /// <summary>Reads logs and explains them, after a wait if the server is busy.</summary>
     /// <param name="logs">The logs.</param>
     /// <param name="runs">Computes the diagnosis, which includes simulated runs.</param>
@@ -73,7 +76,7 @@ public sealed record LogUpload(
         var isArchive = LogFileReader.IsArchive(Name);
         if (!isArchive)
         {
-            reader.Log.BeginFile(Name);
+            reader.BeginFile(Name, Saved);
         }
 
         await foreach (var part in OpenAsync(cancel))

@@ -2,9 +2,9 @@
 
 const filesOf = (form) => form.querySelector("[type=file]").files;
 
-/** @returns {{name: string, size: number}[]} the files that the visitor chose */
+/** @returns {{name: string, size: number, saved: Date}[]} the files that the visitor chose */
 export function list(form) {
-  return Array.from(filesOf(form), (file) => ({ name: file.name, size: file.size }));
+  return Array.from(filesOf(form), ({ name, size, lastModified }) => ({ name, size, saved: new Date(lastModified) }));
 }
 
 /** Returns a part of a file, compressed. A file that is compressed already is returned as a whole. */
