@@ -154,7 +154,8 @@ internal static class AbsenceSentences
                 ("left or was removed, and still missed others afterward",
                     "left or were removed, and still missed others afterward"),
             Absence.LeftEarlier => (MayBeBack, MayBeBack),
-            Absence.StillFlagged when same.Exists(absent => Recoveries.WasForgotten(facts, absent)) =>
+            Absence.StillFlagged when same.Exists(absent =>
+                Recoveries.WasForgotten(facts, absent) || UnassignedSlots.IsLeftOut(facts, absent.Member)) =>
                 ($"was back, but is forgotten or still {word}", $"were back, but are forgotten or still {word}"),
             Absence.StillFlagged when same.Exists(absent => Recoveries.IsQuiet(facts, absent.Member)) =>
                 byWhom.Length > 0 ? ($"is still {word}{byWhom}", $"are still {word}{byWhom}")

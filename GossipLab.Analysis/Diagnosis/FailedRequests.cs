@@ -269,19 +269,23 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
     {
         var parts = new List<List<LogEvent>>();
         var lastOf = attempts.GroupBy(found => found.Author).ToDictionary(own => own.Key, own => own.Last().At);
-        foreach (var run in LogFacts.Split(attempts, MaxAttempt))
+        foreach (var attempt in attempts)
         {
-            if (parts is [.., var earlier] && !(IsOfOneAgent(earlier) && lastOf[earlier[0].Author] < run[0].At))
+            if (parts is [.., var earlier] && !(HasEnded(earlier[0].Author, attempt.At) && IsOfOneAgent(earlier)))
             {
-                earlier.AddRange(run);
+                earlier.Add(attempt);
             }
             else
             {
-                parts.Add(run);
+                parts.Add([attempt]);
             }
         }
 
         return parts;
+
+        // Without a pause, only its silence while the others go on to fail shows that.
+        bool HasEnded(int agent, TimeSpan at) => at - lastOf[agent] > MaxAttempt
+            || (at > lastOf[agent] && attempts[^1].At - lastOf[agent] > MaxPause);
 
         static bool IsOfOneAgent(List<LogEvent> lines) => lines.TrueForAll(found => found.Author == lines[0].Author)
             && lines.Exists(found => found.Subject != lines[0].Subject);

@@ -111,7 +111,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         if (replaced.Except(facts.Log.ForgetRequests.Select(found => found.Subject)).Any())
         {
             yield return $"{NewIdentities.DescribeOrigin(facts, replaced)} The old id stays failed until it is removed "
-                + "(CLUSTER FORGET), which Redis does not log. The new one is a member only after it was added. A "
+                + "(CLUSTER FORGET), which not every version logs. The new one is a member only after it was added. A "
                 + "later failure of it can appear as part of the first.";
         }
 

@@ -76,6 +76,13 @@ internal static class InterruptionSearch
                 || (one.Kind is Absence.Down or Absence.Left
                     && gap.LastMiss - facts.Log.Members[other].Last > MaxElection))));
 
+    /// <summary>Returns the servers without a log that nobody misses, if they are enough to have a leader.</summary>
+    public static int[] FindUnseenServers(LogFacts facts, EndState state)
+    {
+        int[] unseen = [.. facts.Servers.Except(facts.Authors).Except(state.Absent.Select(one => one.Member)).Order()];
+        return 2 * unseen.Length > facts.Servers.Count ? unseen : [];
+    }
+
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
     public static bool HasLongGap(LogFacts facts) =>
         FindGaps(facts, facts.Log.Elections).Any(gap => !(gap.Until - gap.First.At <= MaxElection));
@@ -296,7 +303,10 @@ internal static class InterruptionSearch
 
         if (IsOfAllThatWrite(facts, all, state))
         {
-            return $"{start}{end} No log of another server goes on. Writes through these members fail.";
+            return FindUnseenServers(facts, state) is [_, ..] unseen
+                ? $"{start}{end} Without the log of {facts.NamesOf(unseen)}, it is open whether there is a leader that "
+                    + "these members did not reach. A client works again as soon as it asks a server that has one."
+                : $"{start}{end} No log of another server goes on. Writes through these members fail.";
         }
 
         var view = all.Members.Count == 1 ? "its own view" : "their own view";

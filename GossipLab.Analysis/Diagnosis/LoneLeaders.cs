@@ -111,9 +111,15 @@ internal static class LoneLeaders
     public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>
         from line in facts.Log.Side.Of(LogEventKind.PeersRecovered).TakeLast(1)
         where FindLasting(facts).All(alone => alone.Author != line.Author)
-        select $"{facts.NameOf(line.Author)} took the peers of Raft from peers.json at {facts.TimeOf(line.At)}. Such a "
-            + "recovery loses writes that only the servers outside that file had. With their old data, those can "
-            + "elect another leader, which lacks the writes since the recovery.";
+        let together = facts.Log.Side.Of(LogEventKind.PeersRecovered)
+            .Where(other => line.At - other.At <= ProblemPeriod.Pause).ToList()
+        let servers = together.Select(other => other.Author).Distinct().Order().ToList()
+        let risk = servers.Count > 1 && facts.AllServers.All(servers.Contains)
+            ? "These are all known servers. Check that each had the same file."
+            : "Such a recovery loses writes that only the servers outside that file had. With their old data, those "
+                + "can elect another leader, which lacks the writes since the recovery."
+        select $"{facts.NamesOf(servers)} took the peers of Raft from peers.json "
+            + $"{facts.Between(together[0].At, line.At)}. {risk}";
 
     private static IEnumerable<LogEvent> FindRecoveries(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
         .TakeLast(1).Where(alone => IsRecovery(facts, alone));

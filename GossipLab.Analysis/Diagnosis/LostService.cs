@@ -3,14 +3,18 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Says what the members that are missing at the end mean for the clients of the cluster.</summary>
 internal static class LostService
 {
-    public const string Repair = "Without a majority of the primaries, no replica takes over. Copy the data files, "
-        + "then wake the primaries that only hang, and start those that have their data. For one that is lost for "
-        + "good, run CLUSTER FAILOVER TAKEOVER on a replica on which INFO keyspace shows the keys.";
+    public const string Repair = $"Without a majority of the primaries, no replica takes over. {Rescue} Then wake the "
+        + "primaries that only hang, and start those that have their data. For one that is lost for good, run CLUSTER "
+        + "FAILOVER TAKEOVER on a replica on which INFO keyspace shows the keys.";
 
-    private const string Restart = "Nodes refuse commands. Copy the data files of those that are down, then start "
-        + "them again, first a primary that has its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE "
-        + "on a replica that has the keys (INFO keyspace): it can lack the last writes, and the primary then drops "
-        + "them. If most primaries are away, FORCE gets no votes, and only TAKEOVER works.";
+    // The keys can be only in the memory of a replica that runs, and of which no line tells.
+    private const string Rescue = "A primary that returns without keys empties its replicas: first run SAVE on those, "
+        + "and copy the data files of the whole shard.";
+
+    private const string Restart = $"Nodes refuse commands. {Rescue} Then start what is down, first a primary that has "
+        + "its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica that has the keys (INFO "
+        + "keyspace): it can lack the last writes, and the primary then drops them. If most primaries are away, FORCE "
+        + "gets no votes, and only TAKEOVER works.";
 
     private const string WithoutVote = "A leader has removed it from the voters, so its start alone does not restore "
         + "the majority. Bring back the other servers first, or repair their network if they run. Then start it.";
@@ -180,7 +184,7 @@ internal static class LostService
     private static LikelyCause WithStart(LogFacts facts, LikelyCause cause, EndState state)
     {
         int[] unserved = [.. FindUnservedSlots(facts, state).SelectMany(one => one.Members).Intersect(cause.Members)];
-        var start = $"Copy the data files of the shard, and start {facts.NamesOf(unserved)} again.";
+        var start = $"{Rescue} Then start {facts.NamesOf(unserved)} again.";
         return cause switch
         {
             not { Kind: FaultKind.Shutdown, Period.Until: null } => cause,

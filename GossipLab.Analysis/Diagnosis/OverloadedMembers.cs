@@ -213,7 +213,18 @@ internal static class OverloadedMembers
             found => found.Kind == LogEventKind.Refutation && members.Contains(found.Author)),
     ];
 
-    private static LogEvidence[] Observe(LogFacts facts, Func<string, string> text, Func<LogEvent, bool> which) =>
-        facts.Events.Count(which) is > 0 and var count
-            ? [facts.Cite(text(LogFacts.Count(count, "time")), which)] : [];
+    private static LogEvidence[] Observe(LogFacts facts, Func<string, string> text, Func<LogEvent, bool> which)
+    {
+        return facts.Events.Count(IsSign) is > 0 and var count
+            ? [facts.Cite(text(LogFacts.Count(count, "time")), IsSign)] : [];
+
+        bool IsSign(LogEvent found) => which(found) && !IsOfShutdown(facts, found);
+    }
+
+    // A member that has just been shut down is missed whatever its load, and refutes that when it starts.
+    private static bool IsOfShutdown(LogFacts facts, LogEvent found)
+    {
+        var member = found.Kind == LogEventKind.Refutation ? found.Author : found.Subject;
+        return facts.Next(member, LogEventKind.Stopped, found.At - 2 * UntilVerdict)?.At <= found.At;
+    }
 }

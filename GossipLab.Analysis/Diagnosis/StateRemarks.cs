@@ -251,7 +251,9 @@ internal static class StateRemarks
         var gaps = InterruptionSearch.FindReported(facts, state);
         if (gaps.FirstOrDefault(one => InterruptionSearch.IsOfAllThatWrite(facts, one, state)) is { } gap)
         {
-            return $"{facts.NamesOf(gap.Members)} find no leader, so writes through them fail.";
+            return InterruptionSearch.FindUnseenServers(facts, state).Length > 0
+                ? $"{facts.NamesOf(gap.Members)} have found no leader, so writes through them may fail."
+                : $"{facts.NamesOf(gap.Members)} find no leader, so writes through them fail.";
         }
 
         return LeaderVacancy.FindUnproved(facts) is { } open

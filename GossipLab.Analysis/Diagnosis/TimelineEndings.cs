@@ -20,6 +20,7 @@ public enum TimelineEnding
 public static class TimelineEndings
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns the ending for a member.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
@@ -50,7 +51,7 @@ public static class TimelineEndings
 
         var isOpen = diagnosis.Incidents.Any(one => one.Period.Until is null && one.Members.Contains(member))
             || diagnosis.Outages.LastOrDefault(one => one.Member == member) is { IsOpen: true } or { ReturnedAt: null }
-            || state.NonVoters.Contains(member)
+            || state.NonVoters.Contains(member) || IsSuspectedAtTimes(diagnosis, member, state.At)
             || bars.MaxBy(bar => bar.To) is { Kind: OutageBarKind.Impaired }; // No line need show such a repair.
         return !isOpen && bars.Any(IsAboutMember) ? TimelineEnding.Over : TimelineEnding.Unknown;
     }
@@ -118,6 +119,12 @@ public static class TimelineEndings
             && diagnosis.State is { HasLostQuorum: false } && !diagnosis.Log.IsFiltered;
         return isOver ? TimelineEnding.Over : TimelineEnding.Unknown;
     }
+
+    // A refutation ends one suspicion, but not the trouble of a member that is suspected again and again.
+    private static bool IsSuspectedAtTimes(ClusterDiagnosis diagnosis, int member, TimeSpan end) =>
+        diagnosis.Outages.Where(one => one.Member == member).ToList() is [.., var before, { IsFailed: false } last]
+        && last.From - before.End <= MaxPause && end - last.End <= MaxPause
+        && !diagnosis.Causes.Any(cause => cause.Outages.Contains(last) && cause.Period.Until is not null);
 
     // A leader without a majority steps down within seconds, and its log goes on until the end.
     private static bool LeadsAtEnd(ClusterDiagnosis diagnosis) => diagnosis.State is { } state

@@ -98,6 +98,10 @@ internal static class UnassignedSlots
             : facts.AllOutages.TakeLast(MaxOutages).Select(outage => DescribeLoss(facts, outage))
                 .OfType<DataWarning>().Take(MaxIncidents);
 
+    /// <summary>Returns whether the others serve without a failed primary, which they may have forgotten.</summary>
+    public static bool IsLeftOut(LogFacts facts, int member) => !facts.Log.Program.ReportsProbes
+        && facts.OutagesOf(member).LastOrDefault() is { IsOpen: true } last && DescribeLoss(facts, last) is not null;
+
     private static DataWarning? DescribeLoss(LogFacts facts, LogOutage outage)
     {
         var name = facts.NameOf(outage.Member);
@@ -116,8 +120,9 @@ internal static class UnassignedSlots
             + "node (CLUSTER ADDSLOTS, --cluster fix), their keys";
         if (outage.IsOpen)
         {
-            return new DataWarning(
-                sign.At, $"{start} are only in the files of {name} and of its replicas: keep those.");
+            return new DataWarning(sign.At, $"{start} are only in the files of {name} and of its replicas: keep those. "
+                + "If these nodes were also removed with CLUSTER FORGET, they start outside the cluster, where they "
+                + "still claim those slots and get no votes.");
         }
 
         // It has lost its slots, so it becomes a replica.

@@ -54,6 +54,7 @@ internal static class UnreliableMembers
         (incident.Members.Count == 0 || incident.Members.Any(miss.Concerns))
         && incident is not { Kind: FaultKind.Unknown, IsStated: false, Outages: [], Period.LastSeen: not null }
         && miss.At >= incident.Period.From - Aftermath && !(incident.Period.Until < miss.At - Aftermath)
+        && !(incident is { Problems: [], Outages: [] } && incident.Period.LastSeen < miss.At - MinSpan)
         && !(incident.Kind == FaultKind.Unknown && incident.Period.Until - incident.Period.From < Aftermath / 2);
 
     private static LikelyCause Describe(LogFacts facts, int member, int[] peers, List<LogEvent> misses) =>

@@ -70,8 +70,8 @@ public sealed class AftermathTests
         Assert.EndsWith(end, Assert.Single(Diagnose(Read($"redis/{log}")).DataWarnings));
 
     [Fact]
-    public void Without_a_majority_of_the_primaries_the_advice_tells_how_to_serve_again() => Assert.StartsWith(
-        "Without a majority of the primaries, no replica takes over. Copy the data files, then wake",
+    public void Without_a_majority_of_the_primaries_the_advice_tells_how_to_serve_again() => Assert.Matches(
+        "^Without a majority of the primaries, no replica takes over.* copy the data files .* Then wake",
         Assert.Single(Of("valkey-two-primaries-killed-with-keys").Causes).Advice);
 
     [Fact]
@@ -153,7 +153,7 @@ public sealed class AftermathTests
     [Fact]
     public void While_nodes_refuse_commands_the_advice_is_to_start_those_that_are_down() => Assert.Contains(
         Of("redis-both-nodes-of-a-shard-down").Causes,
-        one => one.Advice.Contains("then start them again", StringComparison.Ordinal));
+        one => one.Advice.Contains("Then start what is down", StringComparison.Ordinal));
 
     [Fact]
     public void A_primary_that_rejoins_by_a_partial_resynchronization_has_lost_no_write() => Assert.DoesNotContain(

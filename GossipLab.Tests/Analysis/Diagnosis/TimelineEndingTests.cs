@@ -51,6 +51,19 @@ public sealed class TimelineEndingTests
         Assert.Contains("10:09:", $"{end}");
     }
 
+    // n4 loses half of its packets, and the last line is its third refutation.
+    [Theory]
+    [InlineData("n1", "n2", "n3", "n4", "n5")]
+    [InlineData("n1", "n4")]
+    public void A_member_that_is_suspected_again_and_again_gets_no_check_mark(params string[] logs)
+    {
+        var lines = LinesOf("sequences/consul-packet-loss-after-a-repaired-link");
+
+        var diagnosis = Diagnose(TextOf(lines.Where(line => logs.Contains(line.Author))));
+
+        Assert.Equal(TimelineEnding.Unknown, EndingOf(diagnosis, "n4"));
+    }
+
     private static TimelineEnding EndingOf(ClusterDiagnosis diagnosis, string name)
     {
         var member = diagnosis.Log.Members.Index().Single(one => one.Item.Name == name).Index;

@@ -19,8 +19,8 @@ public sealed class UnderstatedFaultTests
         warning => warning.Contains("can also take over by itself"));
 
     [Fact]
-    public void A_shard_that_is_shut_down_gets_the_advice_to_start_it() => Assert.StartsWith(
-        "Copy the data files of the shard, and start n1 again.",
+    public void A_shard_that_is_shut_down_gets_the_advice_to_start_it() => Assert.Contains(
+        "copy the data files of the whole shard. Then start n1 again.",
         Assert.Single(Of("redis-shard-is-shut-down-without-full-coverage").Incidents).Advice);
 
     [Fact]

@@ -58,7 +58,8 @@ public sealed class EarlyCopyTests : IDisposable
         Copy(_folder.FullName, _ => "09:57:20", TimeSpan.Zero);
         foreach (var file in _folder.GetFiles())
         {
-            file.LastWriteTimeUtc = At(TimeOf(File.ReadLines(file.FullName).Last()));
+            var lines = await File.ReadAllLinesAsync(file.FullName, Cancel);
+            file.LastWriteTimeUtc = At(TimeOf(lines[^1]));
         }
 
         Assert.Null((await DiagnoseAsync(_folder.FullName)).Coverage);
