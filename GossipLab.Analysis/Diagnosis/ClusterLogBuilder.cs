@@ -140,6 +140,8 @@ internal sealed class ClusterLogBuilder
         }
 
         var log = Link(sources, assumptions, program);
+        var hasNamesakes = Namesakes.Separate(log, sources, _names, _store.Events);
+        log = hasNamesakes ? Link(sources, assumptions, program) : log;
         return ClockStep.Check(WithoutUnusableLogs(log, sources, assumptions) ?? log, steps);
     }
 

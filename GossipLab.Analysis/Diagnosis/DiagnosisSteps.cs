@@ -82,7 +82,7 @@ internal static class DiagnosisSteps
             TimesWithoutLeader = [.. LeaderVacancy.FindProved(facts, state)],
             Outages = facts.AllOutages,
             OneSided = MinorityVerdicts.Find(facts, causes),
-            Restarts = [.. facts.Restarts.Where(start => !ReservedNames.IsOfNamesake(facts, start))],
+            Restarts = [.. facts.Restarts],
             Activities = MemberActivity.Of(log),
         });
     }
@@ -146,7 +146,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => PartitionSides.WithSharedSide(facts, causes, cause));
         amended = amended.ConvertAll(cause => PartitionSides.WithDividedSide(causes, cause));
         amended.AddRange(HiddenShutdowns.FindLasting(facts, amended));
-        return Consistency.WithoutContradictions(amended);
+        return Consistency.WithoutContradictions(LoadFailures.JoinWithEnds(amended));
     }
 
     // These rest on lines that are no problems of the gossip, so quiet logs can have them too.

@@ -114,7 +114,7 @@ internal static class FailedHandovers
     private static bool WasReplacedBefore(LogFacts facts, LogEvent lag) => facts.OutagesOf(lag.Author)
         .Where(outage => outage.IsOpen).SelectMany(outage => facts.Within(outage.From, lag.At))
         .Any(won => won.Kind == LogEventKind.Promoted
-            && StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) == lag.Author);
+            && StaleReplicas.FindReplaced(facts, won) == lag.Author);
 
     // Without the address of the winner, the verdict that leads to its election tells whose replica it was.
     private static bool IsAbout(LogFacts facts, LogEvent lag, LogEvent won) =>

@@ -47,6 +47,25 @@ internal static class LoadFailures
         return log with { Events = log.Events.Where((_, index) => !removed.Contains(index)).ToArray() };
     }
 
+    /// <summary>Joins such failures with the end before them, if the others have noticed that only later.</summary>
+    public static List<LikelyCause> JoinWithEnds(List<LikelyCause> causes)
+    {
+        var joined = causes.ToList();
+        foreach (var failed in causes.Where(cause => cause.Problems is [{ IsLoadFailure: true }, ..]))
+        {
+            var place = joined.FindIndex(end => Consistency.IsEnd(end) && end.Members.SequenceEqual(failed.Members)
+                && end.Period.Until - failed.Period.Until is { } lead && lead.Duration() <= Ending
+                && end.Period.From > failed.Period.From);
+            if (place >= 0)
+            {
+                joined[place] = Join(joined[place], failed);
+                joined.Remove(failed);
+            }
+        }
+
+        return joined;
+    }
+
     /// <summary>Returns the first node with such a failure, until it starts after all.</summary>
     public static Explanation? Find(LogFacts facts)
     {
@@ -79,4 +98,14 @@ internal static class LoadFailures
         return new Explanation(cause, found => lines.Contains(found)
             || (found.Subject == member && found.IsFailure && found.At >= outage?.From));
     }
+
+    private static LikelyCause Join(LikelyCause end, LikelyCause failed) => end with
+    {
+        Title = $"{end.Title} {failed.Title}",
+        Advice = $"{end.Advice} If a start fails again: {failed.Advice}",
+        From = failed.From,
+        Share = end.Share + failed.Share,
+        Period = end.Period with { From = failed.Period.From, Basis = TimeBasis.Latest },
+        For = [.. failed.For, .. end.For],
+    };
 }

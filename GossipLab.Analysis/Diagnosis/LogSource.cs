@@ -41,6 +41,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The log before it in the same file, with the time of its last line; null if there is none.</summary>
     public (LogSource Source, TimeSpan Last)? Follows { get; init; }
 
+    /// <summary>Another agent that has started under the name of its author; null if none is known.</summary>
+    public Namesake? Namesake { get; set; }
+
     /// <summary>What notices a line that a filter for trouble would have dropped.</summary>
     public FilteredLogs Filter { get; } = new();
 
@@ -162,6 +165,13 @@ internal sealed class LogSource(int index, string path)
 
     /// <summary>Records the name under which the member ran before the log begins.</summary>
     public void AddFormerName(string name) => _ownNames.Insert(0, name);
+
+    /// <summary>Replaces the names under which the member started, because they belong to another.</summary>
+    public void Rename(string name)
+    {
+        _ownNames.Clear();
+        _ownNames.Add(name);
+    }
 
     /// <summary>Returns whether the name under which a member starts cannot be that of this author.</summary>
     public bool IsOfAnother(ReadOnlySpan<char> own)

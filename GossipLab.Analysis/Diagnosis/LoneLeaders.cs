@@ -177,8 +177,14 @@ internal static class LoneLeaders
     [
         .. facts.Servers.Where(server => server != alone.Author)
             .Where(server => facts.About(server, TimeSpan.MinValue, alone.At).Any())
-            .Where(server => facts.About(server).Concat(facts.By(server))
-                .Any(found => !found.IsSecondPool && found.Concerns(alone.Author))),
+            .Where(server => FindPeers(facts, server).Overlaps(FindPeers(facts, alone.Author))),
+    ];
+
+    // In tails, two servers need not name each other. But a third member can name both.
+    private static HashSet<int> FindPeers(LogFacts facts, int server) =>
+    [
+        .. facts.About(server).Concat(facts.By(server)).Where(found => !found.IsSecondPool)
+            .SelectMany(found => new[] { found.Author, found.Subject }),
     ];
 
     private static LogEvent? FindAddition(LogFacts facts, LogEvent alone) => facts.Log.VoteChanges.FirstOf(found =>

@@ -49,7 +49,8 @@ internal static class MemberCauses
             Advice = "After a crash or a shutdown without a leave, the others accept a new address after 30 s at the "
                 + "earliest (LAN default). An agent that writes \"minority in name conflict resolution\" has quit the "
                 + $"gossip, and returns only if you restart it after that time. Let {name} leave before a planned "
-                + "move. If two members have the name, give each its own.",
+                + "move, and check that the others can reach its new address. If two members have the name, give "
+                + "each its own.",
             For =
             [
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",

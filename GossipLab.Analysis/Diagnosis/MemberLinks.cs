@@ -364,6 +364,7 @@ internal sealed partial class MemberLinks(
         Sources = [.. logs.Select(log => log.Index)],
         Paths = [.. logs.Select(log => log.Path)],
         SecondLog = FindSecondLog(logs),
+        Namesake = logs.Select(log => log.Namesake).FirstOrDefault(namesake => namesake is not null),
         OwnNames = [.. logs.SelectMany(log => log.OwnNames)],
         IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
         SignOfOthers = logs.Select(log => log.Trail.Sign).FirstOrDefault(sign => sign is not null),
@@ -395,7 +396,7 @@ internal sealed partial class MemberLinks(
         var started = logs.Where(log => log is { HasTimes: true, OwnNames: [_, ..] }).OrderBy(log => log.First);
         return started.ToList() is [var older, var newer] && older.Path != newer.Path
             && newer.First - older.First > margin
-            ? new SecondLog(newer.Path, newer.First, Overlaps: older.Last - newer.First > margin) : null;
+            ? new(newer.Index, newer.Path, newer.First, Overlaps: older.Last - newer.First > margin) : null;
     }
 
     // So that n10 follows n9.

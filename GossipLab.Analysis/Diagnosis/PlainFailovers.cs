@@ -105,7 +105,7 @@ internal static class PlainFailovers
 
     // A process that had writes which its successor lacks needs a new copy.
     private static bool HasOldPrimaryContinued(LogFacts facts, LogEvent won) =>
-        (StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) ?? FindSteppedDown(facts, won)) is { } former
+        (StaleReplicas.FindReplaced(facts, won) ?? FindSteppedDown(facts, won)) is { } former
         && facts.By(former, won.At - MaxReconnect, won.At).All(found => found.Kind != LogEventKind.Started)
         && facts.By(former, won.At, facts.End)
             .FirstOf(found => IsChangeOfData(found) || found.Kind is LogEventKind.LoadedNothing or LogEventKind.Resumed)

@@ -341,10 +341,11 @@ internal static class RaftPort
     }
 
     // A server that was removed hears of no leader, so another member has to miss one too.
+    // Only a leader changes the voters, and it can do so without an election.
     private static bool LacksLeaderSince(LogFacts facts, LogEvent found)
     {
         var later = facts.Log.Elections.Where(one => one.At > found.At).ToList();
-        return !later.Exists(one => one.IsElection)
+        return !later.Exists(one => one.IsElection) && !facts.Log.VoteChanges.Any(change => change.At > found.At)
             && later.Exists(one => one.Kind == LogEventKind.LeaderMissing && one.Author != found.Author);
     }
 

@@ -184,11 +184,16 @@ internal static class RefusalSearch
             return false;
         }
 
-        // A tail can lack every line about the state.
         var states = outage.Listers.Except([refusal.Author])
             .Select(lister => facts.By(lister, TimeSpan.MinValue, outage.To + SameEnd)
                 .LastOf(one => one.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(one)))
             .OfType<LogEvent>().ToList();
+        if (states.Count == 0)
+        {
+            // A tail can lack every line about the state. But a new refusal would follow their verdict at once.
+            return outage.Listers.Except([refusal.Author]).Count() >= MinWitnesses;
+        }
+
         var serving = states.Count(state => state.Kind == LogEventKind.Available && state.At < outage.From);
         return 2 * serving > facts.Authors.Count || (serving >= MinWitnesses && serving == states.Count);
     }

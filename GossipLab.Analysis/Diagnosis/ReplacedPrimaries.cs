@@ -44,7 +44,7 @@ internal static class ReplacedPrimaries
     {
         var isForced = facts.Within(won.At - MaxDetection, won.At)
             .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: true });
-        if (!isForced || StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is not { } primary
+        if (!isForced || StaleReplicas.FindReplaced(facts, won) is not { } primary
             || facts.OutagesOf(primary).Any(outage => outage.Contains(won.At) && !outage.Listers.Contains(won.Author))
             || !facts.OutagesOf(won.Author).Any(own => own.Listers.Contains(primary) && WasApart(own))
             || facts.By(won.Author, won.At - MaxRetry, won.At).Any(found => found.Kind == LogEventKind.PrimaryRefused))
@@ -137,7 +137,7 @@ internal static class ReplacedPrimaries
                 .Any(found => found.Kind == LogEventKind.LostMajority))
             .SelectMany(outage => facts.Within(outage.From, loss.At))
             .Any(won => won.Kind == LogEventKind.Promoted
-                && StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) == loss.Author);
+                && StaleReplicas.FindReplaced(facts, won) == loss.Author);
 
     private static bool WasReplaced(LogFacts facts, LogEvent loss)
     {
@@ -149,7 +149,7 @@ internal static class ReplacedPrimaries
         var until = facts.By(loss.Author, loss.At, facts.End).FirstOf(found => OwnLines.IsStartOrStop(found)
             || found.Kind is LogEventKind.Available or LogEventKind.Following)?.At ?? facts.End;
         near.AddRange(facts.Within(loss.At, until).Where(found => found.Kind == LogEventKind.Promoted
-            && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment / 10) == loss.Author
+            && StaleReplicas.FindReplaced(facts, found) == loss.Author
             && !(facts.Next(found.Author, LogEventKind.PrimaryRefused, loss.At)?.At < found.At)));
         return near.Exists(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.Failed
                 && found.Subject == loss.Author)
@@ -159,7 +159,7 @@ internal static class ReplacedPrimaries
             won.Kind == LogEventKind.Promoted && won.Author != loss.Author && !IsOfOtherShard(won);
 
         bool IsOfOtherShard(LogEvent won) =>
-            StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment / 10) is { } primary && primary != loss.Author;
+            StaleReplicas.FindReplaced(facts, won) is { } primary && primary != loss.Author;
     }
 
     /// <summary>Returns a replaced primary with the fate of its writes; null if the shard has kept them.</summary>

@@ -8,7 +8,6 @@ internal static class ReservedNames
 {
     private const int MaxAgents = 8;
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Detection = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Applying = TimeSpan.FromSeconds(5);
 
@@ -17,35 +16,24 @@ internal static class ReservedNames
         .GroupBy(found => found.Subject).Take(MaxAgents).Select(same => Describe(facts, same.Key, [.. same]));
 
     /// <summary>Returns a conflict of names without its doubt, if both agents have run at the same time.</summary>
-    public static LikelyCause WithNamesake(LogFacts facts, LikelyCause cause) =>
-        cause is { Kind: FaultKind.NameConflict, Members: [var member] } && FindNamesake(facts, member) is { } log
-            ? cause with
-            {
-                Title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {log} started "
-                    + "under it, while the first one ran on.",
-                Advice = AdviseNamesake(log),
-            }
-            : cause;
-
-    /// <summary>Returns whether a start under the name of a member is that of a second agent.</summary>
-    public static bool IsOfNamesake(LogFacts facts, LogEvent start) =>
-        (start.At - facts.Log.Members[start.Author].SecondLog?.First)?.Duration() <= Applying
-        && FindNamesake(facts, start.Author) is not null;
-
-    private static string? FindNamesake(LogFacts facts, int member)
+    public static LikelyCause WithNamesake(LogFacts facts, LikelyCause cause)
     {
-        if (facts.Log.Members[member].SecondLog is not { } second
-            || !facts.About(member).Any(found => found.Kind == LogEventKind.AddressConflict))
+        if (cause is not { Kind: FaultKind.NameConflict, Members: [var member] }
+            || facts.Log.Members[member].Namesake is not { } namesake)
         {
-            return null;
+            return cause;
         }
 
-        // The first agent can be quiet. Had it ended, the others would miss its address.
-        var until = second.First + Detection;
-        var isReached = facts.Authors.Any(other => other != member && facts.Log.Members[other].Last > until)
-            && !facts.OutagesOf(member).Any(one => one.From <= until && (one.IsOpen || one.End >= second.First))
-            && !facts.About(member, second.First - Starting, until).Any(found => found.Kind == LogEventKind.Left);
-        return second.Overlaps || isReached ? second.Path : null;
+        var last = cause.Problems.LastOf(found => found.Kind == LogEventKind.AddressConflict)?.At ?? cause.To;
+        var end = namesake.Renamed > last ? namesake.Renamed : null;
+        return cause with
+        {
+            Title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Path} "
+                + "started under it, while the first one ran on.",
+            Advice = $"{(end is null ? "" : "If it recurs: ")}{AdviseNamesake(namesake.Path)}",
+            To = last,
+            Period = cause.Period with { Until = end, LastSeen = last },
+        };
     }
 
     private static string AdviseNamesake(string log) =>
@@ -66,7 +54,8 @@ internal static class ReservedNames
     {
         var names = EventIndex.Within(facts.Log.Side.Of(LogEventKind.NameRefused), own.At - Moment, own.At + Moment)
             .Select(found => found.Subject).Distinct().ToList();
-        return names is [var owner] && facts.Log.Members[owner].Last > own.At - Starting
+        return names is [var owner]
+            && (facts.Log.Members[owner].Namesake is not null || facts.Log.Members[owner].Last > own.At - Starting)
             && facts.Log.Side.Of(LogEventKind.NameTaken).All(found => found.Subject != owner) ? owner : null;
     }
 
@@ -126,13 +115,6 @@ internal static class ReservedNames
             Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
             For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", facts.LinesOf(refusals))],
         };
-        if (FindNamesake(facts, agent) is { } log)
-        {
-            // A registration under that name can be one of the first agent.
-            var unknownEnd = new IncidentPeriod(refusals[0].At, Until: null) { LastSeen = last };
-            return OfNamesake(cause with { Period = unknownEnd }, log, name);
-        }
-
         return refusals[0].Kind == LogEventKind.NameTaken && FindOwner(facts, refusals[0]) is { } owner
             ? OfNamesake(cause, name, facts.NameOf(owner)) : cause;
     }

@@ -141,7 +141,7 @@ internal static class RestartedPrimaries
         where facts.Restarts.Contains(run[0]) && !MayHaveSavedAll(facts, run)
         where !run.Exists(found => found.Kind == LogEventKind.Following && found.At <= request.At)
         from won in facts.Within(request.At, request.At + MaxCopy).Where(found => found.Kind == LogEventKind.Promoted)
-        where StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == request.Author
+        where StaleReplicas.FindReplaced(facts, won) == request.Author
         from start in facts.Restarts.Where(one => one.Author == won.Author && one.At < won.At).TakeLast(1)
         let own = RunOf(facts, start)
         where own.FirstOf(found => found.Kind == LogEventKind.Synchronized)?.At >= request.At
@@ -218,7 +218,7 @@ internal static class RestartedPrimaries
         return facts.Within(role?.At ?? TimeSpan.MinValue, start.At).Any(one => IsTakeover(one) || IsElection(one));
 
         bool IsTakeover(LogEvent won) => won.Kind == LogEventKind.Promoted && won.Author != start.Author
-            && StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == start.Author;
+            && StaleReplicas.FindReplaced(facts, won) == start.Author;
 
         // The winner has no log, but the restarted node turns to it.
         bool IsElection(LogEvent vote) => UnseenPromotions.IsVoteForUnseenWinner(facts, vote)
@@ -230,7 +230,7 @@ internal static class RestartedPrimaries
     private static bool IsReplacedBeforeCopy(LogFacts facts, LogEvent request) => facts
         .Within(request.At, request.At + ProblemPeriod.Pause).Where(found => found.Kind == LogEventKind.Promoted)
         .Where(won => won.Author != request.Author && facts.Log.Members[won.Author].First <= request.At + Greeting)
-        .Where(won => StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) == request.Author)
+        .Where(won => StaleReplicas.FindReplaced(facts, won) == request.Author)
         .Any(won => !facts.By(won.Author, request.At - Greeting, won.At).Any(found => found.Kind
             is LogEventKind.Synchronized or LogEventKind.LoadedNothing or LogEventKind.LoadedKeys
             or LogEventKind.Started));
@@ -242,7 +242,7 @@ internal static class RestartedPrimaries
     private static bool HasSuccessor(LogFacts facts, LogEvent serving, TimeSpan until) => facts
         .Within(serving.At - MaxCopy, until)
         .Where(found => found.Kind == LogEventKind.Promoted && found.Author != serving.Author)
-        .Any(won => StaleReplicas.FindPrimary(facts, won.Author, won.At - Greeting) is not { } followed
+        .Any(won => StaleReplicas.FindReplaced(facts, won) is not { } followed
             || followed == serving.Author);
 
     // A primary that is cut off or ends again does not learn that it was replaced.

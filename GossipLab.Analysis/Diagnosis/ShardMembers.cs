@@ -72,7 +72,7 @@ internal static class ShardMembers
 
         if (turn is { Kind: LogEventKind.Promoted } won)
         {
-            return new Place(false, StaleReplicas.FindPrimary(facts, member, won.At - Moment), won.At, won.At);
+            return new Place(false, StaleReplicas.FindReplaced(facts, won), won.At, won.At);
         }
 
         // A replica that writes as a primary without a takeover was reset, or has just started.
@@ -116,7 +116,7 @@ internal static class ShardMembers
         from found in facts.Within(outage.From, facts.End)
         where found.Author != member && !(found.At < places[member].LastTurn)
         where UnseenPromotions.IsVoteForUnseenWinner(facts, found) || (found.Kind == LogEventKind.Promoted
-            && StaleReplicas.FindPrimary(facts, found.Author, found.At - Moment) is null)
+            && StaleReplicas.FindReplaced(facts, found) is null)
         select (TimeSpan?)found.At).FirstOrDefault();
 
     private static string DescribeAbsent(

@@ -240,8 +240,9 @@ internal static class SilentMembers
             return [];
         }
 
+        // A namesake takes the member that has its name for itself.
         var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
-            .ToList();
+            .Where(join => !Namesakes.IsOne(facts.Log, join.Author)).ToList();
         var verdicts = facts.Echoes.Where(found => found.IsFailure).ToLookup(found => found.Subject);
         var removals = facts.Log.ServerRemovals.ToLookup(found => found.Subject);
         return quiet.FindAll(member => IsUnknownToNewcomer(facts, member, joins)

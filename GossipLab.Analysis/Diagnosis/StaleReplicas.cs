@@ -86,7 +86,7 @@ internal static class StaleReplicas
         from won in facts.By(successor.Member).Where(found => found.Kind == LogEventKind.Promoted).TakeLast(1)
         where ReplicaCauses.IsPrimary(facts, successor.Member) && !HasSuccessor(facts, successor)
         where state.MayLackMembers || LostService.HasNoSequel(facts, successor)
-        let followed = FindPrimary(facts, successor.Member, won.At - Moment) ?? FindFlaggedBefore(facts, won)
+        let followed = FindReplaced(facts, won) ?? FindFlaggedBefore(facts, won)
         from old in state.Absent
         where old.Member == followed && old.Kind is Absence.Down or Absence.Left && old.Since.At <= won.At
         let name = facts.NameOf(successor.Member)
@@ -128,6 +128,14 @@ internal static class StaleReplicas
             || Resets.IsReset(facts, found))
         is { Kind: LogEventKind.Following, Address: >= 0 } request ? ReplicationPeers.FindAsked(facts, request) : null;
 
+    /// <summary>Returns the primary that a node followed when it won an election; null if no line tells.</summary>
+    /// <remarks>It can win within a second of turning to that one, and report its takeover in two lines.</remarks>
+    public static int? FindReplaced(LogFacts facts, LogEvent won)
+    {
+        var first = facts.By(won.Author, won.At - Moment, won.At).FirstOf(found => found.Kind == LogEventKind.Promoted);
+        return FindPrimary(facts, won.Author, (first ?? won).At - TimeSpan.FromTicks(1));
+    }
+
     // A replica is missed only a timeout after it got its last write. One that has seen the end of its primary has all.
     private static bool MayHaveRunWithout(LogFacts facts, AbsentMember primary, AbsentMember replica) =>
         replica.Since.At - primary.Since.At <= MaxDetection
@@ -144,7 +152,7 @@ internal static class StaleReplicas
     private static bool MayBeReplaced(LogFacts facts, AbsentMember absent) => HasSuccessor(facts, absent)
         || (ReplicaCauses.IsPrimary(facts, absent.Member) && facts.Within(absent.Since.At, facts.End).Any(found =>
             UnseenPromotions.IsVoteForUnseenWinner(facts, found)
-            || (found.Kind == LogEventKind.Promoted && FindPrimary(facts, found.Author, found.At - Moment) is null)));
+            || (found.Kind == LogEventKind.Promoted && FindReplaced(facts, found) is null)));
 
     // A primary that rejects the password of its replica runs, and can take writes.
     private static bool HasAnsweredSince(LogFacts facts, LogEvent loss, LogEvent won) => facts
@@ -274,7 +282,7 @@ internal static class StaleReplicas
             && IsOfPrimary(facts, before));
 
     private static LogEvent? FindRestartOfPrimary(LogFacts facts, LogEvent won) =>
-        FindPrimary(facts, won.Author, won.At - Moment) is { } primary
+        FindReplaced(facts, won) is { } primary
         && facts.By(primary, won.At, facts.End).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started } start
             ? start : null;
 

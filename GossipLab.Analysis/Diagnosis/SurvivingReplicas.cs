@@ -113,7 +113,7 @@ internal sealed record SurvivingReplicas(LogEvent Start, List<int> Known)
     private static bool WasReplacedBy(LogFacts facts, int member, LogEvent start) =>
         facts.By(start.Author, TimeSpan.MinValue, start.At).LastOf(found => found.Kind == LogEventKind.Promoted)
             is { } won
-        && StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) == member
+        && StaleReplicas.FindReplaced(facts, won) == member
         && facts.OutagesOf(member).Any(outage => outage.IsOpen && outage.From <= won.At + Shortly);
 
     // Returns null if the lines do not tell.

@@ -61,7 +61,7 @@ internal static class TakeoverSplits
 
     // Flags stay for a while after the former primary has become a replica.
     private static bool HasYielded(LogFacts facts, LogEvent won) =>
-        StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment) is { } primary
+        StaleReplicas.FindReplaced(facts, won) is { } primary
         && facts.Next(primary, LogEventKind.Following, won.At) is not null;
 
     private static string? DescribeOneSide(LogFacts facts) => FindAcrossCut(facts) is [.., var won]
@@ -84,7 +84,7 @@ internal static class TakeoverSplits
     // Until the flags come, only the silence of the old primary shows a cut. Otherwise it follows at once.
     private static IEnumerable<(LogEvent Won, int Primary)> FindUnnoticed(LogFacts facts) =>
         from won in FindTakeovers(facts, facts.Log.Events)
-        let primary = StaleReplicas.FindPrimary(facts, won.Author, won.At - Moment)
+        let primary = StaleReplicas.FindReplaced(facts, won)
         where primary is { } old && facts.Log.Members[old].HasLog && !facts.Log.IsFiltered && !WasRefused(facts, won)
             && !facts.OutagesOf(old).Any(outage => outage.IsOpen || outage.Contains(won.At))
             && !facts.By(old, won.At - Moment, facts.End).Any(found => found.Kind == LogEventKind.Following)

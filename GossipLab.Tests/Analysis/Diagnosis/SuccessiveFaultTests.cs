@@ -45,4 +45,33 @@ public sealed class SuccessiveFaultTests
     public void The_advice_to_start_a_primary_saves_its_replica_also_without_that_log() => Assert.Contains(
         "empties its replicas: first run SAVE on those",
         Of("valkey-killed-primary-without-the-log-of-its-replica").OngoingFirst[0].Advice);
+
+    // n2 leaves, returns, and is made a voter at 12:04:27. The leader stays. Then n1 is cut off, and misses it.
+    [Fact]
+    public void A_server_that_has_got_its_vote_back_is_not_said_to_lack_one() => Assert.DoesNotContain(
+        Of("consul-servers-get-their-votes-back-then-one-is-blocked").Notes,
+        note => note.Contains("not among the voters"));
+
+    // n2 and n3 are killed, and n6 is recovered as the only voter. Its last 25 lines name neither.
+    [Fact]
+    public void Tails_warn_of_a_start_beside_the_only_voter() => Assert.Contains(
+        "n6 leads without it", Of("consul-tails-after-a-recovery-with-one-voter").OngoingFirst[0].Advice);
+
+    // n6 follows n3, is given to the dead n2 at 12:07:40.292, and wins at 12:07:41.043.
+    [Fact]
+    public void A_replica_replaces_the_primary_that_it_followed_last_however_briefly() => Assert.Equal(
+        "primary, replaced by n6 at 12:07:41",
+        Of("redis-replica-wins-just-after-it-was-moved").State?.Roles.Single(row => row.State == "down").Role);
+
+    // The restart of n6 has undone cluster-require-full-coverage no. All others flag n2 too, and go on to serve.
+    [Fact]
+    public void One_node_that_refuses_after_a_verdict_of_all_is_not_the_cluster() => Assert.DoesNotContain(
+        Of("valkey-excerpts-with-one-node-that-needs-full-coverage").Interruptions,
+        one => one.Text.Contains("The cluster is unavailable"));
+
+    // n3 is killed at 12:04:38, fails to start eight times, is flagged at 12:05:01, and runs again at 12:05:12.
+    [Fact]
+    public void A_kill_and_the_failed_starts_after_it_are_one_incident() => Assert.Matches(
+        "a crash or a kill. n3 failed to start at 12:04:38",
+        Assert.Single(Of("valkey-kill-then-starts-with-a-damaged-file").Incidents).Title);
 }

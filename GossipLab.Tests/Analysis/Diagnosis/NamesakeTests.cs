@@ -1,0 +1,28 @@
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>The agent on the machine n6 starts under the name of n4, which runs on. Consul 1.7.3.</summary>
+public sealed class NamesakeTests
+{
+    // It is shut down at 12:08:10, and started as n6 at 12:08:16.
+    [Fact]
+    public void The_shutdown_of_a_namesake_is_not_that_of_the_member()
+    {
+        var diagnosis = Of("consul-namesake-is-shut-down-and-renamed");
+
+        Assert.Equal("At the end of the logs, 12:08:16, no member is listed as failed.", diagnosis.State?.Headline);
+        Assert.All(diagnosis.Incidents, incident => Assert.StartsWith("If it recurs", incident.Advice));
+    }
+
+    // It is started as n6 at 11:58:32. Then n3 restarts with a wrong key, and misses all others.
+    [Fact]
+    public void A_conflict_of_names_ends_with_the_new_name_and_leaves_no_further_member()
+    {
+        var diagnosis = Of("consul-namesake-is-renamed-before-a-wrong-key");
+
+        var conflict = Assert.Single(diagnosis.Causes, cause => cause.Title.StartsWith("Two addresses"));
+        Assert.EndsWith("until 11:58:32, now over", diagnosis.Describe(conflict));
+        Assert.Equal(6, diagnosis.Log.Members.Count);
+    }
+}
