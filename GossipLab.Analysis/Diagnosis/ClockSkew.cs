@@ -49,7 +49,8 @@ internal sealed record ClockSkew(int Author, TimeSpan Shift, SkewKind Kind)
     /// <summary>Returns a note if some of the skews are only possible; otherwise null.</summary>
     public static string? DescribePossible(ClusterLog log, List<ClockSkew> skews)
     {
-        var possible = skews.FindAll(skew => skew.Kind == SkewKind.Possible && !Namesakes.IsOne(log, skew.Author));
+        var possible = skews.FindAll(skew => skew.Kind == SkewKind.Possible
+            && log.Members[skew.Author].Namesake is null);
         var names = possible.ConvertAll(skew => log.Members[skew.Author].Name);
         return names.Count == 0 ? null : "This answer holds only if the clocks agree, which no line confirms for "
             + $"{LogFacts.List(names)}: other logs have similar reports at other times. A freeze or a cut can cause "

@@ -288,7 +288,7 @@ public sealed record LogMember(string Name)
     /// <summary>The later of two logs that both start under its name; null without such.</summary>
     internal SecondLog? SecondLog { get; init; }
 
-    /// <summary>Another agent that has started under its name while it ran; null if none is known.</summary>
+    /// <summary>Its start under the name of another agent, which nobody has listed; null without such.</summary>
     internal Namesake? Namesake { get; init; }
 
     /// <summary>The ends of its processes that systemd reports, in the order of time.</summary>

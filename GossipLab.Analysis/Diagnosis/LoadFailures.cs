@@ -55,7 +55,7 @@ internal static class LoadFailures
         {
             var place = joined.FindIndex(end => Consistency.IsEnd(end) && end.Members.SequenceEqual(failed.Members)
                 && end.Period.Until - failed.Period.Until is { } lead && lead.Duration() <= Ending
-                && end.Period.From > failed.Period.From);
+                && end.Outages.Count > 0 && end.Period.From > failed.Period.From);
             if (place >= 0)
             {
                 joined[place] = Join(joined[place], failed);
@@ -105,7 +105,7 @@ internal static class LoadFailures
         Advice = $"{end.Advice} If a start fails again: {failed.Advice}",
         From = failed.From,
         Share = end.Share + failed.Share,
-        Period = end.Period with { From = failed.Period.From, Basis = TimeBasis.Latest },
+        Period = end.Period with { From = failed.Period.From },
         For = [.. failed.For, .. end.For],
     };
 }

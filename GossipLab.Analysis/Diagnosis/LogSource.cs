@@ -41,8 +41,8 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The log before it in the same file, with the time of its last line; null if there is none.</summary>
     public (LogSource Source, TimeSpan Last)? Follows { get; init; }
 
-    /// <summary>Another agent that has started under the name of its author; null if none is known.</summary>
-    public Namesake? Namesake { get; set; }
+    /// <summary>Its start, if that was under the name of another agent; otherwise null.</summary>
+    public Namesake? Namesake { get; private set; }
 
     /// <summary>What notices a line that a filter for trouble would have dropped.</summary>
     public FilteredLogs Filter { get; } = new();
@@ -166,9 +166,12 @@ internal sealed class LogSource(int index, string path)
     /// <summary>Records the name under which the member ran before the log begins.</summary>
     public void AddFormerName(string name) => _ownNames.Insert(0, name);
 
-    /// <summary>Replaces the names under which the member started, because they belong to another.</summary>
-    public void Rename(string name)
+    /// <summary>Replaces the only name under which the member started, because it belongs to another.</summary>
+    /// <param name="name">The new name.</param>
+    /// <param name="restart">When its file goes on under another name; null if it does not.</param>
+    public void Rename(string name, TimeSpan? restart)
     {
+        Namesake = new Namesake(_ownNames[0], Path, restart);
         _ownNames.Clear();
         _ownNames.Add(name);
     }

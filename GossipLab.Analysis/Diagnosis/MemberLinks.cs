@@ -396,7 +396,7 @@ internal sealed partial class MemberLinks(
         var started = logs.Where(log => log is { HasTimes: true, OwnNames: [_, ..] }).OrderBy(log => log.First);
         return started.ToList() is [var older, var newer] && older.Path != newer.Path
             && newer.First - older.First > margin
-            ? new(newer.Index, newer.Path, newer.First, Overlaps: older.Last - newer.First > margin) : null;
+            ? new SecondLog(newer.Path, newer.First, Overlaps: older.Last - newer.First > margin) : null;
     }
 
     // So that n10 follows n9.

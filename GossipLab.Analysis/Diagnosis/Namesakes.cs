@@ -2,18 +2,23 @@ using System.Runtime.InteropServices;
 
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>An agent that has started under the name of another, which ran on.</summary>
+/// <summary>The start of an agent under the name of another, which ran on.</summary>
+/// <param name="Name">That name.</param>
 /// <param name="Path">Path of its log.</param>
 /// <param name="Renamed">When that file goes on under another name; null if it does not.</param>
-internal sealed record Namesake(string Path, TimeSpan? Renamed);
+internal sealed record Namesake(string Name, string Path, TimeSpan? Renamed);
 
 /// <summary>
-/// Names such agents after their files. Otherwise their starts, shutdowns and errors would count as those of
-/// the member that has the name. Seen with Consul 1.7.3.
+/// Names such agents after their files. Otherwise their starts, shutdowns and errors would count as those of the member
+/// that has the name. Seen with Consul 1.7.3.
 /// </summary>
 internal static class Namesakes
 {
     private const int MaxNamesakes = 8;
+
+    // In a small cluster, each member probes each other one within seconds.
+    private const int MaxSmall = 10;
+    private static readonly TimeSpan Joining = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Starting = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(20);
 
@@ -25,69 +30,82 @@ internal static class Namesakes
     public static bool Separate(
         ClusterLog log, IReadOnlyList<LogSource> sources, NameTable names, List<LogEvent> events)
     {
-        if (!log.Members.Any(member => member.SecondLog is not null))
+        var conflicts = log.Events.Where(found => found.Kind == LogEventKind.AddressConflict)
+            .Select(found => found.Subject).Distinct().Take(MaxNamesakes).ToList();
+        if (conflicts.Count == 0)
         {
             return false;
         }
 
         var facts = new LogFacts(log);
-        var hasChanged = false;
-        foreach (var member in facts.Authors.Where(one => log.Members[one].SecondLog is not null).Take(MaxNamesakes))
+        foreach (var member in conflicts)
         {
-            if (Find(facts, member) is not { } second)
+            var latest = log.Members[member].Sources.Select(index => sources[index])
+                .Where(source => source is { HasTimes: true, OwnNames: [_] }).MaxBy(source => source.First);
+            if (latest is not null && IsSecondAgent(facts, member, latest))
             {
-                continue;
-            }
-
-            var source = sources[second.Source];
-            var parts = sources.Where(one => one != source && one.Path == source.Path && one.HasTimes).ToList();
-            var renamed = parts.Where(one => one.First > source.Last).Min(one => (TimeSpan?)one.First);
-            var owner = sources[log.Members[member].Sources.First(other => other != second.Source)];
-            var name = parts.SelectMany(part => part.OwnNames).LastOrDefault()
-                ?? (names.Contains(source.Name) ? source.Path : source.Name);
-            if (names.Add(name) is >= 0 and var number)
-            {
-                Rename(source, names, number, events);
-                owner.Namesake = new Namesake(source.Path, renamed);
-                hasChanged = true;
+                Rename(latest, sources, names, events);
             }
         }
 
-        return hasChanged;
+        return sources.Any(source => source.Namesake is not null);
     }
 
-    /// <summary>Returns whether a member has started under the name of another, which nobody lists.</summary>
-    public static bool IsOne(ClusterLog log, int member) => log.Members[member].Paths
-        .Any(path => log.Members.Any(owner => owner.Namesake?.Path == path));
+    /// <summary>Returns the start of another agent under the name of a member; null if none is known.</summary>
+    public static Namesake? Of(ClusterLog log, int member) => log.Members.Select(other => other.Namesake)
+        .FirstOrDefault(namesake => namesake?.Name == log.Members[member].Name);
 
-    // It lists itself under that name too, with its own address.
-    private static void Rename(LogSource source, NameTable names, int name, List<LogEvent> events)
+    private static bool IsSecondAgent(LogFacts facts, int member, LogSource source)
     {
-        foreach (ref var found in CollectionsMarshal.AsSpan(events))
+        var second = facts.Log.Members[member].SecondLog;
+        if (second?.First != source.First && !IsListedElsewhere(facts, member, source))
         {
-            if (found is { Kind: LogEventKind.Joined, Subject: >= 0 } && found.Author == source.Index
-                && source.OwnNames.Contains(names.Names[found.Subject]))
-            {
-                found = found with { Subject = name };
-            }
-        }
-
-        source.Rename(names.Names[name]);
-    }
-
-    private static SecondLog? Find(LogFacts facts, int member)
-    {
-        if (facts.Log.Members[member].SecondLog is not { } second
-            || !facts.About(member).Any(found => found.Kind == LogEventKind.AddressConflict))
-        {
-            return null;
+            return false;
         }
 
         // The first agent can be quiet. Had it ended, the others would miss its address.
-        var until = second.First + Detection;
-        var isReached = facts.Authors.Any(other => other != member && facts.Log.Members[other].Last > until)
-            && !facts.OutagesOf(member).Any(one => one.From <= until && (one.IsOpen || one.End >= second.First))
-            && !facts.About(member, second.First - Starting, until).Any(found => found.Kind == LogEventKind.Left);
-        return second.Overlaps || isReached ? second : null;
+        var until = source.First + Detection;
+        var watchedUntil = facts.Size <= MaxSmall ? source.First + Joining : until;
+        var isReached = facts.End > watchedUntil
+            && facts.Authors.Any(other => other != member && facts.Log.Members[other].First < source.First)
+            && !facts.OutagesOf(member).Any(one => one.From <= until && (one.IsOpen || one.End >= source.First))
+            && !facts.About(member, source.First - Starting, until).Any(found => found.Kind == LogEventKind.Left);
+        return second?.Overlaps == true || isReached;
+    }
+
+    // Without the log of the first agent, the others show that it has another address.
+    private static bool IsListedElsewhere(LogFacts facts, int member, LogSource source)
+    {
+        var joins = facts.About(member).Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })
+            .ToLookup(found => found.Author == member, found => found.Address);
+        return facts.Log.Members[member].Sources.Count == 1 && joins[true].Distinct().ToList() is [var own]
+            && joins[false].Any() && !joins[false].Contains(own)
+            && facts.About(member, source.First, source.First + Joining)
+                .Any(found => found.Kind == LogEventKind.AddressConflict);
+    }
+
+    private static void Rename(
+        LogSource source, IReadOnlyList<LogSource> sources, NameTable names, List<LogEvent> events)
+    {
+        var parts = sources.Where(one => one != source && one.Path == source.Path && one.HasTimes).ToList();
+        var isFree = !names.Contains(source.Name) && sources.Except(parts).Count(one => one.Name == source.Name) == 1;
+        var name = parts.SelectMany(part => part.OwnNames).LastOrDefault() ?? (isFree ? source.Name : source.Path);
+        var number = names.Add(name);
+        if (number < 0)
+        {
+            return;
+        }
+
+        // It lists itself under the old name too, with its own address.
+        foreach (ref var found in CollectionsMarshal.AsSpan(events))
+        {
+            if (found is { Kind: LogEventKind.Joined, Subject: >= 0 } && found.Author == source.Index
+                && names.Names[found.Subject] == source.OwnNames[0])
+            {
+                found = found with { Subject = number };
+            }
+        }
+
+        source.Rename(name, parts.Where(one => one.First > source.Last).Min(one => (TimeSpan?)one.First));
     }
 }

@@ -19,7 +19,7 @@ internal static class ReservedNames
     public static LikelyCause WithNamesake(LogFacts facts, LikelyCause cause)
     {
         if (cause is not { Kind: FaultKind.NameConflict, Members: [var member] }
-            || facts.Log.Members[member].Namesake is not { } namesake)
+            || Namesakes.Of(facts.Log, member) is not { } namesake)
         {
             return cause;
         }
@@ -55,7 +55,7 @@ internal static class ReservedNames
         var names = EventIndex.Within(facts.Log.Side.Of(LogEventKind.NameRefused), own.At - Moment, own.At + Moment)
             .Select(found => found.Subject).Distinct().ToList();
         return names is [var owner]
-            && (facts.Log.Members[owner].Namesake is not null || facts.Log.Members[owner].Last > own.At - Starting)
+            && (Namesakes.Of(facts.Log, owner) is not null || facts.Log.Members[owner].Last > own.At - Starting)
             && facts.Log.Side.Of(LogEventKind.NameTaken).All(found => found.Subject != owner) ? owner : null;
     }
 

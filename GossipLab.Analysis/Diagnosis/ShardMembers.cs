@@ -21,7 +21,6 @@ internal static class ShardMembers
     public const string NotFlagged = "not flagged";
 
     private const string MayBeDown = "may be down";
-    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns a row for each log, those of one shard together; empty if under two tell a role.</summary>
     public static List<ShardMember> Of(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)

@@ -242,7 +242,7 @@ internal static class SilentMembers
 
         // A namesake takes the member that has its name for itself.
         var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(MaxNewcomers)
-            .Where(join => !Namesakes.IsOne(facts.Log, join.Author)).ToList();
+            .Where(join => facts.Log.Members[join.Author].Namesake is null).ToList();
         var verdicts = facts.Echoes.Where(found => found.IsFailure).ToLookup(found => found.Subject);
         var removals = facts.Log.ServerRemovals.ToLookup(found => found.Subject);
         return quiet.FindAll(member => IsUnknownToNewcomer(facts, member, joins)

@@ -25,4 +25,18 @@ public sealed class NamesakeTests
         Assert.EndsWith("until 11:58:32, now over", diagnosis.Describe(conflict));
         Assert.Equal(6, diagnosis.Log.Members.Count);
     }
+
+    [Theory]
+    [InlineData("n1 n2 n3 n4 n5 n6")]
+    [InlineData("n1 n2 n3 n5 n6")]
+    public void A_namesake_is_recognized_before_its_new_start_also_without_the_log_of_the_member(string logs)
+    {
+        var lines = LinesOf("sequences/consul-namesake-is-shut-down-and-renamed").GroupBy(line => line.Author)
+            .Where(own => logs.Contains(own.Key))
+            .SelectMany(own => own.TakeWhile(line => !line.Text.Contains("T12:08:16")));
+
+        var diagnosis = Diagnose(TextOf(lines));
+
+        Assert.DoesNotContain(diagnosis.State!.Absent, absent => diagnosis.Log.Members[absent.Member].Name == "n4");
+    }
 }
