@@ -192,8 +192,9 @@ internal static class FailedStarts
             + $"{facts.TimeOf(failure.At)} failed, and no later one follows.";
     }
 
-    // A port or a file that is in use shows that an earlier process still runs.
-    private static string? FindError(LogFacts facts, int member)
+    /// <summary>Returns the error of a start with which the log of a member ends; null if there is none.</summary>
+    /// <remarks>A port or a file that is in use does not count: it shows that an earlier process still runs.</remarks>
+    public static string? FindError(LogFacts facts, int member)
     {
         if (facts.By(member).LastOrDefault() is not { Kind: LogEventKind.StartFailed } last
             || facts.Log.Members[member].Last - last.At > Ending)

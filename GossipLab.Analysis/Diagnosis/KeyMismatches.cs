@@ -14,6 +14,9 @@ internal static class KeyMismatches
     // Both ends of a connection write their lines within this time, also if their clocks differ a little.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
+    // An agent tries to join every 30 s.
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(35);
+
     /// <summary>Ties the lines about a sender to the member whose joins fail at the same times.</summary>
     /// <remarks>The receivers name only an address, and a log without its start does not tell its own.</remarks>
     public static ClusterLog TieSenders(ClusterLog log)
@@ -119,7 +122,9 @@ internal static class KeyMismatches
 
         if (exclusion is not { Member: var member, AcceptedAt: { } accepted })
         {
-            return default;
+            // No line need tie the return of an agent to an address that has never joined.
+            var isSilent = facts.Log.Members[exclusion.Member].IsAddress && facts.End - lastLines[0].At > MaxRetry;
+            return isSilent ? new IncidentPeriod(exclusion.From, Until: null) { LastSeen = lastLines[0].At } : default;
         }
 
         var refusals = lastLines.FindAll(last =>

@@ -165,25 +165,34 @@ internal static class MajorityLosses
     // A replica that has taken over behind a cut is still flagged when the others learn that it has slots.
     private static HashSet<LogEvent> FindRefusalsForOldFlags(ClusterLog log)
     {
-        var takeovers = log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true })
-            .TakeLast(MaxStarts).ToList();
-        if (takeovers.Count == 0)
+        var turns = log.Events.Where(found => found.Kind == LogEventKind.Mentioned).TakeLast(MaxStarts).ToList();
+        if (turns.Count == 0)
         {
             return [];
         }
 
         var events = EventIndex.AsArray(log.Events);
         var written = new EventIndex(log, found => found.Author);
-        var mentions = new EventIndex(log, found => found.Subject, found => found.Kind == LogEventKind.Mentioned);
+        var forced = events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }).ToList();
         return
         [
-            .. from won in takeovers
-               from turn in mentions.Of(won.Author, won.At, TimeSpan.MaxValue).Take(1)
-               from refusal in EventIndex.Within(events, turn.At - Moment, turn.At + Moment)
-               where refusal.Kind == LogEventKind.Unavailable
-               where ListsAsFailed(written.Of(refusal.Author, TimeSpan.MinValue, refusal.At), won.Author)
+            .. from turn in turns
+               from refusal in EventIndex.Within(events, turn.At - Together / 2, turn.At + Together / 2)
+                   .Where(found => found.Kind == LogEventKind.Unavailable).Take(MaxStarts)
+               where ((refusal.At - turn.At).Duration() <= Moment && IsFirstNews(turn)) || EndsWithFlag(refusal, turn)
+               where ListsAsFailed(written.Of(refusal.Author, TimeSpan.MinValue, refusal.At), turn.Subject)
                select refusal,
         ];
+
+        bool IsFirstNews(LogEvent turn) => forced.Exists(won => won.Author == turn.Subject && turn == turns
+            .FirstOf(other => other.Subject == won.Author && other.At >= won.At));
+
+        // Each node learns that with its own next ping, and serves again as it clears the flag.
+        bool EndsWithFlag(LogEvent refusal, LogEvent turn) =>
+            written.Next(refusal.Author, LogEventKind.Available, refusal.At) is { } end
+            && written.Of(refusal.Author, end.At - Moment / 10, end.At)
+                .Any(found => found.Kind == LogEventKind.Joined && found.Subject == turn.Subject)
+            && !written.Of(refusal.Author, refusal.At - Moment, refusal.At).Any(found => found.IsFailure);
     }
 
     // Nobody clears the flag of an old id. A second verdict of the same process is therefore about the new one.

@@ -246,8 +246,8 @@ internal static class RaftPort
         {
             yield return $"{facts.NameOf(found.Author)} was not among the voters of Raft at {facts.TimeOf(found.At)}, "
                 + "and no election follows. Only a leader can give a vote to a new server, or to one that it has "
-                + "removed. So this one does not restore the majority: bring back the other servers. If they run and "
-                + "reach each other, wait for their election.";
+                + "removed. So if there is none, this one does not restore the majority: bring back the other servers. "
+                + "If they run and reach each other, wait for their election.";
         }
 
         foreach (var removal in FindRemovedVoters(facts).Take(MaxNotes))
@@ -346,7 +346,12 @@ internal static class RaftPort
     {
         var later = facts.Log.Elections.Where(one => one.At > found.At).ToList();
         return !later.Exists(one => one.IsElection) && !facts.Log.VoteChanges.Any(change => change.At > found.At)
-            && later.Exists(one => one.Kind == LogEventKind.LeaderMissing && one.Author != found.Author);
+            && later.Exists(one => one.Kind == LogEventKind.LeaderMissing && one.Author != found.Author
+                && (facts.Servers.Contains(one.Author) || !facts.Servers.Any(MayLead)));
+
+        // A client also misses the leader if it asks that very server.
+        bool MayLead(int server) => RaftServers.Leads(facts, server) && !facts.HasLeft(server)
+            && !facts.OutagesOf(server).Any(outage => outage.IsOpen);
     }
 
     /// <summary>Returns the incident of a server whose end only refused connections show.</summary>

@@ -59,17 +59,14 @@ internal static class ReservedNames
             && facts.Log.Side.Of(LogEventKind.NameTaken).All(found => found.Subject != owner) ? owner : null;
     }
 
-    // Without a leader, it applies that log only after the next election.
+    // Without a leader, it applies that log only after the next election. A tail can lack its start.
     private static bool IsRepeated(LogFacts facts, LogEvent refusal)
     {
-        if (facts.By(refusal.Author, TimeSpan.MinValue, refusal.At).LastOf(one => one.Kind == LogEventKind.Started)
-            is not { } start)
-        {
-            return false;
-        }
-
-        var election = facts.Log.Elections.FirstOf(one => one.IsElection && one.At > start.At);
-        return refusal.At - start.At <= Starting || (refusal.At - election?.At)?.Duration() <= Applying;
+        var start = facts.By(refusal.Author, TimeSpan.MinValue, refusal.At)
+            .LastOf(one => one.Kind == LogEventKind.Started);
+        var elections = facts.Log.Elections.Where(one => one.IsElection && !(one.At <= start?.At));
+        return refusal.At - start?.At <= Starting
+            || (start is null ? elections : elections.Take(1)).Any(one => (refusal.At - one.At).Duration() <= Applying);
     }
 
     private static LikelyCause Describe(LogFacts facts, int agent, List<LogEvent> refusals)
@@ -115,6 +112,11 @@ internal static class ReservedNames
             Period = new IncidentPeriod(refusals[0].At, (accepted ?? left)?.At) { LastSeen = last },
             For = [new($"{LogFacts.Count(attempts, "attempt")} failed.", facts.LinesOf(refusals))],
         };
+        if (facts.Log.Members[agent].Namesake is { } namesake && !(namesake.Renamed < refusals[0].At))
+        {
+            return OfNamesake(cause, name, namesake.Name);
+        }
+
         return refusals[0].Kind == LogEventKind.NameTaken && FindOwner(facts, refusals[0]) is { } owner
             ? OfNamesake(cause, name, facts.NameOf(owner)) : cause;
     }

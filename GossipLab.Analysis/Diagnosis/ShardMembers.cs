@@ -143,6 +143,7 @@ internal static class ShardMembers
     {
         var mayBeMissed = facts.Log.Members[member].IsAnonymous && state.Absent.Any(one =>
             !facts.Log.Members[one.Member].HasFile && facts.By(member).All(found => found.Subject != one.Member));
+        var last = facts.Log.Members[member].Last.GetValueOrDefault();
         return member switch
         {
             _ when LastEvidence.FindEnded(facts, state.Absent).Contains(member) => MayBeDown,
@@ -150,6 +151,10 @@ internal static class ShardMembers
             _ when state.Refusing.Contains(member) => "refused commands",
             _ when ReplicaCauses.FindLastingLoss(facts, member) is not null => "lost its primary",
             _ when state.MayLackMembers || facts.OutagesOf(member).Any(outage => outage.IsOpen) => Unknown,
+
+            // Tails can all begin after the verdict on a node that has ended.
+            _ when facts.Authors.All(other => other == member
+                || LogCoverage.BeginsAfter(facts.Log.Members[other], last)) => Unknown,
             _ => NotFlagged,
         };
     }

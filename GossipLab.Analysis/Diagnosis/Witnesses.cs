@@ -76,7 +76,7 @@ internal static class Witnesses
         Absence.Left or Absence.LeftOrRemoved or Absence.Removed or Absence.LeftEarlier or Absence.GoneFromSecondPool
             or Absence.Replaced or Absence.NotRejoined or Absence.Silent or Absence.Suspected or Absence.Reset => false,
         Absence.Down => OwnLines.FindFinalShutdown(facts, absent.Member) is null
-            && !ReportedExits.IsDown(facts, absent.Member)
+            && !ReportedExits.IsDown(facts, absent.Member) && FailedStarts.FindError(facts, absent.Member) is null
             && facts.By(absent.Member).LastOrDefault() is { IsLoadFailure: false, IsCrash: false },
         _ => true,
     };

@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -39,4 +40,22 @@ public sealed class NamesakeTests
 
         Assert.DoesNotContain(diagnosis.State!.Absent, absent => diagnosis.Log.Members[absent.Member].Name == "n4");
     }
+
+    // Here the name is that of n5. Only the servers write under which name they refuse an agent.
+    [Fact]
+    public void The_logs_of_the_clients_alone_tell_whose_name_was_refused() => Assert.Contains(
+        Of("consul-namesake-in-the-logs-of-clients").Causes,
+        cause => cause.Title.EndsWith("it runs under the name n5, which another agent has."));
+
+    // The namesake is renamed at 12:22:09. n3, whose tail lacks its start, gets a leader at 12:24:49.
+    [Fact]
+    public void Refusals_that_a_server_applies_after_an_election_are_not_new() => Assert.DoesNotContain(
+        Of("consul-tails-with-refusals-that-are-applied-again").Causes, cause => cause.Kind == FaultKind.Rejected);
+
+    // Its key is corrected at 12:21:32, and it then starts under a used name. Its log is missing.
+    [Fact]
+    public void A_wrong_key_of_an_address_that_has_missed_its_next_attempt_is_not_known_to_last() => Assert.Equal(
+        IncidentStatus.Unknown,
+        Of("consul-wrong-key-then-a-used-name-without-that-log").Causes
+            .Single(cause => cause.Kind == FaultKind.KeyMismatch).Period.Status);
 }

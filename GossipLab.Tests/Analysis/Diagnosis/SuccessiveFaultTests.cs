@@ -74,4 +74,34 @@ public sealed class SuccessiveFaultTests
     public void A_kill_and_the_failed_starts_after_it_are_one_incident() => Assert.Matches(
         "a crash or a kill. n3 failed to start at 12:04:38",
         Assert.Single(Of("valkey-kill-then-starts-with-a-damaged-file").Incidents).Title);
+
+    // raft remove-peer takes the vote of n2. n1 leads on, and the client n6 happens to ask n2.
+    [Fact]
+    public void One_client_without_a_leader_does_not_show_a_lost_majority() => Assert.DoesNotContain(
+        Of("consul-follower-is-removed-on-request").Notes, note => note.Contains("restore the majority"));
+
+    // n6 takes over behind a cut. After the repair, the others refuse commands until each has cleared its flag. n1 has
+    // done that in time, and serves on.
+    [Theory]
+    [InlineData("")]
+    [InlineData("n6")]
+    public void A_node_that_does_not_share_a_refusal_for_an_old_flag_has_not_stood_still(string missing)
+    {
+        var lines = LinesOf("sequences/redis-nodes-learn-of-a-takeover-in-turn").Where(line => line.Author != missing);
+
+        var diagnosis = Diagnose(TextOf(lines));
+
+        Assert.DoesNotContain(diagnosis.Incidents, incident => incident.Title.StartsWith("n1"));
+    }
+
+    // The other logs end at 12:25:29. The start of n2 at 12:25:52 fails within milliseconds.
+    [Fact]
+    public void A_start_that_fails_shows_that_a_node_is_down_without_a_further_witness() => Assert.StartsWith(
+        "At the end of the logs, 12:25:52, n2 is down",
+        Of("redis-starts-fail-after-the-other-logs-end").State?.Headline);
+
+    // n1 is killed at 12:27:41. The last 25 lines of each other log begin after the verdict on it.
+    [Fact]
+    public void A_node_whose_log_ends_before_all_others_begin_has_no_known_state() =>
+        Assert.Equal("unknown", Of("valkey-tails-after-the-verdict-on-a-primary").State?.Roles[0].State);
 }
