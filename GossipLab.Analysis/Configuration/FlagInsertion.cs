@@ -34,6 +34,11 @@ internal static class FlagInsertion
     {
         var text = CommentMask.Apply(reading.Found.Text.Text);
         var end = agent.EndIn(text);
+        if (!agent.TakesQuotedFlag(reading.Found.Text, end))
+        {
+            yield break;
+        }
+
         if (end < text.Length && text[end] is '"' or '\'')
         {
             var quote = text[end];

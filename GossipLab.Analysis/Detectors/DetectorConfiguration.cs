@@ -402,7 +402,7 @@ public sealed partial class DetectorConfiguration
             return null;
         }
 
-        var end = text.Text.AsSpan().TrimEnd().Length;
+        var end = YamlReader.EndOfFirstDocument(text.Text);
         var newline = Text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
         return text.InWhole(new TextEdit(end, 0, $"{(end > 0 ? newline : "")}{LineOf(node)}"));
     }

@@ -6,7 +6,7 @@ namespace GossipLab.Analysis.Configuration.Syntax;
 /// Hides the comments of a text whose language is not known: <c>#</c> and <c>//</c> at the start of a word and outside
 /// of quotes, <c>;</c> at the start of a line, and <c>/* … */</c>. The copy that kubectl keeps of a manifest in an
 /// annotation has no effect either, nor has a command that a later part of a unit of systemd clears.
-/// Both are hidden too.
+/// Both are hidden too, and so is text that only mentions a command: a title, a message, a pattern for processes.
 /// </summary>
 internal static partial class CommentMask
 {
@@ -58,8 +58,18 @@ internal static partial class CommentMask
             BlankClearedCommands(text, masked);
         }
 
+        Regex[] mentions = [Description(), TaskName(), Message(), ProcessPattern()];
+        foreach (var mention in mentions.SelectMany(pattern => pattern.Matches(text)))
+        {
+            Blank(masked.AsSpan(mention.Groups["text"].Index, mention.Groups["text"].Length));
+        }
+
         return new string(masked);
     }
+
+    /// <summary>Returns the patterns in quotes with which a text looks for processes, as pgrep does.</summary>
+    public static IEnumerable<string> ProcessPatternsIn(string text) =>
+        ProcessPattern().Matches(text).Select(found => found.Groups["text"].Value);
 
     // Source: systemd.service(5). "systemctl cat" prints a unit and then its overrides.
     private static void BlankClearedCommands(string text, char[] masked)
@@ -113,4 +123,24 @@ internal static partial class CommentMask
     // kubectl writes it as one line of JSON.
     [GeneratedRegex(LastApplied + @": *\|[-+]?\r?\n +(?<copy>\{.*)", RegexOptions.NonBacktracking)]
     private static partial Regex Copy();
+
+    [GeneratedRegex("""^(?:Description=|[ \t]*description: +["']?)(?<text>[^"'\s|>][^"'\n]*)""",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Description();
+
+    // The names of containers and variables are one word.
+    [GeneratedRegex("""^ *- name: +["']?(?<text>[A-Za-z]+ +[A-Za-z][^"'\n]*)""",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex TaskName();
+
+    // A line that goes into a file has more after its quotes, or no flag.
+    [GeneratedRegex("""^[ \t]*echo +["'](?<text>[A-Za-z][^"'\n]* -[^"'\n]*)["'][ \t\r]*$""",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Message();
+
+    // The words are those of a shell, or the items of a list.
+    [GeneratedRegex(
+        """\b(?:pgrep|pkill|ps [^|\n]*\| *e?grep)["',]*(?: +["']?-[\w-]+["',]*)* +\\?["'](?<text>[^"'\\\n]*)""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex ProcessPattern();
 }

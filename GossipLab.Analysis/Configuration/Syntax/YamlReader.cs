@@ -34,6 +34,25 @@ internal sealed class YamlReader
     /// <exception cref="ConfigurationError">The text is not YAML that this class can read completely.</exception>
     public static ConfigurationEntry ReadExactly(string text) => Read(text, isExact: true);
 
+    /// <summary>Returns the end of the last line with text in the first document; 0 if a text is blank.</summary>
+    public static int EndOfFirstDocument(string text)
+    {
+        var hasContent = false;
+        foreach (var range in text.AsSpan().Split('\n'))
+        {
+            var line = text.AsSpan(range).TrimEnd();
+            var isMark = line is "---" or "..." or ['-', '-', '-', ' ', ..] or ['.', '.', '.', ' ', ..];
+            if (isMark && hasContent)
+            {
+                return text.AsSpan(..range.Start).TrimEnd().Length;
+            }
+
+            hasContent |= !isMark && line.TrimStart() is [not ('#' or '%'), ..];
+        }
+
+        return text.AsSpan().TrimEnd().Length;
+    }
+
     private static ConfigurationEntry Read(string text, bool isExact)
     {
         var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block, Length = text.Length };

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
 
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
@@ -35,6 +36,25 @@ internal sealed partial class AgentCommandLine(string name)
 
         return found.Success ? found.Index + found.Length : 0;
     }
+
+    /// <summary>Returns whether a flag with quotes can follow the command without breaking anything.</summary>
+    /// <remarks>
+    /// A variable and ssh split it into words again. A pattern for the process that has the next word would no longer
+    /// match.
+    /// </remarks>
+    /// <param name="text">The text with the command.</param>
+    /// <param name="end">The position after the command.</param>
+    public bool TakesQuotedFlag(EmbeddedText text, int end)
+    {
+        var line = text.Text.AsSpan(0, end);
+        line = line[(line.LastIndexOf('\n') + 1)..];
+        return !SplitAgain().IsMatch(line) && !CommentMask.ProcessPatternsIn(text.Whole)
+            .Any(pattern => EndIn(pattern) is > 0 and var after && after < pattern.Length);
+    }
+
+    [GeneratedRegex("""\bssh |\w=["'][^"']*$|\b[A-Z][A-Z0-9_]*(?:=|: +["']?)\S+ +agent$""",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex SplitAgain();
 
     [GeneratedRegex(CommandPattern, RegexOptions.NonBacktracking)]
     private static partial Regex CommandAlone();

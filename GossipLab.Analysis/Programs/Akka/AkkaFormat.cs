@@ -95,6 +95,14 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
             return $"{block.Key} comes from a substitution, which is not read, and may set another value.";
         }
 
+        // A value that is no block replaces all that was set within it before.
+        var reset = entries.SkipWhile(entry => entry.Key != Key).FirstOrDefault(entry => entry.Value != "{"
+            && Key.StartsWith($"{entry.Key}.", StringComparison.Ordinal));
+        if (reset is not null)
+        {
+            return $"{reset.Key} gets another value later, which drops the settings within it. Remove that line.";
+        }
+
         return entries.Exists(entry => IsIn(entry, $"{root}.cluster.multi-data-center"))
             ? "The detector between data centers has settings of its own, which are not judged. To check the other "
                 + "one, give a copy without multi-data-center." : null;

@@ -135,6 +135,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return $"The image here does not read the variable {ignored}. Put its flags into the command.";
         }
 
+        if (RedisServices.HasImageWithoutFlags(plain) && FlagsInVariable().IsMatch(plain))
+        {
+            return "Bitnami's images of Redis Cluster up to 7.0 ignore REDIS_EXTRA_FLAGS, and those of 7.2 were not "
+                + "checked. Use an image from 7.4 on, or put the flags into the command.";
+        }
+
         if (SetTimeout().IsMatch(plain))
         {
             return "--cluster set-timeout replaces the timeout of all running nodes: check CONFIG GET instead.";

@@ -44,6 +44,10 @@ internal static partial class RedisServices
         return services.Where(service => named.Contains(service) || !IsStandalone(CommentMask.Apply(service.Text)));
     }
 
+    /// <summary>Returns whether a text has an image that is not known to read its variable for further flags.</summary>
+    /// <remarks>Source: run.sh of redis-cluster in bitnami/containers, for 6.2, 7.0 and 7.4.</remarks>
+    public static bool HasImageWithoutFlags(string plain) => OldBitnamiImage().IsMatch(plain);
+
     // Without arguments, the official images read no file, so the server is not in cluster mode.
     private static bool IsStandalone(string service) => OfficialImage().IsMatch(service) && !Source().IsMatch(service);
 
@@ -57,6 +61,9 @@ internal static partial class RedisServices
     [GeneratedRegex("""\bimage: *["']?(?:docker\.io/)?bitnami(?:legacy)?/(?:redis|valkey)-cluster(?:[:@\s"',]|$)""",
         RegexOptions.NonBacktracking)]
     private static partial Regex BitnamiImage();
+
+    [GeneratedRegex(@"bitnami(?:legacy)?/redis-cluster:(?:[56]|7\.[02])\b", RegexOptions.NonBacktracking)]
+    private static partial Regex OldBitnamiImage();
 
     // All that can give a server settings: keys of a service, variables, mounted files, and a template.
     [GeneratedRegex(@"\b(?:command|entrypoint|env_file|build|extends|configs|volumes_from)[""']?:"
