@@ -139,7 +139,7 @@ internal static class DiagnosisSteps
         amended = amended.ConvertAll(cause => ReservedNames.WithNamesake(facts, cause));
         amended = amended.ConvertAll(cause => FailedStarts.RuleOutHang(facts, cause));
         amended = amended.ConvertAll(cause => RefusingMembers.Amend(facts, cause));
-        amended = amended.ConvertAll(cause => RestartedPrimaries.AsStandalone(facts, cause));
+        amended = amended.ConvertAll(cause => SwappedAddresses.WithFlagsOfStart(facts, cause));
         amended = amended.ConvertAll(cause => TlsFailures.WithRival(facts, NewAddresses.WithRival(facts, cause)));
         amended = amended.ConvertAll(cause => MemberReturns.Amend(facts, OwnLines.Amend(facts, cause)));
         amended = amended.ConvertAll(cause => PartialPartitions.WithRemainder(facts, causes, cause));

@@ -49,8 +49,14 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var parts = attempts.GroupBy(found => found.Kind).SelectMany(same => LogFacts.Split(same, MaxStall))
             .SelectMany(SplitByAgent).SelectMany(part => SplitAtElections(facts, part))
             .Where(part => !blocks.Exists(block => IsDuring(part[^1], block)))
-            .Where(part => !causes.Any(cause => PartialPartitions.Explains(cause, part[^1])));
+            .Where(part => !causes.Any(cause => PartialPartitions.Explains(cause, part[^1])))
+            .Where(part => !part.TrueForAll(attempt => causes.Any(cause => IsToClient(attempt, cause))));
         return [.. parts.Select(part => Of(facts, part)).Where(one => one.AreSeveral(facts))];
+
+        // A server that runs as a client has no port for requests.
+        static bool IsToClient(LogEvent attempt, LikelyCause cause) => cause.Kind == FaultKind.DemotedServer
+            && cause.Members.Contains(attempt.Subject) && attempt.At >= cause.Period.From
+            && !(attempt.At > cause.Period.Until);
     }
 
     /// <summary>Quotes a recent request of a client that failed before the lasting incidents; null for none.</summary>

@@ -39,9 +39,13 @@ internal static class NewAddresses
         var moves = facts.Log.Events.LatestFirst().Where(found => found.Kind == LogEventKind.AddressChanged)
             .DistinctBy(found => found.Subject).Except(facts.UnconfirmedAddresses)
             .Where(change => !facts.AlternatingAddresses.Contains(change) && HadOtherAddress(facts, change)).ToList();
-        return moves.Count > MaxTold ? [] : moves.OrderBy(change => change.At).Select(change =>
+        return moves.Count > MaxTold ? [] : moves.Select(FirstReport).OrderBy(change => change.At).Select(change =>
             $"{facts.NameOf(change.Subject)} has announced the new address {facts.AddressOf(change)} at "
             + $"{facts.TimeOf(change.At)}.");
+
+        // Nodes report the same change at different times, and some do so again and again.
+        LogEvent FirstReport(LogEvent last) => facts.About(last.Subject, last.At - MaxUntilFlag, last.At)
+            .First(found => found.Kind == last.Kind && found.Address == last.Address);
     }
 
     /// <summary>Returns whether a node announces such an address from a start on.</summary>

@@ -39,8 +39,8 @@ internal static class OrphanedClients
         {
             Title = $"{names} saw all servers leave, and no known line shows a join after their return at "
                 + $"{facts.TimeOf(back.At)}.",
-            Advice = $"Tell {names} to join a server, or restart them. Nobody reconnects to a member that has left. "
-                + "Leave the servers as they are if they have a leader.",
+            Advice = $"{AdviseOnLastLeader(facts)}Tell {names} to join a server, or restart them. Nobody reconnects to "
+                + "a member that has left. Leave the servers as they are if they have a leader.",
             IsStated = true,
             From = back.At,
             To = facts.End,
@@ -48,6 +48,12 @@ internal static class OrphanedClients
             For = [new("The last word on each server is its leave.", facts.LinesOf(leaves))],
         };
     }
+
+    // Each leave removes a voter, so the last leader can be the only one.
+    private static string AdviseOnLastLeader(LogFacts facts) => facts.Vacancies is [.., { Election: null } vacancy]
+        && OwnLines.FindFinalShutdown(facts, vacancy.Leader) is not null
+            ? $"First start {facts.NameOf(vacancy.Leader)}: it led last, and servers that left before it have no vote. "
+            : "";
 
     // Returns null unless the process has seen every server leave, and none since.
     private static LogEvent? FindLastLeave(LogFacts facts, int client)

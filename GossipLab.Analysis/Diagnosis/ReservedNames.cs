@@ -130,5 +130,10 @@ internal static class ReservedNames
 
     private static bool IsAway(LogFacts facts, int server) => OwnLines.FindFinalShutdown(facts, server) is not null
         || facts.OutagesOf(server).Any(outage => outage is { IsOpen: true, First.IsSecondPool: false }
-            && Onsets.HasCredibleWitness(facts, outage));
+            && Onsets.HasCredibleWitness(facts, outage) && !IsOnlyOfClients(facts, outage));
+
+    // A client that the servers have forgotten misses all of them, also the one that reports the refusal.
+    private static bool IsOnlyOfClients(LogFacts facts, LogOutage outage) => !outage.Listers.Overlaps(facts.Servers)
+        && facts.Servers.TrueForAll(server =>
+            facts.OutagesOf(server).Any(other => other.IsOpen && other.Listers.IsSupersetOf(outage.Listers)));
 }

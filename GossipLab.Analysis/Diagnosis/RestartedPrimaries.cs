@@ -113,26 +113,36 @@ internal static class RestartedPrimaries
         select $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so it is no "
             + "member: check cluster-enabled, and that it reads the right configuration file.";
 
-    /// <summary>Replaces the guess that such a node has ended or hangs: it runs, but answers no other node.</summary>
-    public static LikelyCause AsStandalone(LogFacts facts, LikelyCause cause)
+    /// <summary>Finds a node that is flagged during a run without cluster mode: it answers no other node.</summary>
+    public static Explanation? FindStandalone(LogFacts facts)
     {
-        if (cause is not { Kind: FaultKind.StoppedOrHung, Members: [var member], Period.Until: null }
-            || facts.By(member).LastOf(OwnLines.IsStartOrStop) is not { } start || !IsWithoutCluster(facts, start))
+        var runs =
+            from start in facts.Log.StandaloneStarts.Count == 0 ? [] : facts.Restarts.TakeLast(MaxStarts)
+            where IsWithoutCluster(facts, start)
+            let next = facts.By(start.Author, start.At + Settling, facts.End).FirstOf(OwnLines.IsStartOrStop)
+            from outage in facts.Outages
+            where outage.Member == start.Author && !(outage.From > next?.At) && (outage.IsOpen || outage.End > start.At)
+            where next is null || !outage.IsOpen
+            select (Start: start, Outage: outage);
+        if (runs.ToList() is not [var (first, missed), ..])
         {
-            return cause;
+            return null;
         }
 
-        var lines = facts.Log.StandaloneStarts.Where(found => found.Author == member && found.At >= start.At);
-        return cause with
+        var lines = facts.Log.StandaloneStarts.Where(found => found.Author == first.Author && found.At >= first.At);
+        var (result, condition) = missed.IsOpen ? ("miss", "") : ("missed", "If it recurs: ");
+        var from = missed.From < first.At ? missed.From : first.At;
+        var cause = new LikelyCause(FaultKind.NeverJoined, [first.Author])
         {
-            Kind = FaultKind.NeverJoined,
-            Title = $"{facts.NameOf(member)} was started without cluster mode at {facts.TimeOf(start.At)}, so the "
-                + "others miss it.",
-            Advice = "Turn cluster-enabled on, and restart it.",
+            Title = $"{facts.AuthorOf(first)} was started without cluster mode at {facts.TimeOf(first.At)}, so the "
+                + $"others {result} it.",
+            Advice = $"{condition}Turn cluster-enabled on, and restart it.",
             IsStated = true,
-            For = [new("Its last start reports that mode.", facts.LinesOf(lines))],
-            Against = [],
+            Period = new IncidentPeriod(from, missed.IsOpen ? null : missed.End),
+            For = [new("That start reports the mode.", facts.LinesOf(lines.Take(1)))],
         };
+        return new Explanation(cause, found => found.Subject == first.Author && found.IsFailure
+            && found.At >= missed.From && found.At <= missed.To);
     }
 
     // A failover saves nothing if the replica has restarted too, and has replicated only from this process since.

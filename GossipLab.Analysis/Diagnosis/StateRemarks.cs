@@ -149,7 +149,8 @@ internal static class StateRemarks
     {
         var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
         int[] rest = [.. facts.Servers.Except(left)];
-        var doubted = state.Absent.Select(one => one.Member).Intersect(rest).ToList();
+        var doubted = state.Absent.Where(one => one.Kind != Absence.NotRejoined).Select(one => one.Member)
+            .Intersect(rest).ToList();
         if (facts.AreAllServersKnown && rest.Length < facts.Servers.Count && doubted.Count > 0
             && 2 * doubted.Count >= rest.Length)
         {

@@ -77,6 +77,31 @@ internal static class SwappedAddresses
             && found.At >= outage.From - Moment && found.At <= outage.To + Moment);
     }
 
+    /// <summary>Names the new addresses as the cause if the flags of a restart were set only as it ended.</summary>
+    public static LikelyCause WithFlagsOfStart(LogFacts facts, LikelyCause cause)
+    {
+        if (facts.Log.Program.ReportsProbes || cause is not { Kind: FaultKind.Shutdown, Outages: [_, ..] }
+            || !cause.Outages.All(IsOfMove))
+        {
+            return cause;
+        }
+
+        return cause with
+        {
+            Title = $"{facts.NamesOf(cause.Members)} restarted, and came back where another node had been. A node "
+                + "that finds another one at a saved address reports a failure at once.",
+            Advice = "The flag of a primary clears by itself after twice cluster-node-timeout. Then check the roles "
+                + "with CLUSTER NODES. Keep the addresses across restarts, or let no node take that of another.",
+        };
+
+        bool IsOfMove(LogOutage outage) => facts.Next(outage.Member, LogEventKind.Started, outage.From - 2 * Moment)
+                is { } start && start.At <= outage.From
+            && facts.About(outage.Member, start.At, outage.From + Moment)
+                .Any(found => found.Kind == LogEventKind.AddressChanged)
+            && facts.About(outage.Member, start.At, outage.From + Moment)
+                .Any(found => found.Kind == LogEventKind.Mentioned);
+    }
+
     /// <summary>Finds replicas that replaced a running primary, because it had such a flag.</summary>
     public static Explanation? FindNeedlessFailovers(LogFacts facts)
     {

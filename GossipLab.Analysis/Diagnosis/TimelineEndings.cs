@@ -51,6 +51,7 @@ public static class TimelineEndings
 
         var isOpen = diagnosis.Incidents.Any(one => one.Period.Until is null && one.Members.Contains(member))
             || diagnosis.Outages.LastOrDefault(one => one.Member == member) is { IsOpen: true } or { ReturnedAt: null }
+            || diagnosis.Interruptions.Any(one => one.IsOngoing && one.Members.Contains(member))
             || state.NonVoters.Contains(member) || IsSuspectedAtTimes(diagnosis, member, state.At)
             || bars.MaxBy(bar => bar.To) is { Kind: OutageBarKind.Impaired }; // No line need show such a repair.
         return !isOpen && bars.Any(IsAboutMember) ? TimelineEnding.Over : TimelineEnding.Unknown;

@@ -160,8 +160,9 @@ internal static class TotalOutages
         var isLeading = facts.Log.Elections is [] or [.., { IsElection: true }];
         var isServing = !facts.Authors.Any(one => MajorityLosses.WasUnavailable(facts.By(one), TimeSpan.MaxValue));
         return isLeading && isServing && facts.Problems.Concat(misses).All(one => one.At >= from && one.At <= until)
-            ? "All members were shut down and started again, and all problems are from that time. That can explain "
-                + "them: members miss each other until most are back. If you did not plan it, find out who did."
+            ? "All members were shut down and started again, as far as their logs were given, and all problems are "
+                + "from that time. That can explain them: members miss each other until most are back. If you did "
+                + "not plan it, find out who did."
             : null;
     }
 

@@ -138,6 +138,9 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             // A server can also be missing because it runs as a client now.
             { Down.Count: 0, Silent.Count: 0 } when facts.MissingServers > 0 =>
                 (VerdictKind.Down, $"{Servers(facts.MissingServers)} missing."),
+            { Down.Count: > 0 and var failed } when facts.MissingServers > 0 => (VerdictKind.Down,
+                $"{Share(failed, all - missing, "is", "are")} down or cut off. Besides, "
+                + $"{Servers(facts.MissingServers)} missing."),
             { Down.Count: > 0 and var failed } when missing > 0 => (VerdictKind.Down,
                 $"{Share(failed, all, "is", "are")} down or cut off, and {missing:N0} more "
                 + $"{(missing == 1 ? "is" : "are")} missing."),

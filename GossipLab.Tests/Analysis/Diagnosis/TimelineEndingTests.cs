@@ -64,6 +64,11 @@ public sealed class TimelineEndingTests
         Assert.Equal(TimelineEnding.Unknown, EndingOf(diagnosis, "n4"));
     }
 
+    // Its freeze is over. Then the servers restart without their data and forget it, so that it knows none.
+    [Fact]
+    public void A_member_whose_requests_still_fail_gets_no_check_mark() =>
+        Assert.Equal(TimelineEnding.Unknown, EndingOf(Of("consul-client-is-forgotten-by-wiped-servers"), "n4"));
+
     private static TimelineEnding EndingOf(ClusterDiagnosis diagnosis, string name)
     {
         var member = diagnosis.Log.Members.Index().Single(one => one.Item.Name == name).Index;

@@ -31,6 +31,18 @@ public sealed class DownCountTests
         Assert.Equal("Servers that answer: 0 of 2. Without a server, writes fail.", Assert.Single(verdict.Notes));
     }
 
+    // Seen with Consul 1.7.3: n2 was started as a client, and n1 was killed.
+    [Fact]
+    public void A_missing_server_is_no_further_member_as_it_can_run_as_a_client()
+    {
+        MemberReading[] members =
+            [new("n0", MemberCondition.Healthy), new("n1", MemberCondition.Down), new("n2", MemberCondition.Healthy)];
+
+        var verdict = ClusterVerdict.Of(members, new ClusterFacts { MissingServers = 1 });
+
+        Assert.Equal("1 of 3 members is down or cut off. Besides, 1 server is missing.", verdict.Headline);
+    }
+
     [Fact]
     public void A_member_that_all_doubt_is_told_from_those_that_only_it_doubts()
     {
