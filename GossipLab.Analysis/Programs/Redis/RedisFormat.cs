@@ -102,7 +102,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
             return "The cluster is created without replicas here: unless some are added, no primary is replaced.";
         }
 
-        return NoFailover().IsMatch(text)
+        return RedisStarts.ForbidsFailover(text)
             ? "cluster-replica-no-failover is set here: such a replica never takes over by itself." : null;
     }
 
@@ -139,6 +139,11 @@ internal sealed partial class RedisFormat : TimeoutFormat
         {
             return "Bitnami's images of Redis Cluster up to 7.0 ignore REDIS_EXTRA_FLAGS, and those of 7.2 were not "
                 + "checked. Use an image from 7.4 on, or put the flags into the command.";
+        }
+
+        if (RedisStarts.FindUnread(plain) is { } unread)
+        {
+            return unread;
         }
 
         if (SetTimeout().IsMatch(plain))
@@ -476,10 +481,6 @@ internal sealed partial class RedisFormat : TimeoutFormat
         + @"(\r?\n *(\d+\) )?| => )""?(?<value>\d+|yes|no)""?\r?$",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Reply();
-
-    [GeneratedRegex(@"cluster-(replica|slave)-no-failover[\s""',\\-]+yes",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
-    private static partial Regex NoFailover();
 
     [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]

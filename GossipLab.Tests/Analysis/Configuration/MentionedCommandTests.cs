@@ -71,6 +71,22 @@ public sealed class MentionedCommandTests
         Assert.False(GossipConfiguration.Read(Text).Detector?.IsComplete);
     }
 
+    [Theory]
+    [InlineData("redis-server --port 7001 --cluster-enabled yes & ")]
+    [InlineData("printf 'port 7001\\ncluster-enabled yes\\n' | redis-server - &\n")]
+    public void A_server_that_is_not_read_forbids_to_write_the_others(string first)
+    {
+        var text = $"{first}redis-server --port 7002 --cluster-enabled yes --cluster-node-timeout 5000\n";
+
+        Assert.Null(WriteLike(text, "cluster-node-timeout 30000\n"));
+    }
+
+    // Redis 8.8.0 answers "no" to CONFIG GET then.
+    [Fact]
+    public void A_later_line_allows_the_failover_again() => Assert.True(GossipConfiguration
+        .Read("cluster-enabled yes\ncluster-slave-no-failover yes\ncluster-replica-no-failover no\n")
+        .Detector?.AllowsFailover);
+
     private static string? Write(string text) =>
         GossipConfiguration.Read(text).Write(MembershipOptions.Lan with { SuspicionMultiplier = 6 });
 
