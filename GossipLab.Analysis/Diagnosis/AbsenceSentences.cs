@@ -111,8 +111,16 @@ internal static class AbsenceSentences
             return "";
         }
 
-        return LoneVerdicts.FindLoneAccuser(facts, absent.Member) is { } accuser
-            ? $" by {facts.NameOf(accuser)}" : DividedViews.ByWhom(facts, DividedViews.LastingOf(facts, absent.Member));
+        if (LoneVerdicts.FindLoneAccuser(facts, absent.Member) is { } accuser)
+        {
+            return $" by {facts.NameOf(accuser)}";
+        }
+
+        // The time in the sentence can be that of an earlier failure, which has other witnesses.
+        var lasting = DividedViews.LastingOf(facts, absent.Member);
+        var hasOtherWitnesses = lasting is [var first, .., var last] && absent.Since.At < last.From
+            && first.FindEndOfWitnesses(facts.Log) is not null;
+        return hasOtherWitnesses ? "" : DividedViews.ByWhom(facts, lasting);
     }
 
     private static string Describe(LogFacts facts, List<AbsentMember> same, bool mayRun, string byWhom)

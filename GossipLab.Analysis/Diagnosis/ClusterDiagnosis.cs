@@ -58,7 +58,7 @@ public sealed record ClusterDiagnosis
         }
     }
 
-    /// <summary>Which time all logs cover, and what to give instead; null unless they seem to be cut short.</summary>
+    /// <summary>Which logs begin late or were copied early, and what to give instead; null if none seems to.</summary>
     public string? Coverage { get; init; }
 
     /// <summary>Who is missing at the end of the logs; null if they have no events.</summary>

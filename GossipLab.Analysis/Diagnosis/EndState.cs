@@ -61,9 +61,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         ];
 
         // The end of a contact, or of a member that was cut off, is known only from refused connections.
+        // A crash after a verdict is known only from its own report.
         var refusing = causes.Where(cause =>
             cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Status: IncidentStatus.Ongoing });
-        absent.RemoveAll(one => one.Kind == Absence.Unreached && refusing.Any(end => end.Members.Contains(one.Member)));
+        absent.RemoveAll(one => refusing.Any(end => end.Members.Contains(one.Member))
+            && (one.Kind == Absence.Unreached
+                || (one.Kind != Absence.Down && facts.By(one.Member).LastOrDefault().IsCrash)));
         absent.AddRange(
             from cause in refusing
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()

@@ -37,7 +37,7 @@ internal sealed class ReplacedConnections
                 continue;
             }
 
-            if (!primary.IsReplaced(found))
+            if (!primary.IsReplaced(found) && !IsOfSuccessor(log, found))
             {
                 events.Add(found);
             }
@@ -47,6 +47,12 @@ internal sealed class ReplacedConnections
 
         return log with { Events = events.ToArray() };
     }
+
+    // A primary that wakes up finds the connection that its replica closed as it took over, and then follows that one.
+    private static bool IsOfSuccessor(ClusterLog log, LogEvent loss) => loss.Kind == LogEventKind.ReplicaLost
+        && loss.Address >= 0 && log.Members[loss.Author].FindSilenceBefore(loss.At - Moment)?.To > loss.At - Moment
+        && EventIndex.Within(EventIndex.AsArray(log.Events), loss.At, loss.At + Moment / 10).Any(found =>
+            found.Kind == LogEventKind.Following && found.Author == loss.Author && found.Address == loss.Address);
 
     // The log lacks the old connection. But the replica that has just connected writes on, and reports no loss.
     private bool IsUnnoticedByReplica(ClusterLog log, LogEvent loss)

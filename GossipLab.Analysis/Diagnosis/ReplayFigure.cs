@@ -33,7 +33,9 @@ public sealed record ReplayFigure(ReplayAspect Aspect, string Name, double Logge
     public bool IsMatch => Difference <= 1;
 
     // It matches only because the logs have so few problems.
-    internal bool IsInconclusive => IsMatch && Aspect != ReplayAspect.Rate && Math.Abs(Logged - Simulated) > MaxPoints;
+    internal bool IsInconclusive => IsMatch && (Aspect == ReplayAspect.Rate
+        ? Math.Max(Logged, Simulated) > 3 * Math.Max(1, Math.Min(Logged, Simulated))
+        : Math.Abs(Logged - Simulated) > MaxPoints);
 
     internal string AspectName => Aspect switch
     {

@@ -59,7 +59,7 @@ internal static class UnreachedVoters
             // A quick restart leaves no join in the logs of the others.
             var reached = facts.Log.RaftConnections.LastOf(found => found.Subject == same.Key
                 && found.Author == same.Last().Author && same.Last().Kind == LogEventKind.RaftRefused);
-            var since = LogFacts.Split(same, ProblemPeriod.Pause)[^1]
+            var since = WithoutEarlierKind(LogFacts.Split(same, ProblemPeriod.Pause)[^1])
                 .FindAll(found => !(found.At <= back?.At) && !(found.At <= reached?.At));
             if (since is [var first, ..] and [.., var last] && IsLong(facts, first, last) && MayLast(facts, first, last)
                 && !known.Contains(voter) && !IsMissedByGossip(facts, voter, first.At))
@@ -67,6 +67,14 @@ internal static class UnreachedVoters
                 yield return (voter, since);
             }
         }
+    }
+
+    // Refusals that begin long after the last timeout are another fault, and so are such timeouts.
+    private static List<LogEvent> WithoutEarlierKind(List<LogEvent> attempts)
+    {
+        var last = attempts.FindLastIndex(found => found.Kind != attempts[^1].Kind);
+        var isApart = last >= 0 && attempts[last + 1].At - attempts[last].At > 2 * MaxPause;
+        return isApart ? attempts[(last + 1)..] : attempts;
     }
 
     // A connection that began just before the repair still times out.

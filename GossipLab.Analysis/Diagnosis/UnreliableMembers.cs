@@ -40,8 +40,11 @@ internal static class UnreliableMembers
         var member = counts.MaxBy(one => one.Value).Key;
 
         // The failure of another member is not where the trouble of this one begins.
-        var own = misses.Where(found => found.Concerns(member)).SkipWhile(found => found.Subject != member
-            && facts.OutagesOf(found.Subject).Any(outage => outage.IsFailed && outage.Contains(found.At))).ToList();
+        // Before its own log begins, it may have been restarting.
+        var own = misses.Where(found => found.Concerns(member))
+            .Where(found => !LogCoverage.BeginsAfter(facts.Log.Members[member], found.At))
+            .SkipWhile(found => found.Subject != member
+                && facts.OutagesOf(found.Subject).Any(outage => outage.IsFailed && outage.Contains(found.At))).ToList();
         int[] peers = [.. own.Select(one => one.Author == member ? one.Subject : one.Author).Distinct().Order()];
         var isMutual = own.Exists(found => found.Author == member) && own.Exists(found => found.Subject == member);
         return isMutual && peers.Length >= MinPeers && own.Count >= MinShare * misses.Count

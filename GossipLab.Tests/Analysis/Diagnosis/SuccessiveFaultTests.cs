@@ -104,4 +104,34 @@ public sealed class SuccessiveFaultTests
     [Fact]
     public void A_node_whose_log_ends_before_all_others_begin_has_no_known_state() =>
         Assert.Equal("unknown", Of("valkey-tails-after-the-verdict-on-a-primary").State?.Roles[0].State);
+
+    // n2 restarts just before its last 20 lines begin, and n3 restarts 20 s later.
+    [Fact]
+    public void A_rolling_restart_in_tails_is_no_loss_of_probes() => Assert.DoesNotContain(
+        Of("consul-tails-after-a-rolling-restart").Incidents, one => one.Title.StartsWith("Probes between"));
+
+    // A firewall of n3 is repaired at 13:12:26, and n2 is killed at 13:13:47.
+    [Fact]
+    public void Refusals_long_after_the_last_timeout_are_another_fault() => Assert.Contains(
+        Of("consul-tails-with-a-firewall-and-later-kills").Incidents,
+        one => one.Title.StartsWith("n1 could not reach the Raft peer n2"));
+
+    // n2 misses n4 from 13:13:16 on, across a cut. n1 is on its side, and misses it only after its kill.
+    [Fact]
+    public void The_headline_names_no_witness_with_the_time_of_another() => Assert.Contains(
+        "n4 is listed as failed (noticed at 13:13:16)", Of("consul-tails-with-a-kill-behind-a-cut").State?.Headline);
+
+    // n2 is frozen, and n6 takes over. n2 wakes at 13:17:58, and ends with an error. n6 is killed at 13:18:20.
+    [Fact]
+    public void The_connection_that_a_woken_primary_loses_does_not_date_the_end_of_its_successor()
+    {
+        var diagnosis = Of("redis-woken-primary-ends-and-its-successor-is-killed");
+
+        var end = Assert.Single(diagnosis.Incidents, one => one.Title.StartsWith("n6"));
+        Assert.StartsWith("noticed at 13:18:38", diagnosis.Describe(end));
+    }
+
+    [Fact]
+    public void A_flagged_node_whose_log_ends_with_a_fatal_error_is_down() => Assert.Contains(
+        "n2 is down", CopiedAt("redis-woken-primary-ends-and-its-successor-is-killed", "13:18:13").State?.Headline);
 }
