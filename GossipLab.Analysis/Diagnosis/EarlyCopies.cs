@@ -17,7 +17,10 @@ internal static class EarlyCopies
     {
         var logs = facts.Authors.Select(member => facts.Log.Members[member])
             .Where(log => log is { Saved: not null, Last: { } last } && LogTime.HasYear(last)).ToList();
-        if (logs.Count < 2 || 2 * logs.Count(HasTimeOfLastLine) >= logs.Count)
+
+        // One file alone can end with lines that have no time.
+        var copies = logs.FindAll(log => !HasTimeOfLastLine(log));
+        if (copies.Count < 2)
         {
             return null;
         }
@@ -26,7 +29,8 @@ internal static class EarlyCopies
         var latest = logs.MaxBy(log => log.Last)!; // The list is not empty.
         var age = (latest.Saved - latest.Last).GetValueOrDefault();
         var zone = Math.Floor((age + Precision) / LogClocks.ZoneStep) * LogClocks.ZoneStep;
-        var early = logs.FindAll(log => latest.Last - (log.Saved - zone) > MinLead);
+        var candidates = 2 * copies.Count > logs.Count ? logs : copies;
+        var early = candidates.FindAll(log => latest.Last - (log.Saved - zone) > MinLead);
         if (early.Count == 0)
         {
             return null;

@@ -51,6 +51,20 @@ public sealed class EarlyCopyTests : IDisposable
         Assert.Null((await DiagnoseAsync(_folder.FullName)).Coverage);
     }
 
+    // During an outage, most members write every few seconds.
+    [Fact]
+    public async Task Two_files_that_are_newer_than_their_last_lines_show_that_busy_logs_are_copies_too()
+    {
+        Copy(_folder.FullName, member => member == "n1" ? "09:57:10" : "09:57:57", TimeSpan.Zero);
+        foreach (var file in _folder.GetFiles().Where(file => file.Name is not ("n1.log" or "n2.log")))
+        {
+            var lines = await File.ReadAllLinesAsync(file.FullName, Cancel);
+            file.LastWriteTimeUtc = At(TimeOf(lines[^1])).AddSeconds(1);
+        }
+
+        Assert.StartsWith("The log of n1 was saved", (await DiagnoseAsync(_folder.FullName)).Coverage);
+    }
+
     // n1 is still frozen, so its file is the oldest by far.
     [Fact]
     public async Task Files_with_the_times_of_their_last_lines_are_no_early_copies()
