@@ -70,7 +70,7 @@ internal sealed partial class CassandraFormat : TimeoutFormat
         return keys.Any(ChartValues.IsUsualKey) ? ChartValues.Unknown : SettingsProof.OwnFile;
     }
 
-    [GeneratedRegex(@"^(?:[\s-]|\w+:)", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^(?:[\s-]|\w+:|\.\.\.$)", RegexOptions.NonBacktracking)]
     private static partial Regex YamlLine();
 
     [GeneratedRegex(@"^(?<name>[\w-]+):(?<rest>.*)", RegexOptions.NonBacktracking | RegexOptions.Multiline)]

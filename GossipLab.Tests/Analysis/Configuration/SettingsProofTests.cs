@@ -35,6 +35,7 @@ public sealed class SettingsProofTests
     [InlineData("bind_addr = \"{{ GetPrivateIP }}\"\ngossip_lan {\n  gossip_nodes = 4\n}\n")]
     [InlineData($"server:\n  http_listen_port: 3100\n{Block}\n")]
     [InlineData("seed_provider:\n- class_name: a\n  parameters:\n  - seeds: b\nphi_convict_threshold: 12\n")]
+    [InlineData("---\nnum_tokens: 16\nphi_convict_threshold: 12\n...\n")]
     [InlineData("// A node\nakka {\n  cluster.seed-nodes = [\n    \"akka://a@b:1\",\n  ]\n}\n")]
     [InlineData("""{"services": {"name": "web"}, "gossip_lan": {"gossip_nodes": 4}}""")]
     [InlineData("[unified_alerting]\nha_gossip_interval = 1s\n")]
