@@ -6,6 +6,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class FailedHandovers
 {
+    /// <summary>The time after which Redis gives up a manual failover.</summary>
+    public static readonly TimeSpan MaxRequest = TimeSpan.FromSeconds(5);
+
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -24,7 +27,7 @@ internal static class FailedHandovers
     /// <summary>Warns of each replica whose requested failover has timed out, and that has not recovered.</summary>
     public static IEnumerable<string> DescribeTimeouts(LogFacts facts) => (
         from timeout in facts.Log.Side.Of(LogEventKind.FailoverTimedOut).LatestFirst().DistinctBy(one => one.Author)
-        where !StaleReplicas.IsOfPrimary(facts, timeout) && !facts.By(timeout.Author, timeout.At, facts.End)
+        where IsOfOwnRequest(facts, timeout) && !facts.By(timeout.Author, timeout.At, facts.End)
             .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.Synchronized)
         select $"The requested failover to {facts.NameOf(timeout.Author)} timed out at {facts.TimeOf(timeout.At)}, "
             + "so it is still a replica, and may lack writes. If its primary runs, do not stop that before INFO "
@@ -53,11 +56,17 @@ internal static class FailedHandovers
             .Any(found => facts.IsOfReplica(found) == true)
         && !(facts.Next(reason.Author, LogEventKind.Promoted, reason.At)?.At <= reason.At + MaxElection);
 
+    /// <summary>Returns whether a node has taken over on request, after it got all writes of its primary.</summary>
+    public static bool IsOrderly(LogFacts facts, LogEvent won) => facts.By(won.Author, won.At - MaxElection, won.At)
+            .LastOf(found => found.Kind == LogEventKind.FailoverRequested) is { IsForced: false } request
+        && !EventIndex.Within(facts.Log.Side.Of(LogEventKind.FailoverTimedOut), request.At, won.At)
+            .Any(timeout => timeout.Author == won.Author);
+
     /// <summary>Returns the last such timeout, or null. A primary that stood still reports it later.</summary>
     public static LogEvent? FindLastTimeout(LogFacts facts)
     {
         var timeouts = facts.Log.Side.Of(LogEventKind.FailoverTimedOut);
-        return timeouts.LastOf(found => !StaleReplicas.IsOfPrimary(facts, found)) ?? timeouts.LastOrNull();
+        return timeouts.LastOf(found => IsOfOwnRequest(facts, found)) ?? timeouts.LastOrNull();
     }
 
     /// <summary>Returns sentences if a replica was just back when it lost its only election; or empty.</summary>
@@ -108,6 +117,16 @@ internal static class FailedHandovers
             .LastOf(found => found.Kind == LogEventKind.ReplicaLost && found.Author != won.Author
                 && facts.AddressOfNode(won.Author) == facts.AddressOf(found));
         return met?.Kind == LogEventKind.Started ? null : loss;
+    }
+
+    // The node that was asked to hand over writes the same line, also if it has become a replica meanwhile.
+    private static bool IsOfOwnRequest(LogFacts facts, LogEvent timeout)
+    {
+        var last = facts.By(timeout.Author, TimeSpan.MinValue, timeout.At).LastOf(found =>
+            found.Kind is LogEventKind.FailoverRequested or LogEventKind.Promoted or LogEventKind.Started);
+        var mayLackRequest = LogCoverage.BeginsAfter(facts.Log.Members[timeout.Author], timeout.At - MaxRequest);
+        return !StaleReplicas.IsOfPrimary(facts, timeout)
+            && (last is { } found ? found.Kind == LogEventKind.FailoverRequested : mayLackRequest);
     }
 
     // Behind a cut, it does not know of that.

@@ -59,16 +59,22 @@ internal static class HeldFlags
                 outage.Member)));
         var from = outage.FirstFailure?.At ?? outage.From;
         var end = LogCoverage.FindWatchedEnd(facts, outage);
-        var isBound = isLonger || end < outage.End || FindLateReturn(facts, outage) is not null
-            || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
-        var duration = end - from;
-        return isBound ? $"for {LogFacts.AtLeast(duration)}" : $"for {LogFacts.Duration(duration)}";
+        var isBound = isLonger || end < outage.End || Onsets.Bound(facts, outage.Member, from).Basis == TimeBasis.Open;
+        var late = end < outage.End ? null : FindLateReturn(facts, outage);
+        var duration = (late?.At ?? end) - from;
+        return (isBound, late) switch
+        {
+            (true, _) => $"for {LogFacts.AtLeast(duration)}",
+            (_, null) => $"for {LogFacts.Duration(duration)}",
+            _ => $"for up to {LogFacts.Duration(duration)}",
+        };
     }
 
-    /// <summary>Returns the line of a named accuser that kept its verdict for longer than another; or null.</summary>
+    /// <summary>Returns the line of an accuser that kept its verdict for longer than another; or null.</summary>
     public static LogEvent? FindLateReturn(LogFacts facts, LogOutage outage)
     {
-        if (DividedViews.ByWhom(facts, [outage]).Length == 0 || FindLastClear(facts, outage) is not { } last)
+        var isTold = !HasFlags(facts) || DividedViews.ByWhom(facts, [outage]).Length > 0;
+        if (!isTold || FindLastClear(facts, outage) is not { } last)
         {
             return null;
         }
@@ -209,7 +215,9 @@ internal static class HeldFlags
     // A node that was down meanwhile clears the flag of its saved state when it starts, however old that is.
     private static LogEvent? FindLastClear(LogFacts facts, LogOutage outage) => facts
         .About(outage.Member, outage.End, facts.End).TakeWhile(found => !found.IsFailure || found.At <= outage.To)
+        .TakeWhile(found => found.Kind != LogEventKind.Left)
         .Where(found => found is { Kind: LogEventKind.Joined, IsInferred: false })
+        .Where(found => found.IsSecondPool == outage.First.IsSecondPool)
         .DistinctBy(found => found.Author).LastOf(found => outage.Listers.Contains(found.Author)
             && !(facts.Next(found.Author, LogEventKind.Started, outage.End)?.At <= found.At));
 

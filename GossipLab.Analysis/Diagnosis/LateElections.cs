@@ -65,7 +65,7 @@ internal sealed class LateElections
             ? gap with
             {
                 Text = $"{gap.Text} That can be a late report of an old election, as {facts.AuthorOf(report)} had "
-                    + "just come back: check that there is a leader now.",
+                    + "just regained contact with its winner: check that there is a leader now.",
             }
             : gap;
 

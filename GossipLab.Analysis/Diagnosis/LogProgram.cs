@@ -67,8 +67,8 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>Tells whether a line about the return of a node says that it is a replica.</summary>
     internal Func<string, bool>? IsReturnOfReplica { get; init; }
 
-    /// <summary>Tells whether a line that mentions a replica is a vote for it; null if there are no votes.</summary>
-    internal Func<string, bool>? IsVote { get; init; }
+    /// <summary>Returns the epoch of a line with a vote for a replica; null for another line.</summary>
+    internal Func<string, string?>? EpochOfVote { get; init; }
 
     /// <summary>Tells whether a line about a finished synchronization shows that the replica kept its data.</summary>
     internal Func<string, bool>? IsPartialResync { get; init; }

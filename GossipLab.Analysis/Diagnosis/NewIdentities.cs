@@ -196,7 +196,7 @@ internal static class NewIdentities
             .LastOf(found => found.Kind is LogEventKind.ReplicaConnected or LogEventKind.Following)
         where role is { Kind: LogEventKind.ReplicaConnected }
         where !facts.Within(start.At - ProblemPeriod.Pause, facts.End).Any(found => found.At > role?.At
-            && (found.Kind == LogEventKind.Promoted || UnseenPromotions.IsVoteForUnseenWinner(facts, found)))
+            && (found.Kind == LogEventKind.Promoted || Votes.IsForUnseenWinner(facts, found)))
         select new Interruption([start.Author], start.At, Until: null, IsOngoing: true)
         {
             Basis = TimeBasis.Latest,

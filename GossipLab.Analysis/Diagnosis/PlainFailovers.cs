@@ -7,7 +7,7 @@ internal static class PlainFailovers
 {
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan MaxRequest = TimeSpan.FromSeconds(5); // Then Redis gives up a manual failover.
+    private static readonly TimeSpan MaxRequest = FailedHandovers.MaxRequest;
     private static readonly TimeSpan MaxReconnect = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns the lines with which their winners took over.</summary>
@@ -19,8 +19,7 @@ internal static class PlainFailovers
            where !HasOldPrimaryContinued(facts, won) && !WasInSyncAtShutdown(facts, won)
            where !facts.Log.Side.Of(LogEventKind.ReplicaAhead)
                .Any(refusal => ReplacedPrimaries.FindLastTurn(facts, refusal) == won)
-           where !facts.By(won.Author, won.At - MaxReconnect, won.At)
-               .Any(found => found is { Kind: LogEventKind.FailoverRequested, IsForced: false })
+           where !FailedHandovers.IsOrderly(facts, won)
            select won,
     ];
 

@@ -153,7 +153,7 @@ internal static class ReplacedPrimaries
             && !(facts.Next(found.Author, LogEventKind.PrimaryRefused, loss.At)?.At < found.At)));
         return near.Exists(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.Failed
                 && found.Subject == loss.Author)
-            && near.Exists(found => IsTakeover(found) || UnseenPromotions.IsVoteForUnseenWinner(facts, found));
+            && near.Exists(found => IsTakeover(found) || Votes.IsForUnseenWinner(facts, found));
 
         bool IsTakeover(LogEvent won) =>
             won.Kind == LogEventKind.Promoted && won.Author != loss.Author && !IsOfOtherShard(won);

@@ -177,8 +177,7 @@ internal static class ReplicaCauses
     public static string AdviseOnVotes(LogFacts facts, int replica)
     {
         var since = facts.By(replica).LastOf(found => found.IsFailure)?.At ?? facts.End;
-        var voters = facts.About(replica, since - Moment, facts.End).Where(found => found.Line >= 0)
-            .Where(found => facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[found.Line]) == true)
+        var voters = facts.About(replica, since - Moment, facts.End).Where(found => Votes.IsVote(facts.Log, found))
             .Select(found => found.Author).Distinct().Order().ToList();
         var primaries = facts.Authors.Count(member => IsPrimary(facts, member));
         return voters.Count < 2 || 2 * voters.Count <= primaries ? VoteAdvice
@@ -473,7 +472,6 @@ internal static class ReplicaCauses
     private static bool HasHandedOverUnseen(LogFacts facts, LogEvent stop) =>
         EventIndex.Within(facts.Log.Side.Of(LogEventKind.HandedOver), stop.At, stop.At + Moment)
             .Any(line => line.Author == stop.Author)
-        && facts.Within(stop.At, stop.At + Moment).Any(found => found is { Kind: LogEventKind.Mentioned, Line: >= 0 }
-            && !facts.Log.Members[found.Subject].HasLog
-            && facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[found.Line]) == true);
+        && facts.Within(stop.At, stop.At + Moment)
+            .Any(found => Votes.IsVote(facts.Log, found) && !facts.Log.Members[found.Subject].HasLog);
 }

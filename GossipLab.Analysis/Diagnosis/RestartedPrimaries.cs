@@ -231,7 +231,7 @@ internal static class RestartedPrimaries
             && StaleReplicas.FindReplaced(facts, won) == start.Author;
 
         // The winner has no log, but the restarted node turns to it.
-        bool IsElection(LogEvent vote) => UnseenPromotions.IsVoteForUnseenWinner(facts, vote)
+        bool IsElection(LogEvent vote) => Votes.IsForUnseenWinner(facts, vote)
             && facts.OutagesOf(start.Author).Any(outage => outage.Contains(vote.At) && outage.Contains(start.At))
             && facts.Next(start.Author, LogEventKind.Mentioned, start.At)?.Subject == vote.Subject;
     }

@@ -114,7 +114,7 @@ internal static class ShardMembers
         where outage.IsOpen
         from found in facts.Within(outage.From, facts.End)
         where found.Author != member && !(found.At < places[member].LastTurn)
-        where UnseenPromotions.IsVoteForUnseenWinner(facts, found) || (found.Kind == LogEventKind.Promoted
+        where Votes.IsForUnseenWinner(facts, found) || (found.Kind == LogEventKind.Promoted
             && StaleReplicas.FindReplaced(facts, found) is null)
         select (TimeSpan?)found.At).FirstOrDefault();
 

@@ -78,6 +78,13 @@ internal static class SilentMembers
     /// <summary>Returns whether a suspicion without a verdict or an answer can last at the end of the logs.</summary>
     public static bool MayBeSuspected(LogFacts facts, LogOutage outage)
     {
+        var since = facts.About(outage.Member, outage.To, facts.End);
+        if (outage.Accusers.All(accuser => since.Any(found => found.Author == accuser
+            && found is { Kind: LogEventKind.Left, IsSecondPool: false })))
+        {
+            return false;
+        }
+
         // A suspicion that nobody confirms lasts longer.
         var probes = IsLeftAlone(facts, outage.Member, outage.From) ? 2 * ProbesOfSuspicion : ProbesOfSuspicion;
 

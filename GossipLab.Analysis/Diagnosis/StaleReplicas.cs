@@ -151,7 +151,7 @@ internal static class StaleReplicas
     // Partial logs need not tie the winner of an election to its primary.
     private static bool MayBeReplaced(LogFacts facts, AbsentMember absent) => HasSuccessor(facts, absent)
         || (ReplicaCauses.IsPrimary(facts, absent.Member) && facts.Within(absent.Since.At, facts.End).Any(found =>
-            UnseenPromotions.IsVoteForUnseenWinner(facts, found)
+            Votes.IsForUnseenWinner(facts, found)
             || (found.Kind == LogEventKind.Promoted && FindReplaced(facts, found) is null)));
 
     // A primary that rejects the password of its replica runs, and can take writes.

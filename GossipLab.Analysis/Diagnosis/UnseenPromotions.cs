@@ -15,13 +15,13 @@ internal static class UnseenPromotions
     /// <summary>Returns the log with these promotions. Their nodes count as running until then.</summary>
     public static ClusterLog Infer(ClusterLog log)
     {
-        if (log.Program.IsVote is not { } isVote)
+        if (log.Program.EpochOfVote is null)
         {
             return log;
         }
 
-        var votes = log.Events.Where(found => found is { Kind: LogEventKind.Mentioned, Line: >= 0 })
-            .Where(found => log.Members[found.Subject].Last < found.At && isVote(log.Texts[found.Line])).ToList();
+        var votes = log.Events.Where(found => Votes.IsVote(log, found))
+            .Where(vote => log.Members[vote.Subject].Last < vote.At).ToList();
         if (votes.Count == 0)
         {
             return log;
@@ -49,23 +49,14 @@ internal static class UnseenPromotions
             winners.TryGetValue(index, out var at) ? member with { Last = at } : member;
     }
 
-    /// <summary>Returns whether a line is a vote for a replica without a log, which has then won.</summary>
-    /// <remarks>A primary that had lost the majority serves again only seconds later, but a replica at once.</remarks>
-    public static bool IsVoteForUnseenWinner(LogFacts facts, LogEvent vote) =>
-        vote is { Kind: LogEventKind.Mentioned, Line: >= 0 } && !facts.Log.Members[vote.Subject].HasLog
-        && facts.Log.Program.IsVote?.Invoke(facts.Log.Texts[vote.Line]) == true
-        && facts.Within(vote.At, vote.At + Election)
-            .Where(found => found.Kind is LogEventKind.Available or LogEventKind.Joined)
-            .DistinctBy(found => found.Author).Any(first => first.Kind == LogEventKind.Available
-                && (first.Author == vote.Author || facts.IsOfReplica(first) == true));
-
     /// <summary>Tells of the last victory of a replica without a log, unless a warning is about it.</summary>
     public static IEnumerable<string> DescribeWithoutLog(LogFacts facts) =>
-        from vote in facts.Log.Events.Where(found => IsVoteForUnseenWinner(facts, found)).TakeLast(1)
+        from vote in facts.Log.Events.Where(found => Votes.IsForUnseenWinner(facts, found)).TakeLast(1)
         where !DataLosses.IsWarnedOf(facts, vote.At) && !DataLosses.FindCopiesOfUnseen(facts).Any()
         where facts.AllOutages.Any(outage => outage.Contains(vote.At))
         where !facts.Within(vote.At - MaxSkew, vote.At + MaxSkew)
-            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: false })
+            .Any(found => found is { Kind: LogEventKind.Promoted, IsForced: false }
+                && facts.Log.Members[found.Author].IsAnonymous)
         select $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, which only the votes "
             + "of others show. Writes that had not reached it are lost. Add its log from that time.";
 
@@ -73,7 +64,7 @@ internal static class UnseenPromotions
     public static string? DescribeAt(LogFacts facts, List<LogEvent> refusals)
     {
         var votes = refusals.ConvertAll(refusal => facts.Within(refusal.At - Election, refusal.At + Election)
-            .FirstOf(found => IsVoteForUnseenWinner(facts, found)));
+            .FirstOf(found => Votes.IsForUnseenWinner(facts, found)));
         return votes.Contains(null) || votes[^1] is not { } vote ? null
             : $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, and nodes refused "
                 + "commands meanwhile. The logs lack the verdict on its primary. ";

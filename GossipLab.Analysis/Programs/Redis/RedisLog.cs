@@ -98,7 +98,7 @@ internal static class RedisLog
                     + "and add the node with CLUSTER MEET and CLUSTER REPLICATE.",
                 IsOfReplica = line => RoleOf(line) is { } role ? role == 'S' : null,
                 IsReturnOfReplica = line => line.Contains("replica is reachable again", StringComparison.Ordinal),
-                IsVote = line => line.Contains("Failover auth granted", StringComparison.Ordinal),
+                EpochOfVote = ReadEpochOfVote,
                 IsDemotion = line => line.Contains("Reconfiguring myself as a replica", StringComparison.Ordinal),
                 IsPartialResync = line => line.Contains("Partial Resynchronization", StringComparison.Ordinal),
                 Advice = Advice,
@@ -318,6 +318,11 @@ internal static class RedisLog
     ];
 
     private static LogPhrase OfId(string text, LogEventKind kind) => new(text, kind) { Read = ReadId };
+
+    // "Failover auth granted to <id> for epoch 8". A long line is kept without its end.
+    private static string? ReadEpochOfVote(string line) =>
+        line.Contains("Failover auth granted", StringComparison.Ordinal)
+            ? line.Split(" for epoch ").ElementAtOrDefault(1) ?? "" : null;
 
     // "12:00:00.000 # text". Valkey can write the time in other forms.
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark

@@ -127,7 +127,7 @@ public sealed class FollowedAdviceTests
     {
         var incident = Of("consul-two-clients-return-in-turn").Incidents.Single(one => one.Title is ['n', '1', ..]);
 
-        Assert.Contains("by n5 and n6 for at least 26.3 s", incident.Title);
+        Assert.Contains("by n5 and n6 for up to 53.1 s", incident.Title);
         Assert.Contains("until 09:49:03", incident.Period.ToString());
     }
 
