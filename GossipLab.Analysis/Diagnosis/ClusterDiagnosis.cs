@@ -122,9 +122,10 @@ public sealed record ClusterDiagnosis
             return period;
         }
 
-        // A leave is complete. Only the absence lasts.
+        // A leave or a removal is complete. Only the absence lasts.
         var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
-        if (incident.Kind == FaultKind.Shutdown && Log.Program.ReportsProbes && !incident.Members.Except(left).Any())
+        var isLeave = incident.Kind == FaultKind.Shutdown && Log.Program.ReportsProbes;
+        if (incident.Kind == FaultKind.NodeReset || (isLeave && !incident.Members.Except(left).Any()))
         {
             var start = incident.Period.Start.Write(Log.Times);
             return $"{start}, not back as of the last line at {Log.Times.Write(state.At)}";

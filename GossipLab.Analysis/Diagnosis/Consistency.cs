@@ -63,8 +63,13 @@ internal static class Consistency
             return null;
         }
 
-        var doubted = state.Absent.Count == 0 ? "Look whether each primary runs, first any without a log here."
-            : "The members that are known to be missing do not explain that.";
+        var primaries = facts.Authors.Count(member => ReplicaCauses.IsPrimary(facts, member));
+        var doubted = (state.Absent.Count, primaries) switch
+        {
+            (0, _) => "Look whether each primary runs, first any without a log here.",
+            (_, <= 2) => "One missing primary explains that only if the cluster has just two.",
+            _ => "The members that are known to be missing do not explain that.",
+        };
         if (refusing is [var only] && Resets.FindLast(facts, only) is { } reset
             && facts.Next(only, LogEventKind.Available, reset.At) is null)
         {

@@ -209,8 +209,9 @@ internal static class EmptyServers
         ? start.At - at > StartDuration && !facts.OutagesOf(start.Author).Any(outage => outage.Contains(at))
         : facts.By(start.Author, at, start.At).Any(one => one.At < start.At);
 
-    // A server that has never known a leader has nothing to lose. The log of a new container cannot tell that.
-    private static bool HasLostState(LogFacts facts, LogEvent start) => start.Number == 0
+    /// <summary>Returns whether a server has started without the state of Raft that it had before.</summary>
+    /// <remarks>One that has never known a leader has none to lose. The log of a new container cannot tell.</remarks>
+    public static bool HasLostState(LogFacts facts, LogEvent start) => start.Number == 0
         && (IsOlderThanLogs(facts, start) || facts.Log.Elections.Any(found => found.IsElection && found.At < start.At
             && (found.Author == start.Author || facts.Starts.BeginsLog(start))));
 

@@ -193,7 +193,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static IEnumerable<string> DescribeAbsent(
         LogFacts facts, IReadOnlyList<LikelyCause> causes, List<AbsentMember> absent)
     {
-        var last = absent.FindAll(one => one.Kind == Absence.StillFlagged || one.AsOf is not null);
+        var last = absent.FindAll(one => one.Kind is Absence.StillFlagged or Absence.Reset || one.AsOf is not null);
 
         // If only a few accuse many, the fault is more likely with the few.
         var minor = absent.Except(last).Where(one => one.HasOutnumberedListers || one.IsOld(facts.End)

@@ -169,7 +169,8 @@ internal static class FailedStarts
         null => BlockedStarts.Describe(facts, member) ?? DescribeEarlyStart(facts, member),
         var error when DamagedStore.IsIn(error) => $"The data of {facts.NameOf(member)} is damaged: \"{error}\". Only "
             + "while the other servers have a leader, move its data folder aside and start it empty; it then copies "
-            + "their state. Without a leader, bring back the others first.",
+            + "their state. Without a leader, bring back the others first. If too few voters have their data for "
+            + "a majority, recover with peers.json.",
         var error => $"Correct the error with which {facts.NameOf(member)} fails to start: \"{error}\".",
     };
 

@@ -26,10 +26,11 @@ internal sealed class IncidentSearch(LogFacts facts)
         ReplicaCauses.WrongAnnouncement, ReplicaCauses.OldAddresses, SwappedAddresses.Find,
         ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked, SlowScripts.Find, UnroutedAddresses.Find,
         MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
-        PartialPartitions.Find, SecondPool.Find, SlowLoads.Find, RestartedPrimaries.FindStandalone,
-        MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, OwnReports.Crash,
-        StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find, ManySides.Find,
-        Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
+        ForgottenMembers.Find, PartialPartitions.Find, SecondPool.Find, SlowLoads.Find,
+        RestartedPrimaries.FindStandalone, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find,
+        OwnReports.Crash, StoppedProcesses.Find, LoadFailures.Find, FrozenProcesses.FindStated, OneWayCuts.Find,
+        ManySides.Find, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen, NetworkCauses.FaultyLink,
+        NetworkCauses.BlockedUdp,
     ];
 
     // These rest on the figures of all that remains.

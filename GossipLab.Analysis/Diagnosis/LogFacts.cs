@@ -431,7 +431,7 @@ internal sealed class LogFacts
         }
 
         var end = outages.Count == 0 ? cause.To : outages.Max(outage => outage.End);
-        var isOpen = outages.Exists(outage => outage.IsOpen);
+        var isOpen = outages.Exists(outage => outage.IsOpen) || PartitionEnds.HasOnlyNewCompany(cause, outages);
         var until = isOpen ? FrozenProcesses.FindWaking(this, cause) : end;
         return cause with { Period = new IncidentPeriod(cause.From, until) };
     }

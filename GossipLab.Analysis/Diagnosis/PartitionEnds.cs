@@ -13,6 +13,14 @@ internal static class PartitionEnds
         .LastOf(found => found.Kind is LogEventKind.Joined or LogEventKind.Suspicion)
         is { Kind: LogEventKind.Joined } join && cut.Outages.Any(outage => outage.Member == join.Subject);
 
+    /// <summary>Returns whether only third members see a side again, and both sides keep their verdicts.</summary>
+    /// <param name="cut">An incident.</param>
+    /// <param name="own">The outages of its members.</param>
+    public static bool HasOnlyNewCompany(LikelyCause cut, List<LogOutage> own) => cut.Kind == FaultKind.Partition
+        && own.Count > 0 && own.TrueForAll(outage => outage.IsEndUnreported)
+        && cut.Outages.Except(own).Where(outage => outage.IsListed).ToList() is [_, ..] across
+        && across.TrueForAll(outage => outage.IsOpen);
+
     /// <summary>Returns the outages that can show the end; null if all those of its members can.</summary>
     public static List<LogOutage>? FindTelling(LogFacts facts, LikelyCause cause)
     {

@@ -31,8 +31,7 @@ internal static class PlainFailovers
             yield break;
         }
 
-        var condition = MayLackRequest(facts, won)
-            ? ", unless somebody asked for that failover before its log begins" : "";
+        var condition = ConditionOf(facts, [won]);
         var rescue = !MayStillRun(facts, won) ? "" : " If the old primary still runs, it has them until it rejoins: "
             + "run SAVE there and copy its files before you repair the network.";
         yield return $"Writes that had not reached {facts.NameOf(won.Author)} when it took over at "
@@ -67,8 +66,16 @@ internal static class PlainFailovers
     private static string DescribeEarlier(LogFacts facts, List<LogEvent> takeovers) => takeovers.Count switch
     {
         0 => "",
-        <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}.",
-        _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}.",
+        <= MaxTold => $" The same holds for {ListWithTimes(facts, takeovers)}{ConditionOf(facts, takeovers)}.",
+        _ => $" The same holds for {takeovers.Count} failovers {facts.Between(takeovers[0].At, takeovers[^1].At)}"
+            + $"{ConditionOf(facts, takeovers)}.",
+    };
+
+    private static string ConditionOf(LogFacts facts, List<LogEvent> takeovers) => takeovers switch
+    {
+        _ when !takeovers.Exists(won => MayLackRequest(facts, won)) => "",
+        [_] => ", unless somebody asked for that failover before its log begins",
+        _ => ", except for those that somebody asked for before the logs begin",
     };
 
     // An excerpt can lack the restart after which a replica has no keys.

@@ -44,6 +44,7 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     public LikelyCause Apply(LogFacts facts, LikelyCause cause, List<LogOutage> outages)
     {
         var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause)
+            && !HasFailedSinceAnswer(facts, cause, outages)
             && !MayHaveJoined(facts, cause) && !RenamedAgents.HasNewNameInItsLog(facts, cause);
         var period = cause.Period == default ? PeriodOf(facts, cause, outages, isRecent) : cause.Period;
 
@@ -53,6 +54,11 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             || (back > 0 && back < cause.Members.Count);
         return cause with { Period = period, Title = isPast ? PastTitle : cause.Title };
     }
+
+    // A member that answers over TCP is not declared failed.
+    private static bool HasFailedSinceAnswer(LogFacts facts, LikelyCause cause, List<LogOutage> outages) =>
+        cause is { Kind: FaultKind.BlockedUdp, Members: [var member] } && outages.Exists(outage =>
+            outage.IsOpen && outage.Member == member && outage.FirstFailure?.At > LastSignOf(facts, cause));
 
     // A sender that is known only by its address can be any member that joins after the last report.
     private static bool MayHaveJoined(LogFacts facts, LikelyCause cause) =>

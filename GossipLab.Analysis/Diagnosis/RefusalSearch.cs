@@ -165,6 +165,29 @@ internal static class RefusalSearch
                 found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed && members.Contains(found.Subject)));
     }
 
+    private static bool IsOfWholeCluster(LogFacts facts, List<InterruptionReport> same) =>
+        IsWide(facts, same) && !same.Where(IsForAll).Take(1).Any(report => HasPrimaryServedOn(facts, report));
+
+    // A primary that requires full coverage begins to refuse commands with the verdict.
+    private static bool HasPrimaryServedOn(LogFacts facts, InterruptionReport report)
+    {
+        var at = report.First.At;
+        if ((!report.IsOngoing && report.Last - at < Moment / 2)
+            || facts.By(report.First.Author, at - Moment, at).LastOf(found => found.IsFailure) is not { } verdict
+            || facts.OutagesOf(verdict.Subject).LastOrDefault(one => one.Contains(verdict.At)) is not { } outage)
+        {
+            return false;
+        }
+
+        return facts.About(outage.Member, outage.From, at + Moment / 4)
+            .Where(heard => heard.IsFailure && facts.IsOfReplica(heard) == false)
+            .Where(heard => !facts.OutagesOf(heard.Author).Any(own => own.Contains(at))).Any(HasServedSince);
+
+        bool HasServedSince(LogEvent heard) => facts.By(heard.Author, TimeSpan.MinValue, at + Moment)
+            .LastOf(found => found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found))
+            is not { } state || (state.Kind == LogEventKind.Available && state.At < heard.At);
+    }
+
     // A node that wakes up reads the verdicts that wait in its connections, also those that all others have cleared.
     private static bool FollowsLateVerdict(LogFacts facts, LogEvent refusal)
     {
@@ -219,7 +242,7 @@ internal static class RefusalSearch
         var isServed = facts.Within(all.From, facts.End).Any(found => found.Kind == LogEventKind.Available
             && !MajorityLosses.WasUnavailable(facts.By(found.Author), TimeSpan.MaxValue));
         var isAlone = facts.OnlyAuthor >= 0 && MayBeCutOff(facts, all.From);
-        var isWhole = IsWide(facts, lasting) && !isServed && !isAlone;
+        var isWhole = IsOfWholeCluster(facts, lasting) && !isServed && !isAlone;
         var condition = MayBeSmallerSide(facts, all) ? ", unless the flagged nodes serve behind a cut"
             : ConditionOf(lasting);
         var whole = isWhole ? $"The cluster is unavailable{condition}: " : "";
@@ -254,7 +277,7 @@ internal static class RefusalSearch
     {
         var all = Summarize(same);
         var isOfOldVerdict = same is [var only] && Recoveries.FollowsOldVerdict(facts, only.First);
-        var isWhole = IsWide(facts, same) && !isOfOldVerdict && !MajorityLosses.HaveMostServed(facts, all);
+        var isWhole = IsOfWholeCluster(facts, same) && !isOfOldVerdict && !MajorityLosses.HaveMostServed(facts, all);
         var mayBeLate = isWhole && IsCertain(same) && facts.Authors.Count <= MinWitnesses
             && same.TrueForAll(report => HadJustLostMajority(facts, report));
         var whole = isWhole && !mayBeLate ? $"The cluster was unavailable{ConditionOf(same)}: " : "";

@@ -26,14 +26,36 @@ internal static class ReservedNames
 
         var last = cause.Problems.LastOf(found => found.Kind == LogEventKind.AddressConflict)?.At ?? cause.To;
         var end = namesake.Renamed > last ? namesake.Renamed : null;
+        var title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Path} "
+            + "started under it, while the first one ran on.";
+        if (end is null && FindAcceptance(facts, member, last) is { } join)
+        {
+            return cause with
+            {
+                Title = $"{title} That one has gone since, and the others list the name at {facts.AddressOf(join)}.",
+                Advice = "If the first agent was to be replaced, nothing is left to do. Otherwise find out why it "
+                    + "ended, and give it another name before you start it.",
+                To = last,
+                Period = new IncidentPeriod(cause.Period.From, join.At),
+            };
+        }
+
         return cause with
         {
-            Title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Path} "
-                + "started under it, while the first one ran on.",
+            Title = title,
             Advice = $"{(end is null ? "" : "If it recurs: ")}{AdviseNamesake(namesake.Path)}",
             To = last,
             Period = cause.Period with { Until = end, LastSeen = last },
         };
+    }
+
+    // The others accept another address for a name only after its member has failed or left.
+    private static LogEvent? FindAcceptance(LogFacts facts, int member, TimeSpan lastConflict)
+    {
+        var joins = facts.About(member).Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })
+            .Where(found => found.Author != member && facts.Log.Members[found.Author].Namesake is null).ToList();
+        return joins.LastOf(join => join.At <= lastConflict) is { } first && joins[^1].Address != first.Address
+            ? joins.FirstOf(join => join.At > lastConflict && join.Address != first.Address) : null;
     }
 
     private static string AdviseNamesake(string log) =>

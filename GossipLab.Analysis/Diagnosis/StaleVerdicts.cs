@@ -11,7 +11,7 @@ internal static class StaleVerdicts
 
     /// <summary>Returns whether only members that are gone list one as failed, and later lines leave a doubt.</summary>
     public static bool IsStale(LogFacts facts, LogOutage outage) =>
-        HasRunLater(facts, outage) || HasLostItsWitnesses(facts, outage);
+        HasRunLater(facts, outage) || HasLostItsWitnesses(facts, outage) || HaveListersRestarted(facts, outage);
 
     /// <summary>Returns whether only members that are still cut off, or ended so, list another as failed.</summary>
     public static bool IsOfCutOffSide(LogFacts facts, IReadOnlyList<LikelyCause> causes, LogOutage outage)
@@ -38,7 +38,8 @@ internal static class StaleVerdicts
     public static IEnumerable<string> Describe(LogFacts facts, IReadOnlyList<AbsentMember> absent)
     {
         var stale = facts.AllOutages.Where(outage => absent.All(one => one.Member != outage.Member))
-            .Where(outage => outage.First.Kind != LogEventKind.Unheard && IsStale(facts, outage));
+            .Where(outage => outage.First.Kind != LogEventKind.Unheard)
+            .Where(outage => HasRunLater(facts, outage) || HasLostItsWitnesses(facts, outage));
         foreach (var same in stale.GroupBy(outage => HasRunLater(facts, outage)))
         {
             int[] listers = [.. same.SelectMany(outage => outage.Listers).Distinct().Order()];
@@ -90,6 +91,12 @@ internal static class StaleVerdicts
         return facts.By(outage.Member, last, facts.End).Any(found => found.At > last && IsSignOfLife(facts, found))
             && outage.Listers.All(lister => IsGone(facts, lister) || MayRefuseConnections(facts, lister));
     }
+
+    // A new process has none of the verdicts of the old one. The accused has written since.
+    private static bool HaveListersRestarted(LogFacts facts, LogOutage outage) => facts.Log.Program.ReportsProbes
+        && outage is { IsOpen: true, First.IsSecondPool: false, Listers.Count: <= MaxListers }
+        && outage.Listers.All(lister =>
+            facts.Next(lister, LogEventKind.Started, outage.To)?.At < facts.Log.Members[outage.Member].Last);
 
     // To miss a member whose machine still accepts connections is no sign of being cut off.
     private static bool MayShowCut(LogFacts facts, LogEvent line) =>

@@ -32,7 +32,8 @@ internal static class TakeoverSplits
             return null;
         }
 
-        return cut.Outages.Select(outage => outage.Member).Except(cut.Members).Any(member => MayServe(facts, member))
+        var serving = cut.Outages.Select(outage => outage.Member).Where(member => MayServe(facts, member)).ToList();
+        return serving.Exists(cut.Members.Contains) && !serving.TrueForAll(cut.Members.Contains)
             ? "Two sides flag each other after a takeover, so both may take writes (split brain)."
             : "Two sides flag each other after a takeover, so some slots have two primaries.";
     }
@@ -122,7 +123,10 @@ internal static class TakeoverSplits
         cutOff.RemoveAll(outage => !accused.Exists(other => other.Listers.Contains(outage.Member)));
         int[] side = [.. cutOff.Select(outage => outage.Member).Distinct().Order()];
         int[] others = [.. accused.Select(outage => outage.Member).Distinct().Order()];
-        var cause = new LikelyCause(FaultKind.Partition, side)
+
+        // If only the side that has taken over serves, the other is the one to look for.
+        var isRecovery = own.IsOpen && MayServe(facts, won.Author) && !others.Any(member => MayServe(facts, member));
+        var cause = new LikelyCause(FaultKind.Partition, isRecovery ? others : side)
         {
             Title = $"The network was divided: {facts.NamesOf(side)} on one side, {facts.NamesOf(others)} on the "
                 + $"other. After the forced takeover at {facts.TimeOf(won.At)}, each side had its own primaries, and "

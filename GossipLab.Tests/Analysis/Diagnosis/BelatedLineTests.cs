@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
@@ -35,4 +36,15 @@ public sealed class BelatedLineTests
     [Fact]
     public void The_failover_of_another_shard_does_not_hide_a_winner_without_a_log() => Assert.Contains(
         Of("valkey-unseen-winner-after-a-planned-failover").Notes, note => note.Contains("took over at 14:52:05"));
+
+    // c1 has tried to join since before the cut, and then finds s3 on its own side. The log of c3 ends before that.
+    [Fact]
+    public void A_cut_is_not_over_because_a_third_member_joins_its_smaller_side()
+    {
+        var lines = LinesOf("sequences/consul-first-join-within-a-cut").Where(line => line.Author != "s1");
+
+        var cut = Assert.Single(Diagnose(TextOf(lines)).Causes, cause => cause.Kind == FaultKind.Partition);
+
+        Assert.Null(cut.Period.Until);
+    }
 }

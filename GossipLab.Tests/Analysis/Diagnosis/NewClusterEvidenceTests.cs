@@ -28,7 +28,8 @@ public sealed class NewClusterEvidenceTests
     {
         var diagnosis = Of(recording);
 
-        Assert.Equal(3, Assert.Single(diagnosis.Incidents).Members.Count);
+        Assert.Equal([FaultKind.MassRestart, FaultKind.NeverJoined], diagnosis.Incidents.Select(one => one.Kind));
+        Assert.All(diagnosis.Incidents, one => Assert.Equal(3, one.Members.Count));
         Assert.StartsWith("Data is lost if s1, s2 and s3 are all the servers", Assert.Single(diagnosis.DataWarnings));
     }
 
