@@ -51,10 +51,7 @@ internal static partial class UnreadSettings
             where line.Item.Contains(mark, StringComparison.Ordinal) && !use.ShownLines.Contains(line.Index + 1)
             select Warn(line.Index + 1, mark, "names further configuration, which is not read. Give that instead, "
                 + "or add it");
-        var services =
-            from service in MemberParts.FindWithoutCommand([.. members.Concat(others).Select(one => one.Found)])
-            select Warn(service.PlaceOf(0).Line, "", "this service has the image of a member, but no command, so it "
-                + "would keep the default settings. Give it a command like that of the others");
+        var services = FindOtherMembers(members, others, use);
         var workloads =
             from line in Manifests.FindUnconfigured(
                 members.ConvertAll(one => one.Found), others.ConvertAll(one => one.Found))
@@ -63,21 +60,6 @@ internal static partial class UnreadSettings
         if (Manifests.FindUnused(members.ConvertAll(one => one.Found)) is { } unnamed)
         {
             workloads = workloads.Append(Warn(unnamed, "", Manifests.UnusedWarning));
-        }
-
-        if (ComposeConfigs.FindUnused(members.ConvertAll(one => one.Found)) is { } mounting)
-        {
-            services = services.Append(Warn(mounting, "", ComposeConfigs.Warning));
-        }
-
-        if (use.Doubt is { IsCertain: true } container)
-        {
-            services = services.Append(Warn(container));
-        }
-
-        if (MemberParts.FindExtending([.. members.Concat(others).Select(one => one.Found)]) is { } extending)
-        {
-            services = services.Append(Warn(extending, "", MemberParts.ExtendsWarning));
         }
 
         // The value of a flag within escaped quotes is read as code.
@@ -122,6 +104,38 @@ internal static partial class UnreadSettings
 
     /// <summary>Returns the warning for a doubt.</summary>
     public static ConfigurationNote Warn(Doubt doubt) => Warn(doubt.Line, "", doubt.Warning);
+
+    // Services, containers and calls that do not get the settings.
+    private static IEnumerable<ConfigurationNote> FindOtherMembers(
+        List<SettingReading> members, List<SettingReading> others, FileUse use)
+    {
+        List<FoundConfiguration> all = [.. members.Concat(others).Select(one => one.Found)];
+        foreach (var service in MemberParts.FindWithoutCommand(all))
+        {
+            yield return Warn(service.PlaceOf(0).Line, "", "this service has the image of a member, but no command, so "
+                + "it would keep the default settings. Give it a command like that of the others");
+        }
+
+        if (ComposeConfigs.FindUnused(members.ConvertAll(one => one.Found)) is { } mounting)
+        {
+            yield return Warn(mounting, "", ComposeConfigs.Warning);
+        }
+
+        if (use.Doubt is { IsCertain: true } container)
+        {
+            yield return Warn(container);
+        }
+
+        if (MemberParts.FindExtending(all) is { } extending)
+        {
+            yield return Warn(extending, "", MemberParts.ExtendsWarning);
+        }
+
+        if (ScriptCalls.FindUnread(all) is { } further)
+        {
+            yield return Warn(further);
+        }
+    }
 
     // The rules of a program can name the cause more exactly.
     private static List<ConfigurationNote> FindUnconfigured(List<SettingReading> members)

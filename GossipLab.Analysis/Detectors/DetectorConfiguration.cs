@@ -225,7 +225,8 @@ public sealed partial class DetectorConfiguration
         var unread = FindUnreadLine(found);
         var doubt = members[0].IsAssumed ? "The text has no setting of this cluster: give the file that its nodes read."
             : ((TimeoutFormat)members[0].Format).FindDoubt(members) ?? FindSetVariable(all) ?? FindCondition(all)
-                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members, use) ?? FindReplacement(all);
+                ?? FindDetachedFlags(members[0]) ?? FindUnusedFile(members, use) ?? FindReplacement(all)
+                ?? Describe(ScriptCalls.FindUnread(found));
         if (doubt is null && FindOverride(all) is { } difference)
         {
             doubt = difference.IsCertain ? Describe(difference) : null;

@@ -1,15 +1,16 @@
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Syntax;
 
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
 /// <summary>What the values of a Helm chart prove. A chart ignores the keys that it does not know.</summary>
-internal static class ChartValues
+internal static partial class ChartValues
 {
     // The usual keys by which values change how a program starts.
     private static readonly string[] Overrides =
     [
         "command", "args", "containers", "additionalArgs", "extraFlags", "extraEnvVarsCM", "extraEnvVarsSecret",
-        "existingConfigmap",
+        "existingConfigmap", "defaultConfigOverride",
     ];
 
     /// <summary>The missing proof for values that can belong to a chart which ignores their settings.</summary>
@@ -43,9 +44,9 @@ internal static class ChartValues
             : new(IsGiven: true, $"{unset}This assumes that these are the only values of the chart {chart}.");
     }
 
-    /// <summary>Returns whether values replace the command of a program, or add to it from elsewhere.</summary>
+    /// <summary>Returns whether values replace the command or a file of a program, or add to one.</summary>
     public static bool ChangeStart(ConfigurationEntry root) =>
-        root.FindParent(entry => Overrides.Contains(entry.Key) && IsSet(entry)) is not null;
+        root.FindParent(entry => (Overrides.Contains(entry.Key) && IsSet(entry)) || NamesOtherFile(entry)) is not null;
 
     /// <summary>Returns whether a top-level key is usual in values. Those of programs have no capitals.</summary>
     public static bool IsUsualKey(string key) => key.Any(char.IsAsciiLetterUpper) || key is "image" or "global"
@@ -87,4 +88,20 @@ internal static class ChartValues
 
     private static bool IsSet(ConfigurationEntry entry) =>
         entry.Entries.Count > 0 || entry.Value is not ("" or "null" or "[]" or "{}");
+
+    private static bool NamesOtherFile(ConfigurationEntry entry) => entry.Key switch
+    {
+        "mountPath" => ConfigurationPath().IsMatch(entry.Value) && !Credentials().IsMatch(entry.Value),
+        "name" => FileVariable().IsMatch(entry.Value),
+        _ => false,
+    };
+
+    [GeneratedRegex(@"etc\b|conf|\.(?:ya?ml|json|hcl)\b", RegexOptions.NonBacktracking)]
+    private static partial Regex ConfigurationPath();
+
+    [GeneratedRegex("tls|ssl|cert|secret", RegexOptions.NonBacktracking)]
+    private static partial Regex Credentials();
+
+    [GeneratedRegex("(?:OVERRIDES|CONF|CONFIG)_(?:FILE|DIR)", RegexOptions.NonBacktracking)]
+    private static partial Regex FileVariable();
 }

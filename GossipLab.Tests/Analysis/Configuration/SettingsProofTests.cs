@@ -97,6 +97,10 @@ public sealed class SettingsProofTests
     [InlineData($"deploymentMode: Distributed\nunknown: |\n  auth_enabled: false\n  {Block}\n")]
     [InlineData($"redis:\n  configmap: |\n    {Timeout}\n")]
     [InlineData($"cluster:\n  nodes: 6\nredis:\n  extraEnvVarsCM: more\n  configmap: |\n    {Timeout}\n")]
+    [InlineData($"cluster:\n  nodes: 6\nredis:\n  configmap: |\n    {Timeout}\n  extraVolumeMounts:\n"
+        + "    - name: own\n      mountPath: /opt/bitnami/redis/mounted-etc\n")]
+    [InlineData($"deploymentMode: SimpleScalable\nloki:\n  structuredConfig:\n    {Block}\nwrite:\n"
+        + "  extraVolumeMounts: [{name: own, mountPath: /etc/loki/config/config.yaml}]\n")]
     [InlineData("alertmanagerSpec:\n  clusterGossipInterval: 1s\n")]
     [InlineData("replicaCount: 3\nphi_convict_threshold: 12\n")]
     public void Values_that_a_chart_can_ignore_have_no_proof(string text) =>
