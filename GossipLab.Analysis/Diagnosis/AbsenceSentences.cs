@@ -188,6 +188,8 @@ internal static class AbsenceSentences
             Absence.LeftOrRemoved =>
                 ($"has left, or has failed and was removed{byWhom}",
                     $"have left, or have failed and were removed{byWhom}"),
+            _ when same.TrueForAll(absent => FailedHandovers.IsAwaitingReplicas(facts, absent.Member)) =>
+                ("is shutting down", "are shutting down"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };
         var times = same.ConvertAll(absent => DescribeStart(facts, absent));

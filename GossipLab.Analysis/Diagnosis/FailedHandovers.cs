@@ -11,6 +11,7 @@ internal static class FailedHandovers
 
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10); // The default of shutdown-timeout.
 
     // An election ends after two timeouts, by default 30 s.
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(35);
@@ -47,6 +48,19 @@ internal static class FailedHandovers
         select $"The primary {facts.AuthorOf(lag)} ended at {facts.TimeOf(lag.At)} while its replica was behind, by "
             + $"writes or only by pings.{slots} Copy its files before you start it: after a failover it drops such "
             + "writes.").Take(MaxTold);
+
+    /// <summary>Returns whether the log of a primary ends while its shutdown waits for a replica.</summary>
+    public static bool IsAwaitingReplicas(LogFacts facts, int member) => facts.Log.Side.Of(LogEventKind.ReplicasAwaited)
+        .LastOf(found => found.Author == member) is { } wait && facts.End - wait.At <= MaxWait
+        && facts.Log.Members[member].Last == wait.At;
+
+    /// <summary>Warns of each such primary.</summary>
+    public static IEnumerable<string> DescribeWaits(LogFacts facts) => (
+        from member in facts.Authors
+        where IsAwaitingReplicas(facts, member)
+        select $"The last line of {facts.NameOf(member)} says that it waits for a replica that is behind, by default "
+            + "for up to 10 s. It can have the only copy of its last writes. If it still answers, SHUTDOWN ABORT keeps "
+            + "it running. Otherwise copy its files before you start it.").Take(MaxTold);
 
     /// <summary>Returns whether a node has given up on a failover only while it cleared the flags of a cut.</summary>
     /// <remarks>When a cut ends, a replaced primary follows its successor before it finds that one reachable.</remarks>

@@ -50,7 +50,9 @@ internal static class MemberReturns
             return WithEarlierRepair(facts, cause, returns);
         }
 
-        int[] back = [.. returns.Select(outage => outage.Member).Distinct().Order()];
+        var joins = FindJoinsWithoutVerdict(facts, cause);
+        var returnedMembers = returns.Select(outage => outage.Member).Union(joins.Select(join => join.Subject));
+        int[] back = [.. returnedMembers.Order()];
         int[] rest = [.. cause.Members.Except(back)];
         var isPartition = cause.Kind == FaultKind.Partition;
         if (cause.Period.Until is not null || back.Length == 0 || (rest.Length == 0 && !isPartition))
@@ -58,7 +60,7 @@ internal static class MemberReturns
             return cause;
         }
 
-        var at = returns.Max(outage => outage.End);
+        var at = returns.Select(outage => outage.End).Concat(joins.Select(join => join.At)).Max();
         var title = DescribeReturn(facts, cause, back, at);
         if (!isPartition)
         {
@@ -83,6 +85,20 @@ internal static class MemberReturns
             Period = isShown ? cause.Period : cause.Period with { LastSeen = last },
         };
     }
+
+    // Tails can lack the verdict on a member, and still show that the other side lists it again.
+    private static List<LogEvent> FindJoinsWithoutVerdict(LogFacts facts, LikelyCause cut) =>
+    [
+        .. from member in cut.Members
+           where cut.Kind == FaultKind.Partition && !cut.HasManySides
+           let outages = facts.OutagesOf(member).Where(outage => outage.To >= cut.From).ToList()
+           where outages.Count > 0 && !outages.Exists(outage => outage.IsFailed)
+           from meeting in facts.About(member, outages[^1].To, facts.End)
+               .Where(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false, IsInferred: false })
+               .Where(found => outages.Exists(outage => outage.Accusers.Contains(found.Author)))
+               .Where(found => !cut.Members.Contains(found.Author)).Take(1)
+           select meeting,
+    ];
 
     // The flag of a primary outlasts a repair by up to twice the timeout. So two cuts can share one outage.
     private static string? DescribeSecondCut(LogFacts facts, LikelyCause cut) => (

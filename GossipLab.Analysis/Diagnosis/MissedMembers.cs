@@ -174,7 +174,17 @@ internal static class MissedMembers
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
         .Where(loss => !IsAtReturn(facts, loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
         .FirstOf(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage))
-        ?? FindLossBeforeTakeover(facts, outage);
+        ?? FindLossBeforeTakeover(facts, outage) ?? FindLastingLoss(facts, outage);
+
+    // A flag can outlast a freeze, and then hide the cut that follows.
+    private static LogEvent? FindLastingLoss(LogFacts facts, LogOutage outage)
+    {
+        var own = facts.By(outage.Member, outage.From, facts.End).ToList();
+        var isAlone = outage.Listers.All(lister => !MajorityLosses.WasUnavailable(facts.By(lister), TimeSpan.MaxValue));
+        return outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard } && isAlone && !own.Exists(IsStartOrStop)
+            && own.LastOf(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority)
+                is { Kind: LogEventKind.LostMajority } loss ? loss : null;
+    }
 
     // Nodes that are not cut off from it clear the flag at once. Those that have lost it keep theirs.
     private static bool IsFlaggedAt(LogFacts facts, LogOutage outage, TimeSpan at)

@@ -120,7 +120,11 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         if (!isOut && FindRecovery(facts, cause, outages) is { } end)
         {
             var lastMiss = cause.Members.Max(member => ImpairedObservers.FindLastMiss(cause, member));
-            return new IncidentPeriod(cause.From, lastMiss > end ? lastMiss : end) { MayEndEarlier = true };
+            var over = new IncidentPeriod(cause.From, lastMiss > end ? lastMiss : end) { MayEndEarlier = true };
+
+            // A member that joins over its own connections is missed again at once.
+            var hasRefuted = cause.Members.Any(one => facts.Next(one, LogEventKind.Refutation, cause.To) is not null);
+            return lastMiss is not null && isRecent && cause.To > end && !hasRefuted ? unknown : over;
         }
 
         if (isOut || Recovery is Recovery.Join or Recovery.NewAddress)

@@ -131,6 +131,7 @@ internal static class ShardMembers
             Absence.ListedAsFailed when refused.Contains(absent.Member) => MayBeDown,
             Absence.ListedAsFailed or Absence.FailedEarlier or Absence.StillFlagged => facts.Log.Program.FailedWord,
             Absence.Unreached => "not reached",
+            Absence.Left when FailedHandovers.IsAwaitingReplicas(facts, absent.Member) => "shutting down",
             Absence.Left => "shut down",
             Absence.Replaced => "has a new id",
             Absence.Reset => "was reset",

@@ -69,6 +69,7 @@ internal static class StateRemarks
         .. Warnings(LoneLeaders.DescribeWithoutOthers(facts, state)),
         .. Warnings(FailedHandovers.DescribeTimeouts(facts)),
         .. Rescues(StaleReplicas.DescribeAway(facts, causes, state).Any() ? [] : FailedHandovers.DescribeLags(facts)),
+        .. Rescues(FailedHandovers.DescribeWaits(facts)),
         .. Warnings(DuplicateIds.Describe(facts)),
         .. Warnings(DataLosses.DescribeRollback(facts)),
         .. Warnings(RestartedPrimaries.DescribeStandalone(facts)),

@@ -58,4 +58,35 @@ public sealed class OutdatedVerdictTests
     public void An_earlier_failover_in_tails_can_have_been_requested() => Assert.Contains(
         Of("redis-tails-of-a-planned-and-a-forced-failover").Notes,
         note => note.Contains("n6 at 15:09:23, unless somebody asked"));
+
+    // The gossip port of n5 stays blocked. It joins over its own connections every 30 s.
+    [Fact]
+    public void A_cut_in_one_direction_is_not_over_while_suspicions_follow_a_join() => Assert.Null(
+        Assert.Single(Of("consul-client-rejoins-behind-an-inbound-block").Incidents).Period.Until);
+
+    // The cut is repaired at 15:38:31. n4 lists n3 again at 15:39:17, but its tail lacks the verdict.
+    [Fact]
+    public void A_cut_does_not_go_on_for_a_member_that_the_other_side_lists_again()
+    {
+        var causes = Of("consul-tails-with-a-return-but-no-verdict").Causes;
+
+        var cut = Assert.Single(causes, cause => cause.Kind == FaultKind.Partition);
+        Assert.Empty(cut.Affected);
+        Assert.Contains("n3 was reached again by 15:39:17", cut.Title);
+    }
+
+    // The link to its replica is cut, and it has taken a write since.
+    [Fact]
+    public void A_primary_that_waits_for_its_replica_has_not_ended_yet()
+    {
+        var diagnosis = Of("redis-shutdown-waits-for-a-replica");
+
+        Assert.Contains("n1 is shutting down", diagnosis.State?.Headline);
+        Assert.Contains("the only copy of its last writes", Assert.Single(diagnosis.Cautions));
+    }
+
+    // n2 is frozen until 15:47:06, and cut off from 15:47:11 on. Its replica must not take over.
+    [Fact]
+    public void A_flag_that_outlasts_a_freeze_does_not_hide_the_next_cut() => Assert.Equal(
+        FaultKind.Partition, Assert.Single(Of("valkey-cut-follows-a-freeze-under-one-flag").Incidents).Kind);
 }
