@@ -87,7 +87,7 @@ internal sealed class LeaderAssessor
         [
             RollbackNote(),
             .. _answering.GroupBy(server => server.Leader).Take(ClusterVerdict.MaxNames).Select(AnswerNote),
-            PeersNote(), StalledNote(), VotesNote(finding), LossesNote(), UncheckedNote(),
+            PeersNote(), LoneVotersNote(), StalledNote(), VotesNote(finding), LossesNote(), UncheckedNote(),
         ];
         return finding with
         {
@@ -112,8 +112,14 @@ internal sealed class LeaderAssessor
         _ when _answering.Exists(server => server.Leader is null) =>
             new(VerdictKind.Disagree, $"Not all servers{_place} have a leader."),
         _ when FindNonPeers().Count > 0 => new(VerdictKind.Disagree, $"Not all servers{_place} are Raft peers."),
+        _ when FindLoneVoters().Count > 0 =>
+            new(VerdictKind.Disagree, $"The servers{_place} list different Raft peers."),
         _ => null,
     };
+
+    // A server that has started in bootstrap mode without its data follows a leader, but keeps its own list.
+    private List<ServerReading> FindLoneVoters() => _answering.FindAll(server =>
+        server is { Peers: [var only], Leader: { } leader } && only == server.Address && leader != only);
 
     // The servers that do not answer can be a majority that works.
     private bool CanOthersElect() => 2 * _answering.Count < Math.Max(
@@ -171,6 +177,10 @@ internal sealed class LeaderAssessor
 
     private string? PeersNote() =>
         FindNonPeers() is [_, ..] servers ? $"Not among the Raft peers: {NamesOf(servers)}." : null;
+
+    private string? LoneVotersNote() => FindLoneVoters() is not [_, ..] servers ? null
+        : $"Listing only itself as a Raft peer: {NamesOf(servers)}. Such a server elects itself when it loses the "
+            + "leader. Stop it, and start it with an empty data folder and without bootstrap mode.";
 
     private string? StalledNote() => _stalled.Count == 0 ? null
         : $"The Raft log of {NamesOf(_stalled)} stays behind that of the leader, and does not grow. Check the free "

@@ -439,7 +439,8 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         }
 
         return unclear.Select(memory => memory.Name).ToList() is [_, ..] names
-            ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began."
+            ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began. If the cluster "
+                + "is complete as it is, give its number of members to gossiplab watch --expect."
             : null;
     }
 

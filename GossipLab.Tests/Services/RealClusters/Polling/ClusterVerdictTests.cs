@@ -83,9 +83,14 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void A_removal_before_watching_began_is_no_proof_of_a_leave() => Assert.Equal(
-        "Unknown: The state of the cluster is unknown. n2 left, or failed and was removed, before watching began.",
-        TextOf(Round([Removed])));
+    public void A_removal_before_watching_began_is_no_proof_of_a_leave_unless_the_rest_is_all_that_is_expected()
+    {
+        Assert.Equal("Unknown: The state of the cluster is unknown. n2 left, or failed and was removed, before "
+            + "watching began. If the cluster is complete as it is, give its number of members to gossiplab watch "
+            + "--expect.", TextOf(Round([Removed])));
+        _assessor = new MemberAssessor(_cluster) { Expected = 2 };
+        Assert.Equal(VerdictKind.Healthy, Round([Removed]).Verdict.Kind);
+    }
 
     [Fact]
     public void A_member_that_only_Serf_remembers_as_failed_is_down()

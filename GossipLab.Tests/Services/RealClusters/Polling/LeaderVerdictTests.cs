@@ -50,6 +50,12 @@ public sealed class LeaderVerdictTests
         "Unknown: The Raft peers are changing.",
         Lasting(Names(1), Names(1) with { Peers = [RpcOf(0), RpcOf(1)], NonVoters = [] }, Names(1)));
 
+    // Seen with Consul 1.7.3 after a start in bootstrap mode without data. It became a second leader behind a cut.
+    [Fact]
+    public void A_follower_that_lists_only_itself_as_a_peer_rules_out_health() => Assert.StartsWith(
+        "Disagree: The servers list different Raft peers. The leader is n1 according to n0, n1, n2. Listing only "
+        + "itself as a Raft peer: n2.", Lasting(Names(1), Names(1), Names(1) with { Peers = [RpcOf(2)] }));
+
     [Fact]
     public void Healthy_says_so_if_the_leader_does_not_tell_the_voters() =>
         Assert.Contains("Votes were not checked", Lasting(Names(1), Names(1), Names(1)));
