@@ -117,6 +117,11 @@ internal static class DiagnosisSteps
     {
         var question = isQuiet
             ? LogHealth.FindDoubt(facts) : TotalOutages.DescribePlanned(facts) ?? OpenQuestions.Describe(facts);
+        if (question is null && EmptyServers.DescribeBootstrapMode(facts).Any())
+        {
+            return "The gossip shows no fault, but a server may not count the others as voters.";
+        }
+
         return question is null && facts.Log.SetAside.Count > 0
             ? "The usable logs show no fault, but a log that was set aside may show one." : question;
     }
@@ -229,6 +234,7 @@ internal static class DiagnosisSteps
         .. OwnFaults.Describe(facts, state, isLasting: false),
         .. Consequences.DescribeUntoldFailovers(facts, incidents),
         .. UnseenPromotions.Describe(facts),
+        .. RejectedReplicas.Describe(facts),
         .. NewAddresses.DescribeConfirmed(facts),
         .. MutualSuspicions.Describe(facts, incidents),
         .. MissedMembers.DescribeSecondFault(facts, incidents),
@@ -240,6 +246,7 @@ internal static class DiagnosisSteps
         .. OwnLines.DescribeRestarts(facts, faults),
         .. UnseenFailures.DescribeReturns(facts, faults),
         .. OwnLines.DescribeAbortedShutdowns(facts),
+        .. FailedStarts.DescribeSecondProcesses(facts, incidents),
         .. FailedRequests.DescribeLastStall(facts, faults, state),
     ];
 

@@ -62,8 +62,11 @@ internal static class EmptyServers
         from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
         where start.Number == 1 && facts.Servers.Count >= RaftServers.UsualMinimum
         where !facts.Log.Side.Of(LogEventKind.ElectedAlone).Any(found => found.At > start.At)
+        where !facts.Log.Side.Of(LogEventKind.PeersRecovered).Any(found => found.Author == start.Author
+            && (found.At - start.At).Duration() <= StartDuration)
         select $"{facts.NameOf(start.Author)} started as the only voter at {facts.TimeOf(start.At)}, as in bootstrap "
-            + "mode without its data. Turn that mode off before its next start: it can become a second leader.";
+            + "mode without its data. While it lists only itself as a Raft peer, it can become a second leader at any "
+            + "time. If the other servers have a leader, start it again with an empty data folder, without that mode.";
 
     /// <summary>Warns if all servers came back without their state, and none ran on to hand it to another.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => facts.Restarts.TakeLast(MaxStarts)

@@ -9,9 +9,11 @@ internal static class FailedHandovers
     /// <summary>The time after which Redis gives up a manual failover.</summary>
     public static readonly TimeSpan MaxRequest = TimeSpan.FromSeconds(5);
 
+    /// <summary>The default of shutdown-timeout, for which a primary waits for its replicas.</summary>
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
+
     private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10); // The default of shutdown-timeout.
 
     // An election ends after two timeouts, by default 30 s.
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(35);

@@ -105,6 +105,14 @@ internal static class FailedStarts
         .Except(incidents.Where(cause => cause.Period.Until is null).SelectMany(cause => cause.Members))
         .Select(member => Describe(facts, member)).OfType<string>().Take(MaxTold);
 
+    /// <summary>Tells of the starts that found their port in use, unless their member has an incident.</summary>
+    public static IEnumerable<string> DescribeSecondProcesses(LogFacts facts, List<LikelyCause> incidents) => (
+        from member in facts.Authors.Except(incidents.SelectMany(incident => incident.Members))
+        where Describe(facts, member) is null
+        from start in facts.By(member).Where(found => IsInUse(facts.Log, found)).TakeLast(1)
+        select $"A start of {facts.NameOf(member)} failed at {facts.TimeOf(start.At)}, because another process had its "
+            + "port or its files. That can be an earlier process of the same member.").Take(MaxTold);
+
     /// <summary>Returns the errors in a configuration with which logs end.</summary>
     /// <remarks>Only a collector gives such a line a time, so a later time shows that a process ran.</remarks>
     public static IEnumerable<LogEvent> FindRejected(ClusterLog log) => log.RejectedConfigurations

@@ -38,7 +38,8 @@ internal static class IdleReplicas
     private static bool IsBlocked(LogFacts facts, int member) =>
         facts.By(member).LastOf(found => found.Kind is LogEventKind.Available or LogEventKind.Started
             or LogEventKind.Promoted or LogEventKind.TooOldToTakeOver) is { Kind: LogEventKind.TooOldToTakeOver }
-        && facts.By(member, facts.End - 2 * Moment, facts.End).Any(found => found.Kind == LogEventKind.PrimaryRefused);
+        && facts.By(member, facts.End - 2 * Moment, facts.End).Any(found => found.Kind == LogEventKind.PrimaryRefused)
+        && OwnLines.FindFinalShutdown(facts, member) is null;
 
     // The process has served as a primary, and has copied nobody since.
     private static LogEvent? FindDemotion(LogFacts facts, int member)
@@ -67,6 +68,11 @@ internal static class IdleReplicas
 
     private static bool IsIdle(LogFacts facts, int member)
     {
+        if (OwnLines.FindFinalShutdown(facts, member) is not null)
+        {
+            return false;
+        }
+
         var state = facts.By(member).LastOf(found => MajorityLosses.IsRefusal(found)
             || found.Kind is LogEventKind.Available or LogEventKind.Started or LogEventKind.Promoted
                 or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost);

@@ -168,10 +168,11 @@ internal sealed class LogSource(int index, string path)
 
     /// <summary>Replaces the only name under which the member started, because it belongs to another.</summary>
     /// <param name="name">The new name.</param>
+    /// <param name="label">What the answer calls its log.</param>
     /// <param name="restart">When its file goes on under another name; null if it does not.</param>
-    public void Rename(string name, TimeSpan? restart)
+    public void Rename(string name, string label, TimeSpan? restart)
     {
-        Namesake = new Namesake(_ownNames[0], Path, restart);
+        Namesake = new Namesake(_ownNames[0], label, restart);
         _ownNames.Clear();
         _ownNames.Add(name);
     }

@@ -55,7 +55,8 @@ internal static class LoneLeaders
         from alone in FindLasting(facts)
         where !IsSplit(causes, alone.Author)
         select $"{DescribeElection(facts, alone)} If {facts.NamesOf(FindOthers(facts, alone))} run or return with "
-            + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them.";
+            + $"their old data, they may elect a second leader. {Check} Copy all data folders before you start them "
+            + "or repair a cut: one side can then replace the writes of the other.";
 
     /// <summary>Warns of such an election in logs that show missing members, but not which were servers.</summary>
     public static IEnumerable<string> DescribeWithoutOthers(LogFacts facts, EndState state) =>
@@ -105,7 +106,8 @@ internal static class LoneLeaders
     /// <summary>Returns whether such an election has made a change of the voters void.</summary>
     public static bool IsOverruled(LogFacts facts, LogEvent change) =>
         facts.Log.Side.Of(LogEventKind.ElectedAlone).LastOf(alone => alone.At <= change.At) is { } last
-        && last.Author == change.Author && FindOldLeader(facts, last)?.At > change.At;
+        && last.Author == change.Author
+        && (FindOldLeader(facts, last)?.At > change.At || FindLasting(facts).Contains(last));
 
     /// <summary>Tells of the last recovery from peers.json, unless a warning does.</summary>
     public static IEnumerable<string> DescribeRecovery(LogFacts facts) =>
@@ -166,11 +168,24 @@ internal static class LoneLeaders
     // The first server of a new cluster can elect itself too, and then adds the others.
     private static IEnumerable<LogEvent> FindElections(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
         .TakeLast(MaxElections).Where(alone => FindOthers(facts, alone).Length > 1)
-        .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting));
+        .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting) || HasRival(facts, alone));
+
+    // A leader has run on beside its new process, so it has not begun a new cluster. That one can be quiet since.
+    private static bool HasRival(LogFacts facts, LogEvent alone) => !IsRecovery(facts, alone)
+        && facts.Restarts.LastOf(one => one.Author == alone.Author && one.At <= alone.At) is { Number: 1 } start
+        && facts.Log.Elections.LastOf(won => won.Kind == LogEventKind.LeadershipAcquired
+            && won.Author != alone.Author && won.At < alone.At) is { } rival
+        && FindOthers(facts, alone).Contains(rival.Author) && facts.Log.Members[rival.Author].Last > start.At + Moment
+        && !(FindEnd(facts, rival) <= alone.At);
+
+    // It can add servers that it does not reach, but gives them a vote only once they follow it.
+    private static LogEvent? FindMerge(LogFacts facts, LogEvent alone) => facts.Log.VoteChanges.FirstOf(found =>
+        found.Kind == LogEventKind.VoterAdded && found.Author == alone.Author && found.At >= alone.At);
 
     private static IEnumerable<LogEvent> FindLasting(LogFacts facts) => FindElections(facts).LatestFirst()
         .DistinctBy(alone => alone.Author)
-        .Where(alone => FindEnd(facts, alone) is null && FindAddition(facts, alone) is null);
+        .Where(alone => FindEnd(facts, alone) is null)
+        .Where(alone => (HasRival(facts, alone) ? FindMerge(facts, alone) : FindAddition(facts, alone)) is null);
 
     // Servers of another data center have their own leader, and share only the second pool.
     private static int[] FindOthers(LogFacts facts, LogEvent alone) =>
@@ -225,7 +240,8 @@ internal static class LoneLeaders
         var lastSeen = last.At > from ? last.At : from;
         var end = FindEnd(facts, last);
         var added = facts.Log.VoteChanges.FirstOf(found =>
-            found.Kind == LogEventKind.VoterAdded && found.Subject == alone.Author && found.At > end);
+            found.Kind == LogEventKind.VoterAdded && found.Subject == alone.Author && found.At > end)
+            ?? (HasRival(facts, last) ? FindMerge(facts, last) : null);
         return new LikelyCause(FaultKind.SplitBrain, [alone.Author])
         {
             Title = $"{name} and {facts.NameOf(rival.Author)} led at the same time, each with its own data. "

@@ -33,7 +33,7 @@ internal sealed class LostConnections(LogFacts facts)
     {
         if (FindIdentified(outage) is { } identified)
         {
-            return identified.At;
+            return RejectedReplicas.IsSharedBy(facts, identified, outage.Member) ? null : identified.At;
         }
 
         // One node alone does not take the majority, nor does one that was replaced before. The loss may be that of a
@@ -79,7 +79,8 @@ internal sealed class LostConnections(LogFacts facts)
 
         // A process that writes after that had not ended.
         return loss is { At: var lostAt } && lostAt < end.Start && !(end.From - lostAt > MaxDetection)
-            && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any() ? loss : null;
+            && !facts.By(end.Member, lostAt + Moment, end.Start - Moment).Any()
+            && !RejectedReplicas.IsSharedBy(facts, loss.Value, end.Member) ? loss : null;
     }
 
     /// <summary>Returns the longest time from an end to its flag among the other outages; null if unknown.</summary>

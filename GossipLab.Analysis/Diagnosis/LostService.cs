@@ -223,7 +223,13 @@ internal static class LostService
         }
 
         var withoutMajority = unheard is null || HasTakenOverMajority(facts, unheard) ? null : unheard;
-        var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary)) ?? ends[^1];
+        var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary))
+            ?? ends.FindLast(cause => !cause.Members.All(HasPresentPrimary));
+        if (blocking is null)
+        {
+            return causes;
+        }
+
         var repair = withoutMajority is null ? Restart : Repair;
         if (facts.Survivors.Count > 0)
         {
@@ -234,6 +240,9 @@ internal static class LostService
         var advice = isEnded ? $"{repair} {blocking.Advice}" : $"{blocking.Advice} {repair}";
         var advised = blocking with { Advice = advice };
         return causes.ConvertAll(cause => ReferenceEquals(cause, blocking) ? advised : cause);
+
+        bool HasPresentPrimary(int member) => StaleReplicas.FindPrimary(facts, member, facts.End) is { } primary
+            && facts.Log.Members[primary].HasLog && state.Absent.All(one => one.Member != primary);
 
         bool IsUnreplacedPrimary(int member) => ReplicaCauses.IsPrimary(facts, member)
             && state.Absent.Any(one => one.Member == member && one.Kind == Absence.Down

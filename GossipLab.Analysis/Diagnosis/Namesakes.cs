@@ -4,9 +4,9 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>The start of an agent under the name of another, which ran on.</summary>
 /// <param name="Name">That name.</param>
-/// <param name="Path">Path of its log.</param>
+/// <param name="Log">Name of its log, or its path if the name is not unique.</param>
 /// <param name="Renamed">When that file goes on under another name; null if it does not.</param>
-internal sealed record Namesake(string Name, string Path, TimeSpan? Renamed);
+internal sealed record Namesake(string Name, string Log, TimeSpan? Renamed);
 
 /// <summary>
 /// Names such agents after their files. Otherwise their starts, shutdowns and errors would count as those of the member
@@ -90,6 +90,7 @@ internal static class Namesakes
         var parts = sources.Where(one => one != source && one.Path == source.Path && one.HasTimes).ToList();
         var isFree = !names.Contains(source.Name) && sources.Except(parts).Count(one => one.Name == source.Name) == 1;
         var name = parts.SelectMany(part => part.OwnNames).LastOrDefault() ?? (isFree ? source.Name : source.Path);
+        var isUnique = sources.All(one => one.Path == source.Path || one.Name != source.Name);
         var number = names.Add(name);
         if (number < 0)
         {
@@ -106,6 +107,7 @@ internal static class Namesakes
             }
         }
 
-        source.Rename(name, parts.Where(one => one.First > source.Last).Min(one => (TimeSpan?)one.First));
+        var restart = parts.Where(one => one.First > source.Last).Min(one => (TimeSpan?)one.First);
+        source.Rename(name, isUnique ? LogPaths.NameOf(source.Path) : source.Path, restart);
     }
 }

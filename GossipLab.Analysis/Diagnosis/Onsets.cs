@@ -129,8 +129,8 @@ internal static class Onsets
     /// <summary>Returns when a member was missed well before a time, if logs show that it has not returned.</summary>
     public static TimeSpan? FindEarlierMiss(LogFacts facts, int member, TimeSpan before) => facts.OutagesOf(member)
         .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
-        .Where(outage => outage.First.Kind != LogEventKind.Unheard
-            || facts.Next(member, LogEventKind.Started, outage.From) is null)
+        .Where(outage => facts.Log.Program.ReportsProbes
+            || !(facts.Next(member, LogEventKind.Started, outage.From)?.At < before))
         .Where(outage => !(NewIdentities.FindReturn(facts, outage) < before))
         .Where(outage => !StaleVerdicts.HasRunLater(facts, outage))
         .Where(outage => !facts.Log.Program.ReportsProbes

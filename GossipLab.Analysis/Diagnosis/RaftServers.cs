@@ -225,6 +225,7 @@ internal static class RaftServers
         let last = facts.Log.Members[absent.Member].Last.GetValueOrDefault()
         let election = facts.Log.Elections.LastOf(found => found.Kind == LogEventKind.LeadershipAcquired)
         where election?.Author == absent.Member && Leads(facts, absent.Member) && last - absent.Since.At > MaxLease
+        where !LoneLeaders.IsLone(facts, election.GetValueOrDefault())
         select $"But {facts.NameOf(absent.Member)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
             + $"side had the quorum.{DescribeOtherSide(facts, causes, absent.Member)}").FirstOrDefault();
 
@@ -240,7 +241,7 @@ internal static class RaftServers
 
         var last = facts.Log.Members[won.Author].Last.GetValueOrDefault();
         var isProved = Leads(facts, won.Author) && !cut.Members.Contains(won.Author)
-            && last - cut.From > MaxLease && facts.End - last <= MaxRetry;
+            && last - cut.From > MaxLease && facts.End - last <= MaxRetry && !LoneLeaders.IsLone(facts, won);
         return isProved ? $"{facts.AuthorOf(won)} was the leader as of its last line at {facts.TimeOf(last)}, so its "
             + "side had the quorum." : null;
     }

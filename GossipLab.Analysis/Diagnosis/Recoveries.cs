@@ -191,7 +191,9 @@ internal static class Recoveries
     /// <summary>Says why nodes refuse commands at the end; null unless each of them only has to wait.</summary>
     public static string? DescribeWait(LogFacts facts, IReadOnlyList<int> refusing, IReadOnlyList<AbsentMember> absent)
     {
-        if (refusing.Count > 0 && absent.Count == 0 && refusing.All(member => HasSavedFlag(facts, member)))
+        var hasAllPrimaries = absent.All(one => one is { Kind: Absence.ListedAsFailed, RanUntil: not null }
+            || StaleReplicas.FindPrimary(facts, one.Member, facts.End) is not null);
+        if (refusing.Count > 0 && hasAllPrimaries && refusing.All(member => HasSavedFlag(facts, member)))
         {
             return "A node that restarts keeps the flags that it had saved. That of a primary clears by itself, after "
                 + "twice cluster-node-timeout. If the refusal lasts longer, copy the logs again.";
@@ -222,13 +224,14 @@ internal static class Recoveries
         return string.Join(' ', sentences);
     }
 
-    // It has just restarted while it flagged a primary, which all others have found again since.
+    // It has just restarted while it flagged a primary, which has started or has been found again since.
     private static bool HasSavedFlag(LogFacts facts, int member) =>
         facts.Restarts.LastOf(start => start.Author == member) is { } restart && facts.End - restart.At <= UsualFlagTime
         && facts.AllOutages.Any(outage => outage.Member != member && outage.From < restart.At
             && MajorityLosses.ListsAsFailed(
                 facts.By(member, outage.From, restart.At).TakeWhile(found => found != restart), outage.Member)
-            && facts.About(outage.Member, restart.At, facts.End).Any(found => found.Kind == LogEventKind.Joined));
+            && facts.About(outage.Member, restart.At - Moment, facts.End)
+                .Any(found => found.Kind is LogEventKind.Joined or LogEventKind.Resumed));
 
     /// <summary>
     /// Returns the earlier loss of the majority by the node that flags a member, if that member hears the others at the

@@ -26,7 +26,7 @@ internal static class ReservedNames
 
         var last = cause.Problems.LastOf(found => found.Kind == LogEventKind.AddressConflict)?.At ?? cause.To;
         var end = namesake.Renamed > last ? namesake.Renamed : null;
-        var title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Path} "
+        var title = $"Two addresses claimed the name {facts.NameOf(member)}: the agent of the log {namesake.Log} "
             + "started under it, while the first one ran on.";
         if (end is null && FindAcceptance(facts, member, last) is { } join)
         {
@@ -43,7 +43,7 @@ internal static class ReservedNames
         return cause with
         {
             Title = title,
-            Advice = $"{(end is null ? "" : "If it recurs: ")}{AdviseNamesake(namesake.Path)}",
+            Advice = $"{(end is null ? "" : "If it recurs: ")}{AdviseNamesake(namesake.Log)}",
             To = last,
             Period = cause.Period with { Until = end, LastSeen = last },
         };

@@ -89,4 +89,8 @@ public sealed class OutdatedVerdictTests
     [Fact]
     public void A_flag_that_outlasts_a_freeze_does_not_hide_the_next_cut() => Assert.Equal(
         FaultKind.Partition, Assert.Single(Of("valkey-cut-follows-a-freeze-under-one-flag").Incidents).Kind);
+
+    [Fact]
+    public void A_second_start_of_a_running_node_gets_a_note() => Assert.Contains(
+        Of("valkey-running-node-is-started-again").Notes, note => note.StartsWith("A start of n1 failed at 15:13:23"));
 }
