@@ -8,11 +8,27 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class DemotedServers
 {
+    private static readonly TimeSpan Restart = TimeSpan.FromSeconds(10);
     private static readonly PhraseSearch OfClient = new(ProgramCatalog.Logs.SelectMany(log => log.ClientMarks));
 
-    /// <summary>Returns an incident for the latest such start of each server.</summary>
-    public static IEnumerable<LikelyCause> Find(LogFacts facts) =>
-        facts.Servers.Select(server => FindOf(facts, server)).OfType<LikelyCause>();
+    /// <summary>Adds an incident for the latest such start of each server.</summary>
+    /// <remarks>A client is in no second pool, so that incident also explains its failure there.</remarks>
+    public static void AddTo(LogFacts facts, List<LikelyCause> causes)
+    {
+        foreach (var demotion in facts.Servers.Select(server => FindOf(facts, server)).OfType<LikelyCause>())
+        {
+            var results = causes.FindAll(cause => cause.Kind == FaultKind.SecondPool
+                && cause.Members.SequenceEqual(demotion.Members)
+                && cause.From >= demotion.From - Restart && !(cause.From > demotion.Period.Until));
+            causes.RemoveAll(results.Contains);
+            causes.Add(demotion with
+            {
+                Share = results.Sum(result => result.Share),
+                Problems = [.. results.SelectMany(result => result.Problems)],
+                Outages = [.. results.SelectMany(result => result.Outages)],
+            });
+        }
+    }
 
     /// <summary>Returns a sentence if some are still clients at the end of the logs; otherwise null.</summary>
     public static string? DescribeLasting(LogFacts facts, List<LikelyCause> causes)

@@ -99,7 +99,7 @@ internal static class DiagnosisSteps
         dated = CutLinks.Amend(facts, FrozenProcesses.WithFreezeBeforeCut(facts, dated), state);
         dated = RaftServers.WithLostVote(facts, Reservations.WithKeptId(facts, dated), state);
         dated = Reservations.WithKeptSetting(facts, dated);
-        dated = RenamedAgents.WithAdvice(facts, dated);
+        dated = NewAddresses.AfterCut(facts, RenamedAgents.WithAdvice(facts, dated));
         dated = EndedLogs.WithAdvice(facts, LateReturns.Amend(facts, dated));
         dated = PartitionSides.WithInnerCut(facts, StaleReplicas.WithRescue(facts, dated, state));
         return Reservations.WithConditionalAdvice(Witnesses.Date(facts, LogCoverage.WithBound(facts, dated), state));
@@ -117,7 +117,7 @@ internal static class DiagnosisSteps
     {
         var question = isQuiet
             ? LogHealth.FindDoubt(facts) : TotalOutages.DescribePlanned(facts) ?? OpenQuestions.Describe(facts);
-        if (question is null && EmptyServers.DescribeBootstrapMode(facts).Any())
+        if (question is null && EmptyServers.HasLoneVoter(facts))
         {
             return "The gossip shows no fault, but a server may not count the others as voters.";
         }
@@ -158,7 +158,7 @@ internal static class DiagnosisSteps
     private static void AddFurtherCauses(LogFacts facts, List<LikelyCause> causes)
     {
         causes.AddRange(LoneLeaders.FindSplitBrains(facts));
-        causes.AddRange(DemotedServers.Find(facts));
+        DemotedServers.AddTo(facts, causes);
         causes.AddRange(HiddenShutdowns.Find(facts, causes));
         causes.AddRange(UnfinishedLeaves.Find(facts, causes));
         RaftPort.AddBlocked(facts, causes);

@@ -59,14 +59,17 @@ internal static class EmptyServers
 
     /// <summary>Warns of servers that last started as the only voter, and have not elected themselves.</summary>
     public static IEnumerable<string> DescribeBootstrapMode(LogFacts facts) =>
-        from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
-        where start.Number == 1 && facts.Servers.Count >= RaftServers.UsualMinimum
-        where !facts.Log.Side.Of(LogEventKind.ElectedAlone).Any(found => found.At > start.At)
-        where !facts.Log.Side.Of(LogEventKind.PeersRecovered).Any(found => found.Author == start.Author
-            && (found.At - start.At).Duration() <= StartDuration)
+        from start in FindStartsAsOnlyVoter(facts)
+        let advice = HasGotVote(facts, start)
+            ? "Turn that mode off before its next start: it can become a second leader."
+            : "While it lists only itself as a Raft peer, it can become a second leader at any time. If the other "
+                + "servers have a leader, start it again with an empty data folder, without that mode."
         select $"{facts.NameOf(start.Author)} started as the only voter at {facts.TimeOf(start.At)}, as in bootstrap "
-            + "mode without its data. While it lists only itself as a Raft peer, it can become a second leader at any "
-            + "time. If the other servers have a leader, start it again with an empty data folder, without that mode.";
+            + $"mode without its data. {advice}";
+
+    /// <summary>Returns whether such a server may still count only its own vote.</summary>
+    public static bool HasLoneVoter(LogFacts facts) =>
+        FindStartsAsOnlyVoter(facts).Any(start => !HasGotVote(facts, start));
 
     /// <summary>Warns if all servers came back without their state, and none ran on to hand it to another.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) => facts.Restarts.TakeLast(MaxStarts)
@@ -223,4 +226,16 @@ internal static class EmptyServers
         .Within(TimeSpan.MinValue, start.At - StartDuration)
         .All(found => found is not { Kind: LogEventKind.Started, IsLateStart: false, Number: 0 }
             || facts.Restarts.Contains(found));
+
+    private static IEnumerable<LogEvent> FindStartsAsOnlyVoter(LogFacts facts) =>
+        from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
+        where start.Number == 1 && facts.Servers.Count >= RaftServers.UsualMinimum
+        where !facts.Log.Side.Of(LogEventKind.ElectedAlone).Any(found => found.At > start.At)
+        where !facts.Log.Side.Of(LogEventKind.PeersRecovered)
+            .Any(found => found.Author == start.Author && (found.At - start.At).Duration() <= StartDuration)
+        select start;
+
+    // With its vote, it gets the list of the leader.
+    private static bool HasGotVote(LogFacts facts, LogEvent start) => facts.Log.VoteChanges
+        .Any(found => found.Kind == LogEventKind.VoterAdded && found.Subject == start.Author && found.At > start.At);
 }

@@ -66,8 +66,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             || (WasRemovedBy(facts, server, lost) && HasBegunRemoval(facts, server, lost))
             || IsOutsideLastList(facts, server, lost));
 
-    // The line of a removal lists the voters that remain. The gossip can lack that server, or know it under a new ID.
-    private static bool IsOutsideLastList(LogFacts facts, int server, TimeSpan lost)
+    /// <summary>Returns whether the last removal before a time lists the voters without a server.</summary>
+    /// <remarks>The gossip can lack that server, or know it under a new ID.</remarks>
+    public static bool IsOutsideLastList(LogFacts facts, int server, TimeSpan lost)
     {
         if (facts.Log.Side.Of(LogEventKind.VoterRemoved).LastOf(found => found.At <= lost) is not { } removal
             || facts.Log.VoteChanges.Any(found => found.At >= removal.At)

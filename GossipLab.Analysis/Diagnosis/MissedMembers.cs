@@ -179,11 +179,15 @@ internal static class MissedMembers
     // A flag can outlast a freeze, and then hide the cut that follows.
     private static LogEvent? FindLastingLoss(LogFacts facts, LogOutage outage)
     {
+        if (outage is not { IsOpen: true, First.Kind: not LogEventKind.Unheard }
+            || outage.Listers.Any(lister => MajorityLosses.WasUnavailable(facts.By(lister), TimeSpan.MaxValue)))
+        {
+            return null;
+        }
+
         var own = facts.By(outage.Member, outage.From, facts.End).ToList();
-        var isAlone = outage.Listers.All(lister => !MajorityLosses.WasUnavailable(facts.By(lister), TimeSpan.MaxValue));
-        return outage is { IsOpen: true, First.Kind: not LogEventKind.Unheard } && isAlone && !own.Exists(IsStartOrStop)
-            && own.LastOf(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority)
-                is { Kind: LogEventKind.LostMajority } loss ? loss : null;
+        var last = own.LastOf(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority);
+        return last?.Kind == LogEventKind.LostMajority && !own.Exists(IsStartOrStop) ? last : null;
     }
 
     // Nodes that are not cut off from it clear the flag at once. Those that have lost it keep theirs.

@@ -76,10 +76,29 @@ internal static class NewAddresses
         };
     }
 
+    /// <summary>Ends what is known of a cut when the other side hears from its only node, at such an address.</summary>
+    public static LikelyCause AfterCut(LogFacts facts, LikelyCause cut)
+    {
+        if (cut is not { Kind: FaultKind.Partition, Members: [var member], Period.Until: null }
+            || facts.UnconfirmedAddresses.FirstOf(one => one.Subject == member && one.At > cut.To) is not { } change
+            || !cut.Outages.Any(outage => outage.Member == member && outage.Listers.Contains(change.Author)))
+        {
+            return cut;
+        }
+
+        return cut with
+        {
+            Title = $"{cut.Title} The others heard from it at {facts.TimeOf(change.At)}, with a new address, so the "
+                + "cut may be over.",
+            Advice = $"First check that {facts.AddressOf(change)} is its right address. If it is: {cut.Advice}",
+            Period = cut.Period with { LastSeen = cut.To },
+        };
+    }
+
     /// <summary>Returns a warning for each such node, unless it is in an incident that lasts and has a cause.</summary>
     public static IEnumerable<string> Describe(LogFacts facts, List<LikelyCause> told) => facts.UnconfirmedAddresses
-        .Where(change => !told.Exists(one =>
-            one is { Kind: not FaultKind.Unknown, Period.Until: null } && one.Members.Contains(change.Subject)))
+        .Where(change => !told.Exists(one => one.Members.Contains(change.Subject)
+            && one is { Kind: not (FaultKind.Unknown or FaultKind.Partition), Period.Until: null }))
         .Where(change => !HasFailedLater(facts, change))
         .Take(MaxTold)
         .Select(change => $"{facts.NameOf(change.Subject)} announces {DescribeChange(facts, change)}"

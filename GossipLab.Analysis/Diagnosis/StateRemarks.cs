@@ -149,7 +149,9 @@ internal static class StateRemarks
     private static string? DescribeLeftServers(LogFacts facts, EndState state)
     {
         var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
-        int[] rest = [.. facts.Servers.Except(left)];
+        var removed = state.Absent.Where(one => one.Kind == Absence.Removed && left.Any(facts.Servers.Contains))
+            .Select(one => one.Member).Where(server => LostQuorum.IsOutsideLastList(facts, server, facts.End));
+        int[] rest = [.. facts.Servers.Except(left).Except(removed)];
         var doubted = state.Absent.Where(one => one.Kind != Absence.NotRejoined).Select(one => one.Member)
             .Intersect(rest).ToList();
         if (facts.AreAllServersKnown && rest.Length < facts.Servers.Count && doubted.Count > 0

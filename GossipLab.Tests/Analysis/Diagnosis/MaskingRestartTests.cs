@@ -60,4 +60,27 @@ public sealed class MaskingRestartTests
         Assert.StartsWith("noticed at 16:08:44", diagnosis.Describe(Assert.Single(diagnosis.Incidents)));
         Assert.Contains(diagnosis.Notes, note => note.Contains("a firewall seems to have rejected"));
     }
+
+    // The cut of n1 is repaired at 16:32:31. It then starts with a wrong cluster-announce-ip.
+    [Fact]
+    public void A_cut_does_not_hide_the_wrong_address_with_which_its_node_returns()
+    {
+        var diagnosis = Of("valkey-wrong-address-after-a-repaired-cut");
+
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Period.Status == IncidentStatus.Ongoing);
+        Assert.Contains(diagnosis.Notes, note => note.StartsWith("n1 announces a new address, 10.61.0.99"));
+    }
+
+    [Fact]
+    public void A_server_that_returns_as_a_client_is_no_fault_of_the_WAN_pool() => Assert.DoesNotContain(
+        Of("consul-killed-server-returns-as-a-client").Incidents, one => one.Title.Contains("WAN pool"));
+
+    // The leader n1 removes n2 after its shutdown, and n3 after its leave. Their logs are missing.
+    [Fact]
+    public void A_server_that_Raft_has_removed_is_not_needed_for_writes() => Assert.Contains(
+        "that leaves n1. ", Of("consul-two-servers-without-a-log-are-removed").State?.Text);
+
+    [Fact]
+    public void A_server_in_bootstrap_mode_knows_its_peers_once_a_leader_gives_it_a_vote() => Assert.DoesNotContain(
+        Of("consul-server-in-bootstrap-mode-is-added").Notes, note => note.Contains("an empty data folder"));
 }
