@@ -9,7 +9,7 @@ internal static class ForgottenMembers
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(30);
 
-    /// <summary>Returns one cause for all members that only those miss whom they have forgotten.</summary>
+    /// <summary>Returns one cause for all restarted servers that only forgotten members list as failed.</summary>
     public static Explanation? Find(LogFacts facts)
     {
         if (!facts.Log.Program.ReportsProbes || facts.Log.IsFiltered)
@@ -30,7 +30,7 @@ internal static class ForgottenMembers
         {
             Title = $"{names} had restarted without data, and no longer knew {forgotten}. So the "
                 + $"verdict of {forgotten} does not show that a process has ended.",
-            Advice = $"Ask a server for its members and its leader before you restart one. If it lacks a client, tell "
+            Advice = "Ask a server for its members and its leader before you restart one. If it lacks a client, tell "
                 + "that one to join it. Clients also try that by themselves, every 30 s.",
             IsStated = true,
             For = [facts.Cite("Only members that the new processes had not met report a failure.", IsOfOutage)],

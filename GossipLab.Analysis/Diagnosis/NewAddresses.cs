@@ -76,7 +76,7 @@ internal static class NewAddresses
         };
     }
 
-    /// <summary>Ends what is known of a cut when the other side hears from its only node, at such an address.</summary>
+    /// <summary>Returns a cut as "last seen" if its only node has since announced an unconfirmed address.</summary>
     public static LikelyCause AfterCut(LogFacts facts, LikelyCause cut)
     {
         if (cut is not { Kind: FaultKind.Partition, Members: [var member], Period.Until: null }

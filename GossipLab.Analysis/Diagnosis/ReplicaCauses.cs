@@ -25,7 +25,6 @@ internal static class ReplicaCauses
     private static readonly TimeSpan MaxPauseOfWork = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan Together = MajorityLosses.Together;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
 
     /// <summary>Finds nodes that all restarted, and have not found each other since.</summary>
@@ -270,7 +269,7 @@ internal static class ReplicaCauses
     // A request times out at a primary that hangs. The replica is elected later, because that one is flagged.
     private static bool IsGrantedRequest(LogFacts facts, LogEvent found) => found.Kind == LogEventKind.FailoverRequested
         && facts.Next(found.Author, LogEventKind.Promoted, found.At) is { } won && won.At - found.At <= Together
-        && (found.IsForced || won.At - found.At <= RequestTimeout);
+        && (found.IsForced || won.At - found.At <= FailedHandovers.MaxRequest);
 
     private static LikelyCause DescribeRequests(LogFacts facts, List<LogEvent> steps)
     {
