@@ -57,7 +57,9 @@ internal sealed record CutLinks(int[] Reaching, int[] Holders, TimeSpan? Until)
             };
         }
 
-        var uncleared = state.Absent.Where(one => one.Kind == Absence.Silent)
+        // A node whose address refuses connections has ended, so its silence is no sign of the cut.
+        var uncleared = state.Absent
+            .Where(one => one.Kind == Absence.Silent && !LastEvidence.StillRefuses(facts, one.Member))
             .SelectMany(one => SilentMembers.FindUncleared(facts, one.Member))
             .Select(flagged => facts.OutagesOf(flagged).LastOrDefault());
         return cut.Period.Status == IncidentStatus.Over && uncleared.Intersect(cut.Outages).Any()

@@ -5,10 +5,13 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds the times in which nodes refused commands, or found no leader or no server.</summary>
 internal static class InterruptionSearch
 {
+    private const string OpenEnd = "No known line tells whether or when that ended.";
+
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // An agent without a leader says so again within this time.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan MaxSearchPause = TimeSpan.FromSeconds(31);
     private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(30);
 
     // A request waits for a leader for up to 7 s.
@@ -39,6 +42,7 @@ internal static class InterruptionSearch
         var doubted = silent.Where(one => one.Kind != Absence.Unreached).Select(one => one.Member).ToHashSet();
         doubted.UnionWith(facts.Authors.Where(member => LastLines.MayBeFailed(facts, member)));
         doubted.UnionWith(LastEvidence.FindEnded(facts, state.Absent));
+        doubted.UnionWith(RefusedConnections.FindLeftBehind(facts));
         var missing = FindGaps(facts, facts.Log.Elections).Where(IsTelling).Select(WithDoubt).ToList();
         var vacancies = facts.Vacancies;
         var apart = missing.Where(gap => !vacancies.Exists(vacancy => Covers(vacancy, gap)));
@@ -59,10 +63,14 @@ internal static class InterruptionSearch
         bool IsTelling(InterruptionReport gap) => gap.IsTelling(state);
 
         // A member that is missed, and that has not repeated its report, may have ended. A filter drops elections.
-        InterruptionReport WithDoubt(InterruptionReport gap) => facts.Log.IsFiltered
-            || (doubted.Contains(gap.First.Author)
-                && facts.End - facts.Log.Members[gap.First.Author].Last > FirstElection)
-            ? gap with { IsOngoing = false } : gap;
+        // A client without a server knows no member that it could probe, so it writes only about every 30 s.
+        InterruptionReport WithDoubt(InterruptionReport gap)
+        {
+            var pause = gap.First.Kind == LogEventKind.ServerMissing ? MaxSearchPause : FirstElection;
+            var mayHaveEnded = doubted.Contains(gap.First.Author)
+                && facts.End - facts.Log.Members[gap.First.Author].Last > pause;
+            return facts.Log.IsFiltered || mayHaveEnded ? gap with { IsOngoing = false } : gap;
+        }
 
         int HoursSince(TimeSpan time) => (int)(facts.End - time).TotalHours;
     }
@@ -287,6 +295,8 @@ internal static class InterruptionSearch
         var start = $"{facts.NamesOf(all.Members)} found no leader {when}{part}";
         var end = all switch
         {
+            { Until: { } until } when LoneLeaders.HasElectedItself(facts.Log, all) =>
+                $", then elected itself at {facts.TimeOf(until)}.",
             { Until: { } until } => $", then found one by {facts.TimeOf(until)}.",
             { IsOngoing: true } => ". No known line tells of a new one, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}.",
@@ -294,7 +304,7 @@ internal static class InterruptionSearch
                 + $"{facts.TimeOf(later.At)}. No known line tells when {facts.NamesOf(all.Members)} learned of it.",
             _ when same is [var only] && FindStartAfterPause(facts, only) is { } restart =>
                 $". It was started again at {facts.TimeOf(restart.At)}.",
-            _ => ". No known line tells whether or when that ended.",
+            _ => $". {OpenEnd}",
         };
         if (all.IsOngoing && state.HasLostQuorum)
         {
@@ -328,7 +338,9 @@ internal static class InterruptionSearch
             { IsOngoing: true } => $"{start}. None is found later, so that seems to be still going on"
                 + $"{LastLines.AsOf(facts, all.Members)}. Requests that need a server fail there, such as writes and "
                 + "lookups without a cache.",
-            _ => $"{start}, so requests that need one failed there. No known line tells whether or when that ended.",
+            { LastMiss: { } last } when last - all.From > SameStart => $"{start}, and still none at "
+                + $"{facts.TimeOf(last)}, so requests that need one failed there. {OpenEnd}",
+            _ => $"{start}, so requests that need one failed there. {OpenEnd}",
         };
     }
 }

@@ -78,6 +78,10 @@ internal static class KeyMismatches
             || (found.Author == member && peers.Contains(found.Subject));
     }
 
+    /// <summary>Returns whether the process of a start has met a member with another key or label.</summary>
+    public static bool HasFollowed(LogFacts facts, LogEvent start) => facts.By(start.Author, start.At, facts.End)
+        .Concat(facts.About(start.Author, start.At, facts.End)).Any(IsMismatch);
+
     private static bool IsMismatch(LogEvent found) =>
         found.Kind is LogEventKind.KeyMismatch or LogEventKind.Unencrypted;
 

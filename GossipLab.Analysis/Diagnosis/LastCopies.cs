@@ -30,7 +30,7 @@ internal static class LastCopies
             .ToLookup(member => HasStartedEmpty(facts, member));
         if (refused.Contains(false))
         {
-            var doubt = refused[false].All(member => FindOriginOfKeys(facts, member) is not null) ? ""
+            var doubt = refused[false].All(member => HasGotKeys(facts, member)) ? ""
                 : " The logs do not rule out that it is empty: check INFO keyspace before you promote it.";
             yield return $"{facts.NamesOf([.. refused[false]])} {Risk} Before you start the primary, {Rescue}{doubt}";
         }
@@ -43,7 +43,7 @@ internal static class LastCopies
                 + "instead: its memory can have more. Force a failover only if both are lost.";
         }
 
-        var apart = running.Where(member => HasStartedEmpty(facts, member) && HasCutOffPrimary(facts, state, member))
+        var apart = running.Where(member => HasCutOffPrimary(facts, state, member) && HasStartedEmpty(facts, member))
             .Except(refused[true]).ToList();
         if (apart.Count > 0)
         {
@@ -54,7 +54,7 @@ internal static class LastCopies
 
         // Without the logs of the primaries, no incident has this advice.
         if (refused.Count > 0 && causes.TrueForAll(cause => cause.Period.Until is not null) && state.MayLackMembers
-            && !facts.AllOutages.Any(outage => outage.IsOpen))
+            && !facts.AllOutages.Any(outage => outage.IsOpen) && !MajorityLosses.IsRegained(facts))
         {
             yield return LostService.Repair;
         }
@@ -102,6 +102,10 @@ internal static class LastCopies
     public static bool HasStartedEmpty(LogFacts facts, int member) =>
         FindOriginOfKeys(facts, member) is { Kind: LogEventKind.Started } start
         && RestartedPrimaries.HasLoadedNoKeys(facts, start);
+
+    /// <summary>Returns whether a line shows that a node has got keys since its start.</summary>
+    public static bool HasGotKeys(LogFacts facts, int member) =>
+        FindOriginOfKeys(facts, member) is not null && !HasStartedEmpty(facts, member);
 
     /// <summary>Returns whether the author of a line has had no replication since its restart.</summary>
     public static bool IsBeforeFirstCopy(LogFacts facts, LogEvent line) => facts

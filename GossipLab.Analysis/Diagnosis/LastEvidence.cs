@@ -1,3 +1,5 @@
+using static GossipLab.Analysis.Diagnosis.RefusedConnections;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
@@ -6,14 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal static class LastEvidence
 {
-    private const int MaxTold = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
-
-    // A replica that is refused tries again every second.
-    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
-
-    // One and a half times the default timeout.
-    private static readonly TimeSpan UsualDetection = TimeSpan.FromSeconds(22.5);
 
     // With a majority, a suspicion that lasts becomes a verdict within this time.
     private static readonly TimeSpan MaxSuspicion = TimeSpan.FromSeconds(60);
@@ -205,6 +200,7 @@ internal static class LastEvidence
         from refusal in FindLastingRefusals(facts, [])
         let replica = refusal.First.Author
         where !state.MayLackMembers || (state.Refusing.SequenceEqual([replica]) && facts.OnlyAuthor < 0)
+            || (!state.Refusing.Contains(replica) && MajorityLosses.IsRegained(facts))
         where facts.Next(replica, LogEventKind.Promoted, refusal.Last) is null
         where !TotalOutages.FindLasting(facts).Any()
         let what = OwnLines.FindFinalShutdown(facts, replica) is null
@@ -220,10 +216,8 @@ internal static class LastEvidence
     public static bool IsRefusedByRunning(LogFacts facts, int replica) =>
         FindRefusal(facts, replica) is { } refusal && FindLaterLine(facts, refusal) is not null;
 
-    private static bool Lasts(LogFacts facts, Refusal refusal) => facts.End - refusal.Last <= MaxPause;
-
     // No line ties the address to another node that has a log or is named, and this member has been silent since.
-    private static bool CanHave(LogFacts facts, AbsentMember one, Refusal refusal, List<AbsentMember> absent)
+    private static bool CanHave(LogFacts facts, AbsentMember one, RefusedConnection refusal, List<AbsentMember> absent)
     {
         var member = facts.Log.Members[one.Member];
         if (one.Member == refusal.First.Author || member.Last > refusal.Last + Moment
@@ -238,14 +232,14 @@ internal static class LastEvidence
     }
 
     // The replica has last reached this member at the address that refuses it.
-    private static bool HasAnswered(LogFacts facts, int member, Refusal refusal) =>
+    private static bool HasAnswered(LogFacts facts, int member, RefusedConnection refusal) =>
         facts.Log.PrimaryReplies.LastOf(found => found.Author == refusal.First.Author) is { } reply
         && facts.By(reply.Author, TimeSpan.MinValue, reply.At)
             .LastOf(found => found is { Kind: LogEventKind.Following, Address: >= 0 }) is { } request
         && facts.AddressOf(request) == refusal.Address && ReplicationPeers.FindAsked(facts, request) == member;
 
     // A process that ends closes all its connections at once.
-    private static bool HadEndedBefore(LogFacts facts, AbsentMember one, Refusal refusal) =>
+    private static bool HadEndedBefore(LogFacts facts, AbsentMember one, RefusedConnection refusal) =>
         (one is { Kind: Absence.Down, Since.Basis: TimeBasis.Latest } && refusal.First.At - one.Since.At > 2 * MaxPause
             || WasFlaggedBefore(facts, one, refusal))
         && !facts.OutagesOf(refusal.First.Author).Any(outage => outage.IsOpen || outage.End > one.Since.At)
@@ -253,18 +247,18 @@ internal static class LastEvidence
             .Any(found => found.Kind == LogEventKind.PrimaryLost);
 
     // A replica refuses commands at once if the flagged node is its primary.
-    private static bool WasFlaggedBefore(LogFacts facts, AbsentMember one, Refusal refusal) =>
+    private static bool WasFlaggedBefore(LogFacts facts, AbsentMember one, RefusedConnection refusal) =>
         one.Kind == Absence.ListedAsFailed && one.Since.At < refusal.First.At + Moment
         && !MajorityLosses.WasUnavailable(facts.By(refusal.First.Author), refusal.First.At + 2 * Moment);
 
-    private static string DescribeAddresses(LogFacts facts, List<Refusal> same)
+    private static string DescribeAddresses(LogFacts facts, List<RefusedConnection> same)
     {
         var addresses = LogFacts.List(same.ConvertAll(refusal => refusal.Address));
         return Lasts(facts, same[0]) ? $"connections to {addresses} are refused ({SinceOf(facts, same)})"
             : $"connections to {addresses} were refused {DescribeLastAttempt(facts, same)}";
     }
 
-    private static string DescribePrimaries(LogFacts facts, List<Refusal> same, List<AbsentMember> absent)
+    private static string DescribePrimaries(LogFacts facts, List<RefusedConnection> same, List<AbsentMember> absent)
     {
         var names = same.ConvertAll(refusal => absent.Find(one => one.Member == refusal.Owner) is { } named
             ? facts.NameOf(named.Member) : NameOf(facts, refusal));
@@ -287,26 +281,22 @@ internal static class LastEvidence
     }
 
     // The process at that address wrote on after the first refusal, and nobody has missed it since.
-    private static TimeSpan? FindLaterLine(LogFacts facts, Refusal refusal) => refusal.Owner is { } owner
+    private static TimeSpan? FindLaterLine(LogFacts facts, RefusedConnection refusal) => refusal.Owner is { } owner
         && facts.Log.Members[owner].Last is { } last && last > refusal.First.At + MaxPause
         && !facts.By(owner, refusal.First.At - MaxPause, last).Any(one => OwnLines.IsStartOrStop(one) || one.IsCrash)
         && !facts.OutagesOf(owner).Any(outage => outage.IsOpen) ? last : null;
 
     // A primary that has ended is flagged after a timeout, or the majority is lost.
-    private static bool IsUnflagged(LogFacts facts, Refusal refusal) => HasFirstRefusal(facts, refusal)
+    private static bool IsUnflagged(LogFacts facts, RefusedConnection refusal) => HasFirstRefusal(facts, refusal)
         && !facts.Within(refusal.First.At, facts.End).Any(found => found.IsFailure || MajorityLosses.IsRefusal(found)
             || found.Kind == LogEventKind.PossiblyFailing)
         && !facts.AllOutages.Any(outage => outage.IsOpen)
         && !MajorityLosses.WasUnavailable(facts.By(refusal.First.Author), TimeSpan.MaxValue);
 
-    // A log that begins with the refusals can lack an earlier flag.
-    private static bool HasFirstRefusal(LogFacts facts, Refusal refusal) =>
-        facts.Log.Members[refusal.First.Author].First < refusal.First.At - Moment;
-
-    private static string SinceOf(LogFacts facts, List<Refusal> same) =>
+    private static string SinceOf(LogFacts facts, List<RefusedConnection> same) =>
         new StatedTime(same.Max(one => one.First.At), TimeBasis.Latest).Write(facts.Log.Times);
 
-    private static string DescribeLastAttempt(LogFacts facts, List<Refusal> same) =>
+    private static string DescribeLastAttempt(LogFacts facts, List<RefusedConnection> same) =>
         $"up to the last attempt {facts.Between(same.Min(one => one.Last), same.Max(one => one.Last))}";
 
     // A suspicion is old if its author has lost the majority with it, and has regained that since.
@@ -378,86 +368,7 @@ internal static class LastEvidence
             || MajorityLosses.WasUnavailable(facts.By(suspicion.Author), TimeSpan.MaxValue);
     }
 
-    // Every restart refuses a connection or two.
-    private static IEnumerable<Refusal> FindLastingRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) =>
-        FindRefusals(facts, absent)
-            .Where(refusal => refusal.Last - refusal.First.At >= Moment && Lasts(facts, refusal));
-
-    private static IEnumerable<Refusal> FindRefusals(LogFacts facts, IReadOnlyList<AbsentMember> absent) => facts
-        .Authors.Select(replica => FindRefusal(facts, replica)).OfType<Refusal>()
-        .Where(refusal => !absent.Any(one => one.Member == refusal.Owner && one.Kind is Absence.Down or Absence.Left))
-        .OrderByDescending(refusal => refusal.Last).DistinctBy(refusal => refusal.Address).Take(MaxTold);
-
-    private static Refusal? FindRefusal(LogFacts facts, int replica)
-    {
-        Refusal? refusal = null;
-        string? dialed = null;
-        var isReplaced = false;
-        foreach (var found in facts.By(replica))
-        {
-            if (found.Kind == LogEventKind.Following)
-            {
-                dialed = facts.AddressOf(found);
-            }
-            else if (found.Kind == LogEventKind.PrimaryRefused && dialed is not null)
-            {
-                var goesOn = refusal?.Address == dialed && found.At - refusal.Last <= MaxPause;
-                refusal = new Refusal(dialed, goesOn ? refusal!.First : found, found.At);
-            }
-            else if (found.Kind == LogEventKind.Promoted && refusal is not null && LacksVerdict(facts, refusal, found))
-            {
-                isReplaced = true;
-            }
-            else if (found.Kind is LogEventKind.Synchronized or LogEventKind.Promoted or LogEventKind.Reset)
-            {
-                refusal = null;
-            }
-        }
-
-        if (refusal is null || refusal.Address != dialed
-            || (facts.Log.Members[replica].Last - refusal.Last > Moment && !isReplaced)
-            || facts.Log.PrimaryReplies.Any(found => found.Author == replica && found.At > refusal.Last))
-        {
-            return null;
-        }
-
-        // A process that starts or writes later can be the one at that address.
-        var owner = FindOwner(facts, refusal.Address);
-        var mayBeBack = owner is { } member
-            ? facts.Log.Members[member].Last > refusal.Last
-            : facts.Within(refusal.Last - Moment / 2, facts.End)
-                .Any(found => found.Kind == LogEventKind.Started && !RanDuring(facts, found.Author, refusal))
-                || BeginsLater(facts, refusal);
-        return mayBeBack ? null : refusal with { Owner = owner };
-    }
-
-    // A tail can lack the start, and still have the line with which the new process begins to serve.
-    private static bool BeginsLater(LogFacts facts, Refusal refusal) => facts.Authors.Any(member =>
-        facts.Log.Members[member].First > refusal.Last + MaxPause && facts.By(member)
-            .TakeWhile(found => !MajorityLosses.IsRefusal(found) && !found.IsFailure)
-            .Any(found => found.Kind is LogEventKind.Resumed or LogEventKind.Available));
-
-    // Its next line is of a process that was started before.
-    private static bool RanDuring(LogFacts facts, int member, Refusal refusal) =>
-        facts.Log.Members[member].First <= refusal.Last + Moment
-        && facts.By(member, refusal.Last, facts.End).FirstOrNull()?.Kind
-            is LogEventKind.Available or LogEventKind.Stopped
-        && !facts.By(member, refusal.First.At, refusal.Last).Any(OwnLines.IsStartOrStop);
-
-    // A takeover ends the attempts. If the logs have neither the verdict nor a return, only these tell of the primary.
-    private static bool LacksVerdict(LogFacts facts, Refusal refusal, LogEvent takeover) =>
-        takeover.At - refusal.Last <= Moment && !HasFirstRefusal(facts, refusal)
-        && !facts.AllOutages.Any(outage => outage.From <= takeover.At + UsualDetection
-            && !RanDuring(facts, outage.Member, refusal))
-        && facts.Next(takeover.Author, LogEventKind.Joined, takeover.At) is null;
-
-    private static int? FindOwner(LogFacts facts, string address)
-    {
-        var owners = Enumerable.Range(0, facts.MemberCount).Where(member => AddressOf(facts, member) == address);
-        return owners.ToList() is [var only] ? only : null;
-    }
-
-    private static string NameOf(LogFacts facts, Refusal refusal)
+    private static string NameOf(LogFacts facts, RefusedConnection refusal)
     {
         var isReplaced = facts.Next(refusal.First.Author, LogEventKind.Promoted, refusal.First.At) is not null;
         var role = isReplaced ? "former primary" : "primary";
@@ -465,14 +376,7 @@ internal static class LastEvidence
         return refusal.Owner is { } owner ? $"{primary} ({facts.NameOf(owner).Split(' ')[0]})" : primary;
     }
 
-    // A node without a log has its address in its name, if the lines about it have one.
-    private static string? AddressOf(LogFacts facts, int member) => facts.NameOf(member).Split('(', ')') switch
-    {
-        [_, var address, ""] => address,
-        _ => facts.AddressOfNode(member),
-    };
-
-    private static LikelyCause Describe(LogFacts facts, Refusal refusal) => new(FaultKind.Unknown, [])
+    private static LikelyCause Describe(LogFacts facts, RefusedConnection refusal) => new(FaultKind.Unknown, [])
     {
         Title = $"Connections to {NameOf(facts, refusal)} are refused" + (FindLaterLine(facts, refusal) is null
             ? ": no process listens there, unless a firewall rejects them."
@@ -484,11 +388,6 @@ internal static class LastEvidence
         Period = new IncidentPeriod(refusal.First.At, Until: null),
         For = [facts.Cite("Its replica tries every second.", found => found == refusal.First)],
     };
-
-    private sealed record Refusal(string Address, LogEvent First, TimeSpan Last)
-    {
-        public int? Owner { get; init; }
-    }
 
     private static bool HasTakenBack(LogFacts facts, int lister, LogOutage outage) =>
         facts.About(outage.Member, outage.From, facts.End).LastOf(found => found.Author == lister

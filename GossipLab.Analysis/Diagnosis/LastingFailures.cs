@@ -151,8 +151,14 @@ internal static class LastingFailures
         var futile = FindFutileStart(facts, outage);
         var rest = futile is { } start ? DescribeFutile(facts, start)
             : $", and no known line shows its return.{silence} {fate}";
-        var rejoin = futile is { } own && UnjoinedMembers.FindJoinOfItself(facts, own) is not null
-            ? " If they do, tell it to join another member, or restart it." : "";
+        var rejoin = futile switch
+        {
+            { } own when KeyMismatches.HasFollowed(facts, own) => " Its key or label still differed after that start, "
+                + "so correct that first, also in a keyring file in its data folder, and then restart it.",
+            { } own when UnjoinedMembers.FindJoinOfItself(facts, own) is not null =>
+                " If they do, tell it to join another member, or restart it.",
+            _ => "",
+        };
         return new LikelyCause(FaultKind.Unknown, [member])
         {
             Title = $"{name} was {what}{byWhom}{rest}",

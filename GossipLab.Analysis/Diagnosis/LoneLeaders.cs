@@ -20,6 +20,11 @@ internal static class LoneLeaders
     public static bool IsLone(LogFacts facts, LogEvent won) => FindElections(facts)
         .Any(alone => alone.Author == won.Author && (won.At - alone.At).Duration() <= Moment);
 
+    /// <summary>Returns whether a server has ended its search for a leader by becoming the only voter.</summary>
+    public static bool HasElectedItself(ClusterLog log, Interruption gap) => gap.Members is [var server]
+        && log.Side.Of(LogEventKind.ElectedAlone)
+            .Any(alone => alone.Author == server && (gap.Until - alone.At)?.Duration() <= Moment);
+
     /// <summary>Returns an incident for each such server beside which another one is known to have led.</summary>
     public static IEnumerable<LikelyCause> FindSplitBrains(LogFacts facts)
     {

@@ -222,7 +222,7 @@ internal static class LostService
             return causes; // What only single nodes have lost does not come back with those that are down.
         }
 
-        var withoutMajority = unheard is null || HasTakenOverMajority(facts, unheard) ? null : unheard;
+        var withoutMajority = unheard is null || HasMajorityAgain(facts, unheard) ? null : unheard;
         var blocking = withoutMajority ?? ends.FindLast(cause => cause.Members.Any(IsUnreplacedPrimary))
             ?? ends.FindLast(cause => !cause.Members.All(HasPresentPrimary));
         if (blocking is null)
@@ -266,8 +266,9 @@ internal static class LostService
         && absent.TrueForAll(one => one.Kind == Absence.NotRejoined || StaleReplicas.HasSuccessor(facts, one));
 
     // Only a majority reaches a verdict.
-    private static bool HasTakenOverMajority(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)
-        .SkipWhile(found => found is not { Kind: LogEventKind.Promoted, IsForced: true })
+    private static bool HasMajorityAgain(LogFacts facts, LikelyCause loss) => facts.Within(loss.From, facts.End)
+        .SkipWhile(found => found is not ({ Kind: LogEventKind.Promoted, IsForced: true }
+            or { Kind: LogEventKind.Available }))
         .LastOf(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.LostMajority)
         is { Kind: LogEventKind.DeclaredFailed };
 

@@ -57,6 +57,15 @@ internal static class MajorityLosses
         return 2 * earlier.Except(refusal.Members).Count() > facts.Authors.Count;
     }
 
+    /// <summary>Returns whether nodes have missed the majority, and each of them has served since.</summary>
+    public static bool IsRegained(LogFacts facts)
+    {
+        var losses = facts.Authors
+            .Select(author => facts.By(author).LastOf(found => found.Kind == LogEventKind.LostMajority))
+            .OfType<LogEvent>().ToList();
+        return losses.Count > 0 && losses.TrueForAll(loss => !WasUnavailable(facts.By(loss.Author), TimeSpan.MaxValue));
+    }
+
     /// <summary>Returns whether the last of some lines of a node leave it with a verdict on another one.</summary>
     public static bool ListsAsFailed(IEnumerable<LogEvent> written, int subject) => written
         .Where(found => found.Kind == LogEventKind.Started || (found.Subject == subject

@@ -97,6 +97,9 @@ internal static class Namesakes
             return;
         }
 
+        // The others still list its former name, and so it learns of that member, and misses it.
+        events.RemoveAll(found => found.Author == source.Index && found.Subject == number);
+
         // It lists itself under the old name too, with its own address.
         foreach (ref var found in CollectionsMarshal.AsSpan(events))
         {

@@ -65,7 +65,7 @@ internal static class OneWayCuts
         {
             Title = $"{name} was cut off in one direction: its messages arrived, but it received none.",
             Advice = $"Check the inbound firewall of {name}, and the route to it: its gossip port must be open for UDP "
-                + "and TCP.",
+                + "and TCP, and so must the other ports that the cluster uses, such as that of Raft on a server.",
             IsStated = true,
             HasNoReplay = true,
             For =

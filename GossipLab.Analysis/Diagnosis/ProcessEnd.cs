@@ -57,4 +57,11 @@ internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
     // One that is cut off misses all others.
     public bool WasMissedBeforeShutdown(LogFacts facts) => Outage?.From < Shutdown?.At
         && (!facts.Log.Program.ReportsProbes || Onsets.HasCredibleWitness(facts, Outage));
+
+    // A leave that was sent behind a cut can arrive after the next start, and the new process has to refute it.
+    public string? DescribeLateVerdict(LogFacts facts) =>
+        Outage is { FirstFailure: { } verdict, IsOpen: false } && Restart?.At < Outage.From
+            ? $"Only after that start, from {facts.TimeOf(verdict.At)} to {facts.TimeOf(Outage.End)}, "
+                + $"{facts.NamesOf([.. Outage.Listers.Order()])} took it for failed. That can be late news of its end."
+            : null;
 }

@@ -68,8 +68,11 @@ internal static class StaleReplicas
             + "have the same shard.");
 
     /// <summary>Returns a warning for each such replica: it may still have its keys, in memory or in files.</summary>
+    /// <remarks>Another replica that runs with the keys has a newer copy, and a warning of its own.</remarks>
     public static IEnumerable<string> DescribeLastCopies(LogFacts facts, List<LikelyCause> causes, EndState state) =>
         from shard in FindLostShards(facts, state)
+        where !facts.Authors.Any(other => HasUnreplacedPrimary(facts, state, other)
+            && FindPrimary(facts, other, facts.End) == shard.Primary && LastCopies.HasGotKeys(facts, other))
         let name = facts.NameOf(shard.Replica)
         let mayHang = causes.Exists(one => one.Kind == FaultKind.StoppedOrHung && one.Affected.Contains(shard.Replica))
             || state.Absent.Any(one => one.Member == shard.Replica && one.Kind == Absence.ListedAsFailed)

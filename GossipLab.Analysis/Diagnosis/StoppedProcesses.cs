@@ -198,6 +198,7 @@ internal static class StoppedProcesses
             EndKind.Stopped => ".",
             _ when ends.Exists(end => end.WasMissedBeforeShutdown(facts)) =>
                 ", but had been missed before that. Either the clocks differ, or another fault came first.",
+            _ when ends is [var only] && only.DescribeLateVerdict(facts) is { } late => $". {late}",
             _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
                 && SawLeave(facts, outage, stop) =>
                 $". Others saw it leave; {facts.NamesOf([.. outage.Listers.Order()])} took that for a failure.",

@@ -114,8 +114,10 @@ public static class TimelineEndings
             return TimelineEnding.Lasting;
         }
 
-        // A rejected member that still finds none has no bar, but contradicts "over".
-        var isOver = gaps.MaxBy(gap => gap.Until ?? gap.LastMiss) is { Until: not null }
+        // A rejected member that still finds none has no bar, but contradicts "over". So does a second leader.
+        var isOver = gaps.MaxBy(gap => gap.Until ?? gap.LastMiss) is { Until: not null } last
+            && !(LoneLeaders.HasElectedItself(diagnosis.Log, last)
+                && diagnosis.Incidents.Any(one => one.Period.Until is null))
             && !diagnosis.Interruptions.Any(gap => gap is { IsOngoing: true, LastMiss: not null })
             && diagnosis.State is { HasLostQuorum: false } && !diagnosis.Log.IsFiltered;
         return isOver ? TimelineEnding.Over : TimelineEnding.Unknown;

@@ -261,7 +261,8 @@ internal static class RedisLog
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
             + "Until then it gets no data, so a failover either does not come, or loses writes.",
         [FaultKind.PlannedFailover] =
-            "If nobody of you ran CLUSTER FAILOVER, look for an operator or a maintenance job that does.",
+            "If nobody of you ran CLUSTER FAILOVER, or a shutdown with a failover, look for an operator or a "
+            + "maintenance job that does.",
     };
 
     private static MessageNote[] Messages =>
@@ -373,6 +374,11 @@ internal static class RedisLog
     // "redis[1234]: text". Only the text tells the server from its children.
     private static ReadOnlySpan<char> ReadProcessInSyslog(ReadOnlySpan<char> line)
     {
+        if (!line.Contains("]: ", StringComparison.Ordinal))
+        {
+            return default; // That search is several times faster, and most lines end here.
+        }
+
         var header = line[..Math.Max(0, line.IndexOfAny(OfServerInSyslog))];
         return header[(header.LastIndexOfAnyExceptInRange('0', '9') + 1)..];
     }

@@ -45,6 +45,8 @@ internal interface IMemberQuery
 /// <param name="Problem">The reason why there is no answer; null after an answer.</param>
 internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Members, ReachProblem? Problem = null)
 {
+    private const int MaxRefusals = 3;
+
     /// <summary>The program of the members, such as "Redis Cluster"; empty if there is no answer.</summary>
     public string Program { get; init; } = "";
 
@@ -149,6 +151,13 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
         failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
         return failed;
     }
+
+    /// <summary>Returns why the first primaries refuse writes, or else the gravest doubt; null without any.</summary>
+    /// <param name="doubtful">Answers that have a <see cref="Doubt"/>.</param>
+    public static string? DescribeDoubts(List<PollAnswer> doubtful) =>
+        doubtful.FindAll(answer => answer.RefusesWrites) is [_, ..] refusing
+            ? string.Join(' ', refusing.Take(MaxRefusals).Select(answer => answer.Doubt))
+            : doubtful.MaxBy(answer => answer.MayRefuseWrites)?.Doubt;
 }
 
 /// <summary>A member as another member lists it.</summary>

@@ -433,9 +433,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         // That a member is silent or flagged says more than a ping to it that waits.
         var telling = answers.Where(answer => answer.Doubt is not null && (cluster.Find(answer.DoubtedMember)
             is not { } other || tallies[other] is { Answers: true, Suspect: <= 1, Dead: 0 }));
-        if (telling.MaxBy(answer => (answer.RefusesWrites, answer.MayRefuseWrites)) is { } doubtful)
+        if (PollAnswer.DescribeDoubts([.. telling]) is { } doubts)
         {
-            return doubtful.Doubt;
+            return doubts;
         }
 
         return unclear.Select(memory => memory.Name).ToList() is [_, ..] names

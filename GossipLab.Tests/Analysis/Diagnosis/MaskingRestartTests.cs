@@ -27,6 +27,15 @@ public sealed class MaskingRestartTests
     }
 
     [Fact]
+    public void That_election_gets_no_check_mark_as_the_end_of_a_missing_leader()
+    {
+        var diagnosis = CopiedAt(LoneVoter, "16:12:38");
+
+        Assert.Equal(TimelineEnding.Unknown, TimelineEndings.OfMisses(diagnosis));
+        Assert.Contains(diagnosis.Interruptions, one => one.Text.Contains("then elected itself"));
+    }
+
+    [Fact]
     public void That_split_brain_is_over_when_the_others_follow_it() => Assert.Contains(
         Of(LoneVoter).Causes, cause => cause is { Kind: FaultKind.SplitBrain, Period.Until: not null });
 

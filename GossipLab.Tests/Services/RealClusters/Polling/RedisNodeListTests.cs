@@ -178,6 +178,16 @@ public sealed class RedisNodeListTests
         Assert.DoesNotContain("confirmed nothing", answer.Doubt ?? "");
     }
 
+    [Fact]
+    public void Each_primary_that_refuses_writes_is_named_with_its_own_reason()
+    {
+        string[] facts = ["min_slaves_good_slaves:0", "used_memory:9\r\nmaxmemory:8\r\nmaxmemory_policy:noeviction"];
+        var answers = facts.Select((own, node) => new RedisNodeList("10.0.0.1:6379") { Facts = own }
+            .Read($"{new string((char)('1' + node), 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-16383"));
+
+        Assert.Matches(@"^11111111 .*\(NOREPLICAS\)\. 22222222 .*\(OOM\)\.$", PollAnswer.DescribeDoubts([.. answers]));
+    }
+
     // The fields are those of Redis 8.8.0 and Valkey 9.1.0 while they answered OOM and NOREPLICAS.
     [Theory]
     [InlineData("used_memory:3248112 maxmemory:3226768 maxmemory_policy:noeviction", "(OOM).")]

@@ -1,0 +1,74 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>A further fault does not change what is told of another. Consul 1.7.3 and Valkey 9.1.0.</summary>
+public sealed class StackedFaultTests
+{
+    // n4 restarts with a wrong key at 17:08:00, and n5 in another data center. n6 restarts without its data and under
+    // the name n2 at 17:08:43. The server n3 is wiped at 17:09:15.
+    private const string Namesake = "consul-agent-restarts-under-the-name-of-another";
+
+    // n1 and n5 are cut off until 17:08:36. The primaries n2 and n3 are killed at 17:08:52, and n2 is back at 17:09:21.
+    private const string TwoKills = "valkey-two-primaries-are-killed-after-a-cut";
+
+    [Fact]
+    public void A_client_without_a_server_still_misses_one_between_two_of_its_attempts() => Assert.Contains(
+        Of(Namesake).Interruptions, one => one.IsOngoing && one.Text.StartsWith("n4 and n5 knew no server"));
+
+    [Fact]
+    public void An_agent_that_misses_its_former_name_has_a_log_of_one_author()
+    {
+        var diagnosis = Of(Namesake);
+
+        Assert.Empty(diagnosis.Log.SetAside);
+        Assert.Contains(diagnosis.Causes, cause => cause.Title.Contains("the agent of the log n6 started under it"));
+    }
+
+    [Fact]
+    public void A_majority_that_is_back_needs_no_takeover() =>
+        Assert.DoesNotContain(Of(TwoKills).Notes, note => note.Contains("Without a majority"));
+
+    [Fact]
+    public void A_dead_shard_is_an_effect_while_another_primary_waits_for_a_saved_flag() => Assert.Contains(
+        Of(TwoKills).Interruptions, one => one.IsOngoing && one.Text.Contains("n4 has not replaced its primary"));
+
+    [Fact]
+    public void The_flags_of_a_killed_node_do_not_open_a_repaired_cut_again() => Assert.Contains(
+        Of(TwoKills).Causes, cause => cause is { Kind: FaultKind.Partition, Period.Status: IncidentStatus.Over });
+
+    [Fact]
+    public void The_refusal_in_a_tail_that_can_be_of_a_dead_node_is_no_present_effect() => Assert.DoesNotContain(
+        TailsOf(TwoKills, 20).Interruptions, one => one.IsOngoing && one.Text.StartsWith("n3 "));
+
+    // n6 is shut down behind a cut, and starts at 17:52:36. It then refutes its own leave: "dead message (from: n6)".
+    [Fact]
+    public void A_verdict_after_a_restart_is_not_told_as_one_on_the_shutdown() => Assert.Contains(
+        "Only after that start, from 17:52:38 to 17:52:46, n1, n3 and n4 took it for failed",
+        Assert.Single(Of("consul-leave-behind-a-cut-arrives-after-the-restart").Causes,
+            cause => cause.Kind == FaultKind.Shutdown).Title);
+
+    [Fact]
+    public void A_member_that_has_restarted_with_its_wrong_key_is_not_told_just_to_join() => Assert.Contains(
+        "Its key or label still differed", Of("consul-restart-keeps-a-wrong-keyring").OngoingFirst[0].Advice);
+
+    // n1, its replica and n2 end at 17:55:05. n2 is back at 17:55:30, and n1 is then flagged.
+    [Fact]
+    public void A_verdict_after_a_lost_majority_shows_that_a_failover_can_get_votes()
+    {
+        var advice = Of("redis-majority-returns-beside-a-dead-primary").OngoingFirst[0].Advice;
+
+        Assert.DoesNotContain("Without a majority", advice);
+        Assert.Contains("CLUSTER FAILOVER FORCE", advice);
+    }
+
+    // n3, n4 and n6 replicate n2. n3 is killed at 17:56:51, and n2 is shut down at 17:57:17.
+    [Fact]
+    public void A_dead_replica_has_not_the_only_copy_while_others_run()
+    {
+        var notes = Of("valkey-one-of-three-replicas-ends-before-its-primary").Notes;
+
+        Assert.StartsWith("n4 and n6 may have", Assert.Single(notes, note => note.Contains("the only copy")));
+    }
+}
