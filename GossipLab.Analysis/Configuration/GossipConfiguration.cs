@@ -282,7 +282,7 @@ public sealed class GossipConfiguration
         if (groups.Count > 1)
         {
             notes.Add(Warning($"the members have {groups.Count} different sets of settings. Each is judged on its "
-                + "own, and none is written: give all members the same ones"));
+                + "own, as if no member read two, and none is written: give all members the same ones"));
         }
 
         notes = [.. notes.Distinct().OrderBy(note => (note.Line, note.Column))];

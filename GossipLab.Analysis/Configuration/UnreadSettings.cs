@@ -74,7 +74,7 @@ internal static partial class UnreadSettings
         return
         [
             .. settings.Take(MaxLines), .. files.Take(1), .. services.Take(1), .. templates.Take(1),
-            .. workloads.Take(1), .. FindUnconfigured(members),
+            .. workloads.Take(1), .. FindUnconfigured(members), .. FindMerged(members).Take(1),
             .. difference is { IsCertain: true } ? [Warn(difference)] : Array.Empty<ConfigurationNote>(),
         ];
     }
@@ -135,6 +135,22 @@ internal static partial class UnreadSettings
         {
             yield return Warn(further);
         }
+    }
+
+    // A member that gets several sets of settings runs with none of them.
+    private static IEnumerable<ConfigurationNote> FindMerged(List<SettingReading> members)
+    {
+        if (members.TrueForAll(member => member.Options == members[0].Options))
+        {
+            return [];
+        }
+
+        return
+            from sources in ProgramFiles.FindSources(members.ConvertAll(member => member.Found))
+            let read = members.Where(member => sources.Contains(member.Found)).DistinctBy(one => one.Options).ToList()
+            where read.Count > 1
+            select Warn(read[1].Found.Line, "", "one member gets these gossip settings and those at line "
+                + $"{read[0].Found.Line}, and the result is not computed. Keep all gossip settings in one place");
     }
 
     // The rules of a program can name the cause more exactly.

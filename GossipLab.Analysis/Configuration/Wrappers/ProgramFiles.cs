@@ -60,6 +60,25 @@ internal sealed partial class ProgramFiles
         return use with { Doubt = use.Doubt ?? NamedMembers.FindUnseen(members) };
     }
 
+    /// <summary>Returns, for each start of the program in a container, the configurations that it gets.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static IEnumerable<List<FoundConfiguration>> FindSources(IReadOnlyList<FoundConfiguration> members)
+    {
+        List<FoundConfiguration> files = [.. members.Where(IsFile)];
+        if (files is [])
+        {
+            return [];
+        }
+
+        var computation = new ProgramFiles(files[0], files);
+        return
+            from pod in computation.FindPods(members)
+            from run in computation.RunAll(pod).Main
+            from start in run.Starts
+            let flags = members.Except(files).Where(member => run.Starts is [_] && run.Mounts.Holds(member))
+            select start.Read.SelectMany(part => part.Members).Union(flags).ToList();
+    }
+
     /// <summary>Returns whether a configuration is a file within another text.</summary>
     public static bool IsFile(FoundConfiguration found) => found.Text.IsJsonOnly
         || (found is { Text.IsWhole: false, Syntax: not (ConfigurationSyntax.Flags or ConfigurationSyntax.Code) }
@@ -94,10 +113,15 @@ internal sealed partial class ProgramFiles
 
     private static bool Reads(ContainerRun run) => run.Starts.Exists(start => start.HasSettings);
 
+    private List<Pod> FindPods(IReadOnlyList<FoundConfiguration> all) =>
+    [
+        .. ComposeConfigs.ServicesOf(_members, all).Concat(Manifests.PodsOf(_whole.Text, _members))
+            .Where(Expects).Take(MaxContainers + 1),
+    ];
+
     private FileUse Compute(IReadOnlyList<FoundConfiguration> all)
     {
-        var pods = ComposeConfigs.ServicesOf(_members, all).Concat(Manifests.PodsOf(_whole.Text, _members))
-            .Where(Expects).Take(MaxContainers + 1).ToList();
+        var pods = FindPods(all);
         if (pods.Sum(pod => Math.Max(1, pod.InitContainers.Count + pod.Containers.Count)) > MaxContainers)
         {
             return new FileUse { Doubt = Unproven(pods[0].Place, Hidden) };

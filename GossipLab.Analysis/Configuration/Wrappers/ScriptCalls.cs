@@ -30,8 +30,12 @@ internal static class ScriptCalls
             .Where(arguments => !IsOutside(format, arguments)).ToList();
         var withFlag = calls.Count(arguments => arguments.Exists(word => IsSetting(format, word)));
         var withoutFlag = found.Count(one => !format.HasSettings(one) || !IsInCall(one));
-        var paths = calls.SelectMany(arguments => format.Files.PathsOf(image: "", arguments) ?? []).ToHashSet();
-        var files = commands.Count(command => command is { Appends: false, Output: { } path } && paths.Contains(path));
+
+        // A script can change its folder between writing a file and reading it.
+        var names = calls.SelectMany(arguments => format.Files.PathsOf(image: "", arguments) ?? [])
+            .Select(ShellCommand.NameOf).ToHashSet();
+        var files = commands.Count(command =>
+            command is { Appends: false, Output: { } path } && names.Contains(ShellCommand.NameOf(path)));
         var isUnread = (withFlag > 0 && calls.Count - withFlag > withoutFlag)
             || (calls.Count > 1 && files > found.Count);
         return isUnread ? new Doubt(found[0].Line, Warning) : null;

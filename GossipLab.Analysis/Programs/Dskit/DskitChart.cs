@@ -207,13 +207,17 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
             ? [] : values.PathTo(found.Root.KeyAt);
         return path switch
         {
-            [] => !isTempo,
+            [] => !isTempo || ReplacesTemplate(found.Text.Whole),
             ["loki" or "mimir" or "tempo", "structuredConfig" or "overrideConfiguration"] => IsStack,
             ["config"] => _main is not null || isTempo, // Cortex's chart has the file there.
             ["loki", "config"] => HasMode, // So has the older loki-stack.
             _ => true,
         };
     }
+
+    // The chart of Tempo deploys the block at the top of its values only through its default for "config".
+    private bool ReplacesTemplate(string whole) => values.Named("config").LastOrDefault() is { Length: > 0 } file
+        && !whole.AsSpan(file.Start, file.Length).Contains(".Values.memberlist", StringComparison.Ordinal);
 
     // A chart also deploys components that its values do not name. Tempo has no flags for these settings.
     private int? FindPartialFlag(string plain)

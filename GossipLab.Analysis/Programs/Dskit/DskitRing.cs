@@ -168,7 +168,7 @@ internal static partial class DskitRing
     {
         var whole = EmbeddedText.Of(members[0].Found.Text.Whole);
         var chart = DskitChart.FindMain(members[0].Found);
-        var fromValues = SettingsIn(whole, chart);
+        List<Setting> fromValues = [.. SettingsIn(whole, chart), .. TemplateSettingsIn(whole, chart)];
         var merged = SettingsIn(whole, chart?.Named("structuredConfig").LastOrDefault());
 
         // The last flag counts. Members can have different ones, so those for another store come last.
@@ -180,6 +180,19 @@ internal static partial class DskitRing
             yield return file.ToLookup(setting => (setting.Ring, setting.Key));
             yield return file.Concat(flags).ToLookup(setting => (setting.Ring, setting.Key));
         }
+    }
+
+    // The value "config" is a text that replaces the file of the chart. The chart merges structuredConfig into it.
+    private static List<Setting> TemplateSettingsIn(EmbeddedText whole, ConfigurationEntry? chart)
+    {
+        if (chart?.Named("config").LastOrDefault() is not { Kind: ConfigurationKind.Text } template)
+        {
+            return [];
+        }
+
+        var header = whole.Text.IndexOf('\n', template.Start, template.Length);
+        var file = whole.Lines(header < 0 ? template.End : header + 1, template.End);
+        return SettingsIn(file, ConfigurationFinder.ReadYaml(TemplateMask.Apply(file.Text)));
     }
 
     private static IEnumerable<Setting> FlagsIn(EmbeddedText whole) =>

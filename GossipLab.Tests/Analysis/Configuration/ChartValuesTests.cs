@@ -99,4 +99,26 @@ public sealed class ChartValuesTests
         Assert.True(GossipConfiguration.Read($"{start}6\n").Proof.IsGiven);
         Assert.False(GossipConfiguration.Read($"{start}0\n").Proof.IsGiven);
     }
+
+    // Source: the helper "tempo.calculatedConfig" of tempo-distributed, and the default of its value "config".
+    [Theory]
+    [InlineData("server: {}", false)]
+    [InlineData("memberlist: {{- toYaml .Values.memberlist | nindent 2 }}", true)]
+    public void The_top_block_of_Tempo_counts_only_if_the_template_uses_it(string template, bool canBeChecked)
+    {
+        var values = $"traces:\n  otlp: true\n{Ingesters}{Block}\nconfig: |\n  {template}\n";
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(values).CanBeChecked);
+    }
+
+    [Theory]
+    [InlineData("etcd", false)]
+    [InlineData("memberlist", true)]
+    public void The_store_of_the_ring_is_also_read_from_the_template_of_a_chart(string store, bool canBeChecked)
+    {
+        var values = $"mimir:\n  config: |\n    ingester:\n      ring:\n        kvstore:\n          store: {store}\n"
+            + $"  structuredConfig:\n    {Block}\n{Ingesters}";
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(values).CanBeChecked);
+    }
 }

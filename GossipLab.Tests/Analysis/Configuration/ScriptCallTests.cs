@@ -26,4 +26,20 @@ public sealed class ScriptCallTests
         + "redis-server --port 1 $ALL\nredis-server --port 2 $ALL\n")]
     public void A_script_whose_members_all_get_the_setting_is_judged(string script) =>
         Assert.True(GossipConfiguration.Read(script).CanBeChecked);
+
+    [Fact]
+    public void A_second_file_that_is_read_from_its_own_folder_prevents_writing()
+    {
+        const string Script = """
+            cat > 7000/redis.conf <<EOF
+            cluster-enabled yes
+            cluster-node-timeout 5000
+            EOF
+            (cd 7000 && redis-server redis.conf --daemonize yes)
+            printf 'cluster-enabled yes\n' > 7001/redis.conf
+            (cd 7001 && redis-server redis.conf --daemonize yes)
+            """;
+
+        Assert.False(GossipConfiguration.Read(Script).CanBeChecked);
+    }
 }

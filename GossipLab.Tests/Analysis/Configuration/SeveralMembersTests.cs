@@ -177,4 +177,22 @@ public sealed class SeveralMembersTests
         var read = GossipConfiguration.Read(text).Detector!;
         return read.Write(read.Timeout.WithNumber!(read.Node, value));
     }
+
+    // An agent of Consul 1.7.3 merges the blocks of all its sources, key by key.
+    [Theory]
+    [InlineData(6, true)]
+    [InlineData(2, false)]
+    public void Two_sources_of_one_agent_are_not_judged_as_two_members(int factor, bool canBeChecked)
+    {
+        var compose = $$$"""
+            services:
+              s1:
+                image: hashicorp/consul:1.19
+                command: agent -server -hcl 'gossip_lan { retransmit_mult = {{{factor}}} }'
+                environment:
+                  CONSUL_LOCAL_CONFIG: '{"gossip_lan":{"retransmit_mult":6}}'
+            """;
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(compose).CanBeChecked);
+    }
 }
