@@ -128,6 +128,12 @@ internal static class Consistency
         }
 
         int[] unlinked = [.. facts.Authors.Where(member => ReplicaCauses.FindLastingLoss(facts, member) is not null)];
+        if (unlinked.Length > 0 && !hasRefusal && unlinked.All(member => ReplicationPeers.AwaitsCopy(facts, member)))
+        {
+            return "Nobody has been declared failed. The logs end while a primary has answered, but has yet to send "
+                + $"its data to {facts.NamesOf(unlinked)}. Copy the logs again to see that it did.";
+        }
+
         if (unlinked.Length > 0 || hasRefusal)
         {
             var names = unlinked.Length == 0 ? "" : $" ({facts.NamesOf(unlinked)})";

@@ -44,7 +44,7 @@ internal static class DiagnosisSteps
         AddUnnamed(facts, causes, state, unexplained);
         state = StateRemarks.Add(facts, causes, unexplained, state);
         causes = causes.ConvertAll(cause => FarSides.WithRepair(facts, cause));
-        var interruptions = InterruptionSearch.Find(facts, state);
+        var interruptions = InterruptionSearch.Find(facts, state, causes);
         interruptions.RemoveAll(one => log.IsFiltered && one.IsOngoing);
         question ??= gap ?? Consistency.FindLastTrouble(facts, state, interruptions);
         question ??= UnexplainedLines.Describe(facts);
@@ -241,7 +241,6 @@ internal static class DiagnosisSteps
         .. LostService.DescribeUnprotected(facts, state),
         .. RestartedPrimaries.DescribeUnsure(facts),
         .. LoneLeaders.DescribeRecovery(facts),
-        .. FailedStores.DescribePastOutage(facts, faults),
         .. StreamCauses.DescribeBeside(facts, faults),
         .. OwnLines.DescribeRestarts(facts, faults),
         .. UnseenFailures.DescribeReturns(facts, faults),

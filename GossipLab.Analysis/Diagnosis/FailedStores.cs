@@ -11,6 +11,7 @@ internal static class FailedStores
     // A follower is sent the entries again every 10 s. A leader steps down, and fails again when it is next elected.
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MaxRetries = TimeSpan.FromSeconds(22);
+    private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(1);
 
     // A leader that has just failed to write still opens its pipelines.
     private static readonly TimeSpan SteppingDown = TimeSpan.FromSeconds(1);
@@ -31,14 +32,51 @@ internal static class FailedStores
         FindLasting(causes).SelectMany(cause => cause.Members).Order().ToList() is [_, ..] servers
             ? $"{facts.NamesOf(servers)} cannot write the log of Raft." : null;
 
-    /// <summary>Tells of the last time in which most servers could not write, if that is over.</summary>
-    public static IEnumerable<string> DescribePastOutage(LogFacts facts, List<LikelyCause> causes) => (
-        from cause in causes
-        where cause is { Kind: FaultKind.DiskWriteFailed, Period.Until: not null } && facts.AreAllServersKnown
-        let same = causes.FindAll(other => other.Kind == cause.Kind && other.From <= cause.To && cause.To <= other.To)
-        where 2 * same.Count > facts.Servers.Count
-        select $"Most servers could not write the log of Raft {facts.Between(same.Max(one => one.From), cause.To)}, so "
-            + "writes failed or hung.").TakeLast(1);
+    /// <summary>Returns the last time in which such servers and missing ones left no majority, if it is over.</summary>
+    public static IEnumerable<Interruption> FindPastOutage(LogFacts facts, List<LikelyCause> causes)
+    {
+        var disks = causes.FindAll(cause => cause.Kind == FaultKind.DiskWriteFailed);
+        if (disks.Count == 0 || !facts.AreAllServersKnown)
+        {
+            return [];
+        }
+
+        // A server that has left, or that a leader has removed, is not needed for a majority.
+        var missing =
+            from cause in causes
+            where cause.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.FrozenProcess
+            where cause.Members is [var server] && facts.Servers.Contains(server)
+            let member = cause.Members[0]
+            let removal = facts.About(member, cause.Period.From, facts.End)
+                .FirstOf(found => found is { Kind: LogEventKind.Left, IsSecondPool: false })
+            let end = cause.Period.Until ?? cause.Period.LastSeen ?? facts.End
+            select new Inability(member, cause.Period.From, removal?.At < end ? removal.Value.At : end, IsDisk: false);
+        var all = disks.Select(disk => new Inability(disk.Members[0], disk.From, disk.To, IsDisk: true))
+            .Concat(missing).ToList();
+        var lasting = FindLasting(disks).SelectMany(disk => disk.Members).ToList();
+        var outages =
+            from first in all.OrderBy(one => one.To)
+            let same = all.Where(one => one.From <= first.To && first.To <= one.To)
+                .DistinctBy(one => one.Server).ToList()
+            let since = same.Max(one => one.From)
+            where 2 * same.Count > facts.Servers.Count && same.Exists(one => one.IsDisk)
+            where first.To - since >= MinOutage && !(lasting.Count > 0 && facts.End - first.To <= MaxPause)
+            select DescribeOutage(facts, same, since, first.To);
+        return outages.TakeLast(1);
+    }
+
+    private static Interruption DescribeOutage(LogFacts facts, List<Inability> same, TimeSpan from, TimeSpan to)
+    {
+        int[] unable = [.. same.Where(one => one.IsDisk).Select(one => one.Server).Order()];
+        int[] missing = [.. same.Where(one => !one.IsDisk).Select(one => one.Server).Order()];
+        var others = missing.Length == 0 ? "" : $" without {facts.NamesOf(missing)}";
+        return new Interruption([.. unable, .. missing], from, to, IsOngoing: false)
+        {
+            Text = $"Too few servers could store new entries for {LogFacts.AtLeast(to - from)}, "
+                + $"{facts.Between(from, to)}: {facts.NamesOf(unable)} could not write the log of Raft, and there was "
+                + $"no other majority{others}. So writes failed or hung.",
+        };
+    }
 
     private static LikelyCause Describe(LogFacts facts, List<LogEvent> errors)
     {
@@ -95,4 +133,7 @@ internal static class FailedStores
         .FirstOf(found => found.Concerns(member) && found.At > last && !facts.Log.StoreErrors
             .Any(error => error.Author == found.Author && error.At >= found.At - SteppingDown
                 && error.At - found.At <= MaxPause))?.At;
+
+    // A time in which a voter stores no entries, because of its disk or because it is missing.
+    private sealed record Inability(int Server, TimeSpan From, TimeSpan To, bool IsDisk);
 }

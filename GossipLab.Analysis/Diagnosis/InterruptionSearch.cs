@@ -24,13 +24,15 @@ internal static class InterruptionSearch
     /// <remarks>Of very many, those of the last hours are told, and of these the longest.</remarks>
     /// <param name="facts">The log.</param>
     /// <param name="state">Who is missing at its end.</param>
-    public static List<Interruption> Find(LogFacts facts, EndState state) =>
+    /// <param name="causes">Its incidents with a cause.</param>
+    public static List<Interruption> Find(LogFacts facts, EndState state, List<LikelyCause> causes) =>
         Interruption.InOrder(FindReported(facts, state)
             .Concat(LastEvidence.FindUnservedShards(facts, state))
             .Concat(LostService.FindUnservedSlots(facts, state))
             .Concat(NewIdentities.FindUnservedSlots(facts, state))
             .Concat(ShardDowntimes.Find(facts))
             .Concat(TotalOutages.FindLasting(facts))
+            .Concat(FailedStores.FindPastOutage(facts, causes))
             .Concat(FailedRequests.Find(facts, []).Select(one => one.ToInterruption(facts))));
 
     /// <summary>Returns the interruptions that members report as such, in any order.</summary>

@@ -12,6 +12,7 @@ internal static class MajorityLosses
     private const int MaxStarts = 200;
     private static readonly TimeSpan WritableDelay = TimeSpan.FromSeconds(2); // Until a primary counts the others.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SameStep = TimeSpan.FromSeconds(0.02);
 
     /// <summary>Returns the log with <see cref="LogEventKind.LostMajority"/> and its missing nodes.</summary>
     public static ClusterLog Infer(ClusterLog log)
@@ -162,13 +163,31 @@ internal static class MajorityLosses
             {
                 found = found with { IsForSlots = true };
             }
-            else if (found.Kind == LogEventKind.Unavailable && !(found.At - lastFailure[found.Author] < Moment))
+            else if (found.Kind == LogEventKind.Unavailable && !(found.At - lastFailure[found.Author] < Moment)
+                && !LacksItsVerdict(log, found))
             {
                 found = found with { Kind = LogEventKind.LostMajority };
             }
         }
 
         return events;
+    }
+
+    // A tail can begin between a verdict and the refusal for it. Valkey then gives the reason, and others can have the
+    // verdict.
+    private static bool LacksItsVerdict(ClusterLog log, LogEvent refusal)
+    {
+        if (log.Members[refusal.Author].First < refusal.At)
+        {
+            return false;
+        }
+
+        var from = refusal.At - SameStep;
+        var to = refusal.At + SameStep;
+        return EventIndex.Within(log.Side.Of(LogEventKind.SlotsUnserved), from, to)
+                .Any(reason => reason.Author == refusal.Author)
+            || EventIndex.Within(EventIndex.AsArray(log.Events), from, to)
+                .Any(found => found.IsFailure && found.Subject != refusal.Author);
     }
 
     // A replica that has taken over behind a cut is still flagged when the others learn that it has slots.

@@ -348,8 +348,10 @@ internal static class ReplicaCauses
             || (events.Any(found => found.Kind == LogEventKind.Joined)
                 && events.Any(found => found.Kind is LogEventKind.Available or LogEventKind.Following)))
         {
-            return "A node stopped, returned or was replaced, but these lines do not show that it was missed. Add the "
-                + "logs of the other nodes, from some minutes before and after.";
+            var refusals = events.Where(found => found.Kind == LogEventKind.Unavailable).ToList();
+            var sign = UnseenPromotions.DescribeAt(facts, refusals)
+                ?? "A node stopped, returned or was replaced, but these lines do not show that it was missed. ";
+            return $"{sign}Add the logs of the other nodes, from some minutes before and after.";
         }
 
         if (facts.Log.ForgetRequests.LastOf(request => MayRunOutside(facts, request)) is { } forgotten)

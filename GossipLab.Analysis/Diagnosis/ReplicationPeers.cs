@@ -11,6 +11,9 @@ internal static class ReplicationPeers
 
     private const int MaxTold = 3;
 
+    // A primary waits for 5 s for further replicas before it sends a copy.
+    private static readonly TimeSpan MaxCopyDelay = TimeSpan.FromSeconds(10);
+
     // A node writes why it drops a connection just before it writes that the connection is lost.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
@@ -92,6 +95,12 @@ internal static class ReplicationPeers
                 + "line shows an answer. Unless the logs were copied in that moment, check master_link_status there, "
                 + "and whether the port of the primary is open.";
     }
+
+    /// <summary>Returns whether a replica has lost a primary once, and the next has just answered it.</summary>
+    public static bool AwaitsCopy(LogFacts facts, int member) =>
+        ReplicaCauses.FindLastingLoss(facts, member) is { } loss && facts.End - loss.At <= MaxCopyDelay
+        && facts.Log.PrimaryReplies.Any(reply => reply.Author == member && reply.At >= loss.At)
+        && facts.By(member, loss.At, facts.End).Count(found => found.Kind == LogEventKind.Following) == 1;
 
     /// <summary>Returns whether a line can show the end of a member: it has no other reason or address.</summary>
     public static bool CanBeAbout(LogFacts facts, LogEvent line, int member)

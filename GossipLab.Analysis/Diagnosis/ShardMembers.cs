@@ -150,6 +150,7 @@ internal static class ShardMembers
             _ when LastEvidence.FindEnded(facts, state.Absent).Contains(member) => MayBeDown,
             _ when mayBeMissed || refused.Contains(member) => Unknown,
             _ when state.Refusing.Contains(member) => "refused commands",
+            _ when ReplicationPeers.AwaitsCopy(facts, member) => "waits for a copy",
             _ when ReplicaCauses.FindLastingLoss(facts, member) is not null => "lost its primary",
             _ when state.MayLackMembers || facts.OutagesOf(member).Any(outage => outage.IsOpen) => Unknown,
 

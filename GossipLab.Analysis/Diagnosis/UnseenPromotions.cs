@@ -65,7 +65,7 @@ internal static class UnseenPromotions
     {
         var votes = refusals.ConvertAll(refusal => facts.Within(refusal.At - Election, refusal.At + Election)
             .FirstOf(found => Votes.IsForUnseenWinner(facts, found)));
-        return votes.Contains(null) || votes[^1] is not { } vote ? null
+        return votes.Contains(null) || votes is not [.., { } vote] ? null
             : $"The replica {facts.NameOf(vote.Subject)} took over at {facts.TimeOf(vote.At)}, and nodes refused "
                 + "commands meanwhile. The logs lack the verdict on its primary. ";
     }

@@ -12,8 +12,8 @@ public sealed class CoveredTimeTests
     [InlineData("redis-tails-with-a-killed-refuser", "n6 refused commands as of its last line at 04:19:28", "refuses")]
     [InlineData("consul-tails-of-two-sides", "are listed as failed by c4.", "are listed as failed.")]
     [InlineData("consul-servers-after-a-cut", "c5 (noticed at 04:19:42)", "c4 and c5")]
-    [InlineData("valkey-tails-of-a-promotion", "n3 is down (noticed at 15:03:09)", "n6")]
-    [InlineData("valkey-tails-of-a-promotion", "n5 has written nothing since 15:03:14", "n6")]
+    [InlineData("valkey-tails-of-a-promotion", "n3 has left or was shut down (noticed at 15:03:09)", "n6")]
+    [InlineData("valkey-tails-of-a-promotion", "cd412509 (10.77.11.5:6379) is flagged as failed", "n6")]
     public void The_state_does_not_outlast_its_lines(string log, string said, string wrong)
     {
         var text = Of(log).State?.Text;

@@ -163,7 +163,8 @@ public sealed class RepairAttemptTests
 
     [Fact]
     public void Full_disks_that_were_repaired_had_stopped_the_writes() =>
-        Assert.Contains(Of("consul-two-full-disks-are-freed").Notes, note => note.EndsWith("writes failed or hung."));
+        Assert.Contains(
+            Of("consul-two-full-disks-are-freed").Interruptions, one => one.Text.EndsWith("writes failed or hung."));
 
     [Fact]
     public void One_suspicion_at_a_quick_restart_is_too_little_to_fit_a_simulation()

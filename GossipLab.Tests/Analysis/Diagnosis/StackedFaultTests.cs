@@ -71,4 +71,20 @@ public sealed class StackedFaultTests
 
         Assert.StartsWith("n4 and n6 may have", Assert.Single(notes, note => note.Contains("the only copy")));
     }
+
+    // The disk of n2 is full from 18:22:56 to 18:27:03. The leader n1 is killed at 18:23:30, and a write then hung.
+    [Fact]
+    public void Writes_that_hung_beside_a_full_disk_stay_an_effect_after_its_repair() => Assert.Contains(
+        Of("consul-leader-is-killed-beside-a-full-disk-that-is-freed").Interruptions,
+        one => one.Text.Contains("between 18:23:32 and 18:26:58") && one.Text.EndsWith("writes failed or hung."));
+
+    // n2 is killed and replaced at 18:18:47. The tails of n1 and n5 begin with their refusal for its slots.
+    [Fact]
+    public void A_refusal_whose_verdict_a_tail_has_cut_off_is_no_lost_majority() => Assert.DoesNotContain(
+        Of("valkey-tail-begins-between-a-verdict-and-its-refusal").Incidents,
+        one => one.Title.Contains("no majority"));
+
+    [Fact]
+    public void A_replica_that_its_new_primary_has_answered_only_waits_for_the_data() => Assert.Contains(
+        "has yet to send its data to n4", Of("redis-replica-follows-its-slots-to-another-primary").Summary);
 }
