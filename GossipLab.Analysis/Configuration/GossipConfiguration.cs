@@ -187,7 +187,8 @@ public sealed class GossipConfiguration
             return Text;
         }
 
-        return Groups.Count == 1 && Unread.Count == 0 ? ConfigurationWriter.WriteAll(_members, options) : null;
+        var reachesAll = Groups.Count == 1 && Unread.Count == 0 && !Proof.LacksMember;
+        return reachesAll ? ConfigurationWriter.WriteAll(_members, options) : null;
     }
 
     /// <summary>Names the member that prevents <see cref="Write"/>; null unless it is one of several.</summary>

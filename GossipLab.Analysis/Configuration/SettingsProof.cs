@@ -14,6 +14,9 @@ public sealed record SettingsProof(bool IsGiven, string Text)
     /// <summary>The sentences that end an answer with a proof: what it covers, and what it does not.</summary>
     public string Scope => $"{Text} Other keys, other flags and the syntax of the whole text were not validated.";
 
+    /// <summary>Whether a member is seen to start without the settings. Writing would change only others.</summary>
+    internal bool LacksMember { get; init; }
+
     /// <summary>The proof for a file of the program itself.</summary>
     internal static SettingsProof OwnFile { get; } = new(IsGiven: true,
         "This assumes that you gave the program's own file, and that no flag, variable or other file overrides it.");

@@ -192,7 +192,7 @@ public sealed partial class DetectorConfiguration
             ? Timeout.With(member.Node, Timeout.Get(node)) : member.Node);
         var edits = _all.Where((member, index) => member.Node != wanted[index])
             .Select(member => FindEdit(member, node)).ToList();
-        if (!IsComplete || edits.Contains(null))
+        if (!IsComplete || edits.Contains(null) || Proof.LacksMember)
         {
             return null;
         }
@@ -398,7 +398,7 @@ public sealed partial class DetectorConfiguration
                 ? text.InWhole(flag) : null;
         }
 
-        if (member.Found.Syntax != ConfigurationSyntax.Lines)
+        if (!_format.CanAppendTo(member.Found))
         {
             return null;
         }

@@ -246,6 +246,16 @@ internal static class ReplacedPrimaries
         facts.By(start.Author).Last() is { Kind: LogEventKind.Available } last && StaleReplicas.IsOfPrimary(facts, last)
             ? $" It served as a primary again at {facts.TimeOf(last.At)}, and so can have taken further writes." : "";
 
+    // It took the others for reachable until it missed the majority again.
+    private static string DescribePastService(LogFacts facts, LogEvent start)
+    {
+        var asPrimary = facts.By(start.Author, start.At, facts.End)
+            .TakeWhile(found => found.Kind != LogEventKind.Following)
+            .Where(found => found.Kind is LogEventKind.Available or LogEventKind.LostMajority).ToList();
+        return asPrimary is [{ Kind: LogEventKind.Available } served, { Kind: LogEventKind.LostMajority } loss, ..]
+            ? $" So were those that it took as a second primary {facts.Between(served.At, loss.At)}." : "";
+    }
+
     private static string When(LogFacts facts, ReplacedPrimary[] same) =>
         facts.Between(same.Min(one => one.Sign.At), same.Max(one => one.Sign.At));
 
@@ -254,7 +264,7 @@ internal static class ReplacedPrimaries
         { Kind: LogEventKind.Synchronized } copy => $"they were gone when it had rejoined at {facts.TimeOf(copy.At)}.",
         { } start when FindRejoin(facts, primary) is { } copy =>
             $"only it had them, and it was restarted at {facts.TimeOf(start.At)}. They were gone when it had rejoined "
-                + $"at {facts.TimeOf(copy.At)}.",
+                + $"at {facts.TimeOf(copy.At)}.{DescribePastService(facts, start)}",
         { } start => $"only it had them. It was restarted at {facts.TimeOf(start.At)}, and still has those that it had "
             + $"saved, until it rejoins.{DescribeService(facts, start)} To keep them, run SAVE there if it runs, and "
             + $"copy its files. {Wait}",

@@ -91,13 +91,19 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <inheritdoc/>
     public override FoundConfiguration? ReadWhole(EmbeddedText text) => Found(text, ConfigurationSyntax.Code, []);
 
-    /// <summary>Returns whether the whole text is one configuration, and each of its lines fits a pattern.</summary>
+    /// <summary>Returns whether a line at the end of a configuration would belong to the program's file.</summary>
+    /// <remarks>Settings are also found in a string of a script or of code. The end of that text is no place.</remarks>
+    public bool CanAppendTo(FoundConfiguration found) => found.Syntax == ConfigurationSyntax.Lines
+        && LinesOf(found).All(line => FileLine().IsMatch(line) || IsOfTemplate(line));
+
+    /// <summary>Returns the pattern for a line of the program's file that has more than a comment.</summary>
+    protected abstract Regex FileLine();
+
+    /// <summary>Returns whether the whole text is one configuration, and has only lines of such a file.</summary>
     /// <param name="members">The configurations that are judged.</param>
-    /// <param name="line">The pattern for a line that has more than a comment.</param>
-    protected static bool IsWholeFile(List<FoundConfiguration> members, Regex line) =>
+    protected bool IsWholeFile(List<FoundConfiguration> members) =>
         members is [{ Text.IsWhole: true, Syntax: ConfigurationSyntax.Lines or ConfigurationSyntax.Json } found]
-        && CommentMask.Apply(found.Text.Text).Split('\n').Select(text => text.TrimEnd())
-            .All(text => text.Length == 0 || line.IsMatch(text));
+        && LinesOf(found).All(FileLine().IsMatch);
 
     /// <summary>Returns a configuration with some settings.</summary>
     protected FoundConfiguration Found(
@@ -126,4 +132,10 @@ internal abstract class TimeoutFormat : ConfigurationFormat
                Value = value.Value,
            },
     ];
+
+    private static IEnumerable<string> LinesOf(FoundConfiguration found) =>
+        CommentMask.Apply(found.Text.Text).Split('\n').Select(line => line.TrimEnd()).Where(line => line.Length > 0);
+
+    private static bool IsOfTemplate(string line) =>
+        line.TrimStart() is ['{', '{' or '%', ..] or ['$' or '%', '{', ..] or ['<', '%', ..];
 }

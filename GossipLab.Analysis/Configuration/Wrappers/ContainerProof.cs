@@ -17,6 +17,7 @@ internal sealed partial class ContainerProof(
 {
     private const int MaxContainers = 200;
     private const int MaxNamed = 6;
+    private const string WithoutSettings = "the program starts without the settings that were read";
     private const string Remedy = "Check the file or the command line that the program gets, alone";
 
     // Commands whose effect on files is computed exactly, or that have none.
@@ -109,7 +110,10 @@ internal sealed partial class ContainerProof(
                 var writers = init.Where(other => !other.Container.HasEntrypoint || !IsPlain(other)).Concat(main);
                 if (FindGap(run, writers.Any(other => CanWriteFor(other, run))) is { } gap)
                 {
-                    return SettingsProof.Missing($"In {LabelOf(run)}, {gap}", Remedy);
+                    return SettingsProof.Missing($"In {LabelOf(run)}, {gap}", Remedy) with
+                    {
+                        LacksMember = gap == WithoutSettings,
+                    };
                 }
 
                 if (!run.Mounts.IsScaledToZero && run.Calls.Exists(start => !start.IsOutside))
@@ -251,8 +255,7 @@ internal sealed partial class ContainerProof(
             return off;
         }
 
-        return start.HasSettings || isJudged(syntax, arguments)
-            ? null : "the program starts without the settings that were read";
+        return start.HasSettings || isJudged(syntax, arguments) ? null : WithoutSettings;
     }
 
     private bool IsNamedAsMember(ContainerRun run) => NamedServices.Contains(run.Mounts.Entry.Key);

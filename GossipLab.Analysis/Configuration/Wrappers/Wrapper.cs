@@ -95,7 +95,7 @@ internal static partial class Wrapper
         RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.NonBacktracking)]
     private static partial Regex QuotedFile();
 
-    [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_]\w*)[^\n]*\n",
+    [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_](?:[\w.-]*\w)?)[^\n]*\n",
         RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex HereDocument();
 }

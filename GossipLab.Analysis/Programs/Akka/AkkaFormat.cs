@@ -68,7 +68,7 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
 
     // A script or a template around the settings has other rules, and never gets a proof.
     public override string? FindSyntaxError(FoundConfiguration found) =>
-        IsWholeFile([found], HoconLine()) && !TemplateMask.HasDirectives(CommentMask.Apply(found.Text.Text))
+        IsWholeFile([found]) && !TemplateMask.HasDirectives(CommentMask.Apply(found.Text.Text))
         && new HoconReader(found.Text.Text).FindError() is { } error
             ? $"Line {found.Text.PlaceOf(error.At).Line} is not valid HOCON: {error.Text}." : null;
 
@@ -131,7 +131,7 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
     // A variable for the timeout itself has a caveat of its own.
     public override SettingsProof? FindProof(List<FoundConfiguration> members)
     {
-        if (!IsWholeFile(members, HoconLine()))
+        if (!IsWholeFile(members))
         {
             return null;
         }
@@ -179,5 +179,5 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
     // A key, an item of a list, a bracket or an include. A line of a script or a program begins with two words.
     [GeneratedRegex("""^\s*(?:[\[\]{}"$,]|include\s|[\w."/*-]+\s*(?:[=:{,\]]|\+=|$))""",
         RegexOptions.NonBacktracking)]
-    private static partial Regex HoconLine();
+    protected override partial Regex FileLine();
 }

@@ -61,7 +61,7 @@ internal sealed partial class CassandraFormat : TimeoutFormat
 
     public override SettingsProof? FindProof(List<FoundConfiguration> members)
     {
-        if (!IsWholeFile(members, YamlLine()))
+        if (!IsWholeFile(members))
         {
             return null;
         }
@@ -71,7 +71,7 @@ internal sealed partial class CassandraFormat : TimeoutFormat
     }
 
     [GeneratedRegex(@"^(?:[\s-]|\w+:|\.\.\.$)", RegexOptions.NonBacktracking)]
-    private static partial Regex YamlLine();
+    protected override partial Regex FileLine();
 
     [GeneratedRegex(@"^(?<name>[\w-]+):(?<rest>.*)", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex TopLine();

@@ -31,7 +31,7 @@ internal static class ConsulChart
         if (byGroup[null].FirstOrDefault() is { } misplaced)
         {
             return [Warn(misplaced.Line, "", $"this chart takes gossip settings only as JSON in server.{Extra} and "
-                + $"client.{Extra}. Put them there")];
+                + $"client.{Extra}. Put them there, on lines of their own after \"|\"")];
         }
 
         var deployed = Groups.Where(name => IsDeployed(values, name) && (pool == GossipPool.Lan || name == "server"))

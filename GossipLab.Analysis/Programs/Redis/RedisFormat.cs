@@ -203,7 +203,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         if (ChartValues.RootOf(members[0]) is not { } root
             || Array.Find(Charts, name => members[0].Section == $"{name}.configmap") is not { } chart)
         {
-            return IsWholeFile(members, Directive()) ? SettingsProof.OwnFile : null;
+            return IsWholeFile(members) ? SettingsProof.OwnFile : null;
         }
 
         // Bitnami's charts without a cluster have a block of the same name.
@@ -407,7 +407,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
         + "|(master|primary)(auth|user)|maxmemory|append(only|filename|dirname|fsync)|hz|include|loadmodule|user"
         + @"|aclfile|unixsocket(perm|group)?|activerehashing|activedefrag)[ \t]+[^\s=]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
-    private static partial Regex Directive();
+    protected override partial Regex FileLine();
 
     [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?:library/)?redis[:\s"']""", RegexOptions.NonBacktracking)]
     private static partial Regex OfficialImage();

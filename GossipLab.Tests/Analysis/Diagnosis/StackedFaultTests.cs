@@ -87,4 +87,10 @@ public sealed class StackedFaultTests
     [Fact]
     public void A_replica_that_its_new_primary_has_answered_only_waits_for_the_data() => Assert.Contains(
         "has yet to send its data to n4", Of("redis-replica-follows-its-slots-to-another-primary").Summary);
+
+    // n3 gets no packets from 18:26:03 to 18:27:05. It is replaced at 18:26:25, and restarted at 18:26:33.
+    [Fact]
+    public void A_replaced_primary_that_restarts_behind_its_cut_can_lose_writes_once_more() => Assert.EndsWith(
+        "as a second primary between 18:26:35 and 18:26:52.",
+        Assert.Single(Of("valkey-replaced-primary-serves-again-and-rejoins").DataWarnings));
 }
