@@ -315,12 +315,15 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
             _ => "The servers have",
         };
         var missed = miss.Kind == LogEventKind.ServerMissing ? "server" : "leader";
-        var missing = gone.Count == 1 ? "1 is missing" : $"{gone.Count} are missing";
+        var oldNames = servers.FindAll(server => RenamedAgents.TakesNewVote(facts, server));
+        var count = gone.Count(one => !oldNames.Contains(one.Member));
+        var missing = count == 1 ? "1 is missing" : $"{count} are missing";
         var returned = removed.Length == 0 ? "" : $", {facts.NamesOf(removed)} had no vote";
         return new LostQuorum(
             $"{who} lost their quorum{ConditionOf(facts)}: writes fail.",
-            $"Of the servers {facts.NamesOf(servers)}, {missing}{returned}, and {facts.NameOf(miss.Author)} still "
-            + $"found no {missed} at {facts.TimeOf(miss.At)}.{DescribeFormerVoters(facts, gone, away)}",
+            $"Of the servers {facts.NamesOf([.. servers.Except(oldNames)])}, {missing}{returned}, and "
+            + $"{facts.NameOf(miss.Author)} still found no {missed} at {facts.TimeOf(miss.At)}."
+            + DescribeFormerVoters(facts, gone, away),
             isCertain);
     }
 

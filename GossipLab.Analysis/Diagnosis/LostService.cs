@@ -60,7 +60,7 @@ internal static class LostService
         {
             Advice = AdviseAfterRestart(causes, cause) ?? AdviseOnLaterFailure(facts, causes, cause, IsLost(cause))
                 ?? AdviseAfterRecovery(facts, causes, cause) ?? AdviseOnEndOfAll(cause)
-                ?? AdviceOn(facts, cause, !hasLeader && IsLost(cause), reported),
+                ?? AdviceOn(facts, causes, cause, !hasLeader && IsLost(cause), reported),
         });
 
         string? AdviseOnEndOfAll(LikelyCause cause) => haveAllEnded && !IsLost(cause) && Consistency.IsEnd(cause)
@@ -322,7 +322,8 @@ internal static class LostService
     private static bool IsLastingEnd(LikelyCause cause) =>
         cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Period.Until: null };
 
-    private static string AdviceOn(LogFacts facts, LikelyCause cause, bool isLost, List<Interruption> reported)
+    private static string AdviceOn(
+        LogFacts facts, List<LikelyCause> causes, LikelyCause cause, bool isLost, List<Interruption> reported)
     {
         var them = cause.Members.Count == 1 ? "it" : "them";
         var hasServer = cause.Members.Any(facts.Servers.Contains);
@@ -371,8 +372,17 @@ internal static class LostService
             _ when hasServer && FindNonVoter(facts, cause) is { } waiting => "Even if you planned the shutdown, "
                 + $"{facts.NameOf(waiting)} had no vote when another server was stopped, so no majority was left. "
                 + "Check that all other servers vote before you stop one.",
+            _ when hasServer && reported.Exists(IsDuringTwoEnds) => "Even if you planned the shutdown, another server "
+                + "was down too, and members found no leader then. Stop one server at a time, and see it vote again.",
             _ => cause.Advice,
         };
+
+        bool IsDuringTwoEnds(Interruption gap) => gap.IsOwnView && Covers(cause, gap) && causes
+            .Where(other => Consistency.IsEnd(other) && Covers(other, gap))
+            .SelectMany(other => other.Members).Intersect(facts.Servers).Count() > 1;
+
+        static bool Covers(LikelyCause end, Interruption gap) =>
+            end.Period.From <= gap.From && !(end.Period.Until < gap.From);
 
         static bool IsLongGapDuring(Interruption gap, LikelyCause cause) => gap.Members.Except(cause.Members).Any()
             && gap.IsOwnView && gap.LastMiss - gap.From > MaxElection

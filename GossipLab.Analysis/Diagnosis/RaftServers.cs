@@ -21,8 +21,7 @@ internal static class RaftServers
         let change = last.Kind == LogEventKind.PeerRemoved
             ? $"was removed from Raft on request (remove-peer) at {facts.TimeOf(last.At)}, and no known line adds it "
                 + "again. That needs a leader, and then takes up to a minute if the server still runs."
-            : $"was added to Raft without a vote at {facts.TimeOf(last.At)}, and no known line gives it one. That "
-                + "needs a leader, and then usually takes up to 30 s."
+            : $"was added to Raft without a vote at {facts.TimeOf(last.At)}, and {DescribeSequel(facts, last)}"
         select $"{facts.NameOf(last.Subject)} {change} Check that it is a voter before you stop another server.";
 
     /// <summary>Says that only a server that was taken out of Raft misses the leader; null if that is not so.</summary>
@@ -296,4 +295,10 @@ internal static class RaftServers
     /// <summary>Returns whether the author of a line becomes the leader or ceases to be it.</summary>
     public static bool IsOfLeader(LogEvent found) =>
         found.Kind is LogEventKind.LeadershipAcquired or LogEventKind.LeadershipLost;
+
+    private static string DescribeSequel(LogFacts facts, LogEvent addition) => facts.Log.Side
+        .Of(LogEventKind.VoterRemoved)
+        .FirstOf(one => one.At > addition.At && RaftMembers.Lack(facts, one, addition.Subject)) is { } removal
+        ? $"was removed again at {facts.TimeOf(removal.At)}."
+        : "no known line gives it one. That needs a leader, and then usually takes up to 30 s.";
 }

@@ -189,6 +189,7 @@ internal static class StoppedProcesses
         var failed = Array.FindAll(members, one => ends.Exists(end => end.Member == one && end.IsListedAsFailed));
         var rest = ends[0].Kind switch
         {
+            EndKind.StoppedOrHung when ends.Exists(end => end.IsUnheard) => $", {UnheardNodes.MayBeBlocked}",
             EndKind.StoppedOrHung => "; these logs cannot tell which.",
             EndKind.Restarted when ends.Exists(end => facts.Starts.MayHideShutdown(end.Restart)) => $". {LateLog}",
             EndKind.Restarted when members.Length == 1 && ends.Exists(end => end.HasHung) =>

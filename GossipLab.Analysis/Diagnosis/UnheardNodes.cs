@@ -5,6 +5,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds the nodes that are absent when others lose the majority: they do not report the loss.</summary>
 internal sealed class UnheardNodes(ClusterLog log)
 {
+    /// <summary>A node whose own connections work can write nothing, while others get no answer from it.</summary>
+    public const string MayBeBlocked =
+        "or the others do not get through on the cluster bus; these logs cannot tell which.";
+
     private const int MaxLosses = 200;
     private const int MinMajority = 3;
     private const int MinMissing = 2;

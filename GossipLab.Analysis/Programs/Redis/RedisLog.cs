@@ -240,9 +240,10 @@ internal static class RedisLog
         [FaultKind.FrozenProcess] = "Look for a slow command (SLOWLOG GET), a slow fork (latest_fork_usec), swapping "
             + "or a paused machine. To survive such pauses, raise cluster-node-timeout; \"Tune\" finds the value for "
             + "your redis.conf. A primary that was replaced meanwhile loses the writes that it takes as it wakes up.",
-        [FaultKind.StoppedOrHung] = "Look whether the process still exists. If it does, it hangs or its machine stands "
-            + "still, and a kill loses the keys that it has only in memory. If not, look at its exit code, and for a "
-            + "kill when memory ran out.",
+        [FaultKind.StoppedOrHung] = "Look whether the process still exists. If it answers PING, check the way to its "
+            + "port of the cluster bus. If it is silent, it hangs or its machine stands still, and a kill loses the "
+            + "keys that it has only in memory. If it is gone, look at its exit code, and for a kill when memory ran "
+            + "out.",
         [FaultKind.Shutdown] =
             "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
         [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. A primary that returns "

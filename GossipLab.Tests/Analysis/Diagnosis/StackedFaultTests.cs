@@ -93,4 +93,31 @@ public sealed class StackedFaultTests
     public void A_replaced_primary_that_restarts_behind_its_cut_can_lose_writes_once_more() => Assert.EndsWith(
         "as a second primary between 18:26:35 and 18:26:52.",
         Assert.Single(Of("valkey-replaced-primary-serves-again-and-rejoins").DataWarnings));
+
+    // Packets to the bus port of n3 are dropped from 18:41:35 on, and n1 is killed at 18:42:10. n3 runs and serves.
+    [Fact]
+    public void A_silent_primary_that_nobody_has_flagged_can_have_a_blocked_port()
+    {
+        var cause = Assert.Single(
+            Of("redis-blocked-bus-port-beside-a-killed-primary").Causes, one => one.Kind == FaultKind.StoppedOrHung);
+
+        Assert.Contains("or the others do not get through on the cluster bus", cause.Title);
+        Assert.Contains("If it answers PING", cause.Advice);
+    }
+
+    // n3 is stopped at 18:40:06, and n2 at 18:40:18. The log of the leader n1 is missing.
+    [Fact]
+    public void Shutdowns_of_two_servers_that_leave_members_without_a_leader_are_not_approved() => Assert.All(
+        Of("consul-two-servers-are-stopped-without-the-log-of-the-leader").Causes,
+        cause => Assert.StartsWith("Even if you planned the shutdown, another server was down too", cause.Advice));
+
+    // The server n2 returns as new2 with its data. The leader adds it at 18:47:49, and removes it at 18:47:57.
+    [Fact]
+    public void A_renamed_server_is_counted_once_and_waits_for_no_vote_after_its_removal()
+    {
+        var state = Of("consul-renamed-server-beside-a-killed-one").State?.Text;
+
+        Assert.Contains("Of the servers n1, n3 and new2, 1 is missing", state);
+        Assert.Contains("without a vote at 18:47:49, and was removed again at 18:47:57", state);
+    }
 }
