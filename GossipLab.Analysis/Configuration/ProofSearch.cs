@@ -61,6 +61,13 @@ internal sealed partial class ProofSearch(
             return SettingsProof.Missing($"Line {line} repeats a key, which YAML forbids", "Keep one of them");
         }
 
+        if (Manifests.FindReplacement(members) is { } place)
+        {
+            var reason = $"Line {EmbeddedText.Of(whole).PlaceOf(place).Line} begins a second copy of a key or an "
+                + "object around them, which replaces the first";
+            return SettingsProof.Missing(reason, "Merge the two") with { LacksMember = true };
+        }
+
         if (ComposeAliases.AreResolved(whole))
         {
             return ComposeAliases.FindResolved(whole) is { } resolved
@@ -81,6 +88,12 @@ internal sealed partial class ProofSearch(
         if (!AreCalls(plain, commands))
         {
             return SettingsProof.Unevaluated;
+        }
+
+        if (plain.Contains("\\\r\n", StringComparison.Ordinal))
+        {
+            return SettingsProof.Missing(
+                "A shell does not continue a line that ends as on Windows (CR LF)", "Save it with the endings of Unix");
         }
 
         return commands.Exists(StartsOutside) && commands.Count > 1

@@ -25,6 +25,20 @@ internal static class RepeatedKeys
         return isStrict && FindIn(root) is { } repeated ? EmbeddedText.Of(whole).PlaceOf(repeated.KeyAt).Line : null;
     }
 
+    /// <summary>Returns a later entry with the key of one around a position; null if there is none.</summary>
+    /// <param name="block">The block that has the position.</param>
+    /// <param name="position">The position in its text.</param>
+    public static ConfigurationEntry? FindAround(ConfigurationEntry block, int position)
+    {
+        if (block.Entries.LastOrDefault(entry => entry.KeyAt <= position) is not { } inner)
+        {
+            return null;
+        }
+
+        var last = inner.Key.Length > 0 ? block.Named(inner.Key).Last() : inner;
+        return last == inner ? FindAround(inner, position) : last;
+    }
+
     private static ConfigurationEntry? FindIn(ConfigurationEntry block) =>
         block.Entries.FirstOrDefault(entry => entry.Key.Length > 0 && block.Named(entry.Key).First() != entry)
         ?? block.Entries.Where(IsCollection).Select(FindIn).FirstOrDefault(entry => entry is not null);

@@ -46,7 +46,8 @@ internal static partial class ChartValues
 
     /// <summary>Returns whether values replace the command or a file of a program, or add to one.</summary>
     public static bool ChangeStart(ConfigurationEntry root) =>
-        root.FindParent(entry => (Overrides.Contains(entry.Key) && IsSet(entry)) || NamesOtherFile(entry)) is not null;
+        root.FindParent(entry => (Overrides.Contains(entry.Key) && IsSet(entry)) || NamesOtherFile(entry)
+            || (entry.Key == "diagnosticMode" && entry.ValueOf("enabled") == "true")) is not null;
 
     /// <summary>Returns whether a top-level key is usual in values. Those of programs have no capitals.</summary>
     public static bool IsUsualKey(string key) => key.Any(char.IsAsciiLetterUpper) || key is "image" or "global"

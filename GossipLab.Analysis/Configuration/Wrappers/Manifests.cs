@@ -49,6 +49,26 @@ internal static partial class Manifests
             && !workloads.Exists(workload => workload.Uses(file)))?.Line;
     }
 
+    /// <summary>Returns where a later key or object replaces one around some settings; or null.</summary>
+    /// <remarks>Helm 4.2 keeps the last of two equal keys in values, without a warning.</remarks>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static int? FindReplacement(List<FoundConfiguration> members)
+    {
+        var whole = members[0].Text.Whole;
+        var objects = ObjectsOf(whole);
+        var places =
+            from member in members
+            where member is not { Text.IsWhole: true, Root.Key: "" }
+            from part in objects.Where(one => one.Start <= member.Place).TakeLast(1)
+            where !LoneDash().IsMatch(part.Text)
+            let root = Read(whole, part)
+            where root is not null
+            let later = objects.FindAll(other => other.Start > part.Start && !members.Exists(other.Contains))
+            select part.Start + RepeatedKeys.FindAround(root, member.Place - part.Start)?.KeyAt
+                ?? later.Find(other => Replaces(whole, other, part, root.PathTo(member.Place - part.Start)))?.Start;
+        return places.FirstOrDefault(place => place is not null);
+    }
+
     /// <summary>Returns the pods. One that is not written out has no containers, if it can have the settings.</summary>
     /// <param name="whole">The whole text.</param>
     /// <param name="members">The configurations that are judged and are files.</param>
@@ -86,6 +106,22 @@ internal static partial class Manifests
         .Where(part => AnyContainers().IsMatch(part.Text) && !Store().IsMatch(part.Text))
         .All(part => Workload().IsMatch(part.Text) && Containers().Count(part.Text) == 1 && IsWrittenOut(part)
             && Read(whole, part)?.FindParent("containers") is not null);
+
+    // Objects are applied in order. Documents of values have no kind, and Helm merges them.
+    private static bool Replaces(string whole, Part later, Part earlier, List<string> path)
+    {
+        if (Store().Match(earlier.Text) is { Success: true } kind)
+        {
+            return Store().Match(later.Text).Value == kind.Value && later.Name == earlier.Name
+                && Read(whole, later) is { } other && Read(whole, earlier) is { } own
+                && IsWrittenOut(later) && NamespaceOf(other) == NamespaceOf(own);
+        }
+
+        var entry = Read(whole, later);
+        return entry?.Named("kind").Any() == false && path.Count > 0
+            && path.Aggregate<string, ConfigurationEntry?>(entry, (block, key) => block?.Named(key).LastOrDefault())
+                is not null;
+    }
 
     private static bool IsWrittenOut(Part part) =>
         !Indirection().IsMatch(part.Text) && !TemplateMask.HasDirectives(part.Text);
@@ -126,6 +162,10 @@ internal static partial class Manifests
     [GeneratedRegex(@"[:-] +&\w|(?:[nN]ame|[pP]ath|key):.*[${]\{|^ *\{\{|^ *-\r?$",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Indirection();
+
+    // The reader joins the items of a list whose dashes have lines of their own.
+    [GeneratedRegex(@"^ *-\r?$", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex LoneDash();
 
     [GeneratedRegex("^---", RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex Separator();

@@ -48,6 +48,11 @@ internal static class ConsulReader
         {
             ReadReconnectTimeout(reading, entry, key == "reconnect_timeout" == (reading.Pool == GossipPool.Lan));
         }
+        else if (isWhole && key == "server" && entry.Kind == ConfigurationKind.Block)
+        {
+            reading.AddNote(entry, ConfigurationNoteKind.Error,
+                "must be true or false for Consul. Nomad has such a block, but no gossip settings");
+        }
         else if (isWhole && FindError(key, reading.SectionName) is { } error)
         {
             reading.AddNote(entry, ConfigurationNoteKind.Error, error);

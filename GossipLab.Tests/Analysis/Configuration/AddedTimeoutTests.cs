@@ -7,6 +7,8 @@ public sealed class AddedTimeoutTests
 {
     private const string Lines = "port 6379\ncluster-enabled yes";
     private const string Added = "cluster-node-timeout 20000";
+    private const string Files =
+        "kind: ConfigMap\nmetadata:\n  name: conf\ndata:\n  redis.conf: |\n    cluster-enabled yes\n";
 
     [Theory]
     [InlineData($"echo \"{Lines}\" > r.conf\nexec redis-server r.conf\n")]
@@ -28,12 +30,19 @@ public sealed class AddedTimeoutTests
     public void A_template_of_the_file_itself_gets_the_line() =>
         Assert.EndsWith($"{Added}\n", Write($"{Lines}\n{{% if tls %}}\ntls-port 6380\n{{% endif %}}\n"));
 
+    [Theory]
+    [InlineData("conf", false)]
+    [InlineData("other", true)]
+    public void An_object_is_not_written_if_a_later_one_replaces_it(string name, bool isWritten)
+    {
+        var later = $"---\nkind: ConfigMap\nmetadata:\n  name: {name}\ndata:\n  redis.conf: |\n    appendonly yes\n";
+
+        Assert.Equal(isWritten, Write(Files + Workload("a", "") + later) is not null);
+    }
+
     [Fact]
     public void A_flag_is_not_changed_if_another_workload_starts_without_it()
     {
-        const string Files = "kind: ConfigMap\nmetadata:\n  name: conf\ndata:\n  redis.conf: |\n"
-            + "    cluster-enabled yes\n";
-
         Assert.Null(Write(Files + Workload("a", "") + Workload("b", ", --cluster-node-timeout, \"3000\"")));
         Assert.NotNull(Write(Files + Workload("b", ", --cluster-node-timeout, \"3000\"")));
     }

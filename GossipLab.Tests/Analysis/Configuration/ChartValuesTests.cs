@@ -121,4 +121,20 @@ public sealed class ChartValuesTests
 
         Assert.Equal(canBeChecked, GossipConfiguration.Read(values).CanBeChecked);
     }
+
+    // Helm 4.2.0 keeps the last of two equal keys, and merges the documents of a file.
+    [Theory]
+    [InlineData("ui: {}\n", true)]
+    [InlineData("server:\n  replicas: 5\n", false)]
+    [InlineData("  extraConfig: |\n    {}\n", false)]
+    [InlineData("---\nserver:\n  extraConfig: |\n    {}\n", false)]
+    public void Settings_that_a_later_key_replaces_neither_pass_nor_are_written(string rest, bool isInEffect)
+    {
+        const string Gossip = """{"gossip_lan":{"gossip_nodes":4}}""";
+
+        var read = GossipConfiguration.Read($"global:\n  name: consul\nserver:\n  extraConfig: |\n    {Gossip}\n{rest}");
+
+        Assert.Equal(isInEffect, read.Proof.IsGiven);
+        Assert.Equal(isInEffect, read.Write(read.Options with { RetransmitMultiplier = 9 }) is not null);
+    }
 }

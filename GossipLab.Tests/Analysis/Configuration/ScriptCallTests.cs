@@ -42,4 +42,15 @@ public sealed class ScriptCallTests
 
         Assert.False(GossipConfiguration.Read(Script).CanBeChecked);
     }
+
+    // bash takes the backslash as an escape of the carriage return, and ends the command there.
+    [Theory]
+    [InlineData("\n", true)]
+    [InlineData("\r\n", false)]
+    public void A_continued_command_passes_only_with_the_line_endings_of_Unix(string ending, bool passes)
+    {
+        var script = $"redis-server --cluster-enabled yes \\{ending}  --cluster-node-timeout 30000{ending}";
+
+        Assert.Equal(passes, GossipConfiguration.Read(script).Proof.IsGiven);
+    }
 }
