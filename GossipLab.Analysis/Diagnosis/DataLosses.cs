@@ -317,7 +317,7 @@ internal static class DataLosses
         }
 
         var isOverwritten = turns.TrueForAll(won => CopyRequests.FindServed(facts, won.Author, won.At) is not null)
-            && !facts.AllOutages.Any(outage => outage.IsOpen);
+            && !facts.AllOutages.Any(outage => outage.IsOpen && outage.From <= turns[^1].At + 2 * MaxReconnect);
         var rescue = isOverwritten ? ""
             : $" If the old primary is still down, copy its files before you start it. {StaleReplicas.RescueOfHung}.";
         return new DataWarning(turns, $"Data may be lost: {ListWithTimes(facts, turns)} took over after a restart, "

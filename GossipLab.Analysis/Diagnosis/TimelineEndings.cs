@@ -49,6 +49,13 @@ public static class TimelineEndings
             return isLasting ? TimelineEnding.Lasting : TimelineEnding.Unknown;
         }
 
+        // Nobody misses a member that was rejected after its leave.
+        if (bars.Any(bar => bar.Kind == OutageBarKind.Impaired && bar.To >= state.At) && diagnosis.Incidents
+            .Any(one => one.Period.Status == IncidentStatus.Ongoing && one.Affected.Contains(member)))
+        {
+            return TimelineEnding.Lasting;
+        }
+
         var isOpen = diagnosis.Incidents.Any(one => one.Period.Until is null && one.Members.Contains(member))
             || diagnosis.Outages.LastOrDefault(one => one.Member == member) is { IsOpen: true } or { ReturnedAt: null }
             || diagnosis.Interruptions.Any(one => one.IsOngoing && one.Members.Contains(member))

@@ -197,15 +197,23 @@ internal static class WrongAddresses
             .FirstOf(found => found is { Kind: LogEventKind.Joined, IsSecondPool: false })?.At;
         var isMissedAtOnce = listedAt is { } at && facts.About(member, at, at + ProbesToFail * facts.ProbeInterval)
             .Any(found => found.Author != member && IsMissed(found));
-        if (!isMissedAtOnce || !ReachesOnlyOutward(facts, member, change.At, until))
+
+        // After a quick restart they keep the old one, and reach it there. But a ping names where its answer is to go.
+        var news = facts.About(member, change.At + ProbesToFail * facts.ProbeInterval / 2, until);
+        var isAtOldAddress = listedAt is null && !news.Any(IsMissed)
+            && facts.About(member, change.At, until).Any(found => found.Kind == LogEventKind.AddressConflict);
+        if (!(isMissedAtOnce || isAtOldAddress) || !ReachesOnlyOutward(facts, member, change.At, until))
         {
             return null;
         }
 
+        var result = isAtOldAddress
+            ? "the answers to its pings do not arrive. The others still list its old address"
+            : "the others get no answer, neither over UDP nor over TCP";
         var title = $"{facts.NameOf(member)} announces the new address {LogAddress.Host(facts.AddressOf(change))}, "
-            + "where the others get no answer, neither over UDP nor over TCP.";
+            + $"where {result}.";
         return Describe(facts, [member], title, CheckAddress, found => found.At <= until
-            && found.At >= (found.Kind == LogEventKind.OnlyTcpAnswered ? change.At : listedAt));
+            && found.At >= (found.Kind == LogEventKind.OnlyTcpAnswered ? change.At : listedAt ?? change.At));
     }
 
     private static bool ReachesOnlyOutward(LogFacts facts, int member, TimeSpan from, TimeSpan until) =>

@@ -130,9 +130,9 @@ public sealed class ChartValuesTests
     [InlineData("---\nserver:\n  extraConfig: |\n    {}\n", false)]
     public void Settings_that_a_later_key_replaces_neither_pass_nor_are_written(string rest, bool isInEffect)
     {
-        const string Gossip = """{"gossip_lan":{"gossip_nodes":4}}""";
+        const string Json = """{"gossip_lan":{"gossip_nodes":4}}""";
 
-        var read = GossipConfiguration.Read($"global:\n  name: consul\nserver:\n  extraConfig: |\n    {Gossip}\n{rest}");
+        var read = GossipConfiguration.Read($"global:\n  name: consul\nserver:\n  extraConfig: |\n    {Json}\n{rest}");
 
         Assert.Equal(isInEffect, read.Proof.IsGiven);
         Assert.Equal(isInEffect, read.Write(read.Options with { RetransmitMultiplier = 9 }) is not null);

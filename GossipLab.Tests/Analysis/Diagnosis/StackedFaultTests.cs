@@ -120,4 +120,30 @@ public sealed class StackedFaultTests
         Assert.Contains("Of the servers n1, n3 and new2, 1 is missing", state);
         Assert.Contains("without a vote at 18:47:49, and was removed again at 18:47:57", state);
     }
+
+    // n2 is stopped, and started a second later with an address that nobody has. No firewall is involved.
+    [Fact]
+    public void A_wrong_address_that_the_others_refuse_is_no_loss_of_UDP()
+    {
+        var causes = Of("consul-quick-restart-with-a-wrong-address").Causes;
+
+        Assert.Contains("-advertise", Assert.Single(causes, one => one.Kind == FaultKind.WrongAddress).Advice);
+        Assert.DoesNotContain(causes, one => one.Kind == FaultKind.BlockedUdp);
+    }
+
+    // n5 leaves, and returns with a wrong key at 18:59:48.
+    [Fact]
+    public void A_rejection_that_lasts_has_its_arrow_although_nobody_misses_the_member()
+    {
+        var diagnosis = Of("consul-client-leaves-and-returns-with-a-wrong-key");
+        var member = diagnosis.Log.Members.Index().Single(one => one.Item.Name == "n5").Index;
+        var bars = OutageBar.Of(diagnosis).Where(bar => bar.Member == member).ToList();
+
+        Assert.Equal(TimelineEnding.Lasting, TimelineEndings.OfMember(diagnosis, member, bars));
+    }
+
+    // n2 has copied its successor n6 by 19:01:02. n3 of another shard freezes after that.
+    [Fact]
+    public void A_later_failure_in_another_shard_does_not_make_lost_keys_recoverable() => Assert.DoesNotContain(
+        "still down", Assert.Single(Of("redis-freeze-after-a-loss-in-another-shard").DataWarnings));
 }

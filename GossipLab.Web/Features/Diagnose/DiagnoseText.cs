@@ -70,7 +70,7 @@ internal static class DiagnoseText
     public const string NoLeader = "No leader";
     public const string NoServerLeads = "no server leads";
     public const string LeaderMissed = "Leader missed";
-    public const string LeaderMissedBySome = "some members found no leader or no server";
+    public const string LeaderMissedBySome = "some members found no leader or server (rejected ones aside)";
     public const string Away = "down, left or not rejoined";
     public const string CutOff = "cut off";
     public const string MissedByImpaired = "missed only by cut-off or faulty members";
