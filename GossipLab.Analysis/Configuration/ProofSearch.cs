@@ -68,6 +68,13 @@ internal sealed partial class ProofSearch(
             return SettingsProof.Missing(reason, "Merge the two") with { LacksMember = true };
         }
 
+        if (PartialRollout().Match(plain) is { Success: true } partition)
+        {
+            var reason = $"With the partition in line {EmbeddedText.Of(whole).PlaceOf(partition.Index).Line}, the pods "
+                + "with lower numbers are not updated";
+            return SettingsProof.Missing(reason, "Check the text with which the rollout ends");
+        }
+
         if (ComposeAliases.AreResolved(whole))
         {
             return ComposeAliases.FindResolved(whole) is { } resolved
@@ -156,6 +163,10 @@ internal sealed partial class ProofSearch(
     [GeneratedRegex(@"^[ \t]*(?:\$\{[^}\n]*\}|\$[A-Za-z_]\w*|\{\{[^}\n]*\}\}),?[ \t]*\r?$|<%",
         RegexOptions.NonBacktracking | RegexOptions.Multiline)]
     private static partial Regex InsertedLine();
+
+    // The key of a StatefulSet, or that of a chart for it.
+    [GeneratedRegex("""\b(?:updateP|p)artition"?: +["']?[1-9]""", RegexOptions.NonBacktracking)]
+    private static partial Regex PartialRollout();
 
     // An assignment, or a variable that adds a text only if it is set.
     [GeneratedRegex(@"^[ \t]*(?:export +)?\w+\+?=|\$\{\w+:?\+", RegexOptions.NonBacktracking | RegexOptions.Multiline)]

@@ -56,6 +56,7 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
         [
             ("failure-detector.min-std-deviation", @"^(100 *(ms|milli\w*)?|0?\.1 *s\w*)$"),
             ("unreachable-nodes-reaper-interval", @"^(1000 *(ms|milli\w*)?|1 *s\w*)$"),
+            ("failure-detector.monitored-by-nr-of-members", "^[^-0]"),
             ("failure-detector.implementation-class", @"\.PhiAccrualFailureDetector\b"),
         ];
         var changed =

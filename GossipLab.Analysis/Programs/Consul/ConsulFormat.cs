@@ -71,7 +71,8 @@ internal sealed partial class ConsulFormat : GossipFormat
     public override IEnumerable<ConfigurationNote> FindUnconfigured(List<SettingReading> members)
     {
         var found = members.ConvertAll(one => one.Found);
-        return ConsulChart.FindUndeployed(found, members[0].Pool).Concat(ConsulContainer.FindUnread(found));
+        return ConsulChart.FindUndeployed(found, members[0].Pool).Concat(ConsulContainer.FindUnread(found))
+            .Concat(ConsulReader.FindMissingPool(members));
     }
 
     public override string? ExplainUnread(string line) => UnquotedPiece().IsMatch(line)

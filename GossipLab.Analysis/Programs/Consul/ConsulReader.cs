@@ -33,6 +33,20 @@ internal static class ConsulReader
         }
     }
 
+    /// <summary>Returns a warning if the WAN pool is judged, and each member is seen to stay out of it.</summary>
+    /// <param name="members">The configurations that are judged; at least one.</param>
+    public static IEnumerable<ConfigurationNote> FindMissingPool(List<SettingReading> members)
+    {
+        if (members[0].Pool == GossipPool.Wan && members.TrueForAll(StaysOut))
+        {
+            yield return new(members[0].Found.Line, 1, ConfigurationNoteKind.Warning, "", "this agent is in no WAN "
+                + "pool: it is a client, or its port serf_wan is -1. Give the file of a server that has the pool");
+        }
+
+        static bool StaysOut(SettingReading member) => member.Root.ValueOf("server") == "false"
+            || member.Root.Named("ports").Any(ports => ports.ValueOf("serf_wan") == "-1");
+    }
+
     private static void ReadEntry(SettingReading reading, ConfigurationEntry entry, string key)
     {
         var isWhole = reading.Syntax is ConfigurationSyntax.Json or ConfigurationSyntax.Hcl;

@@ -137,4 +137,14 @@ public sealed class ChartValuesTests
         Assert.Equal(isInEffect, read.Proof.IsGiven);
         Assert.Equal(isInEffect, read.Write(read.Options with { RetransmitMultiplier = 9 }) is not null);
     }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(3, false)]
+    public void A_rollout_that_holds_back_some_pods_has_no_proof(int partition, bool isGiven)
+    {
+        var values = $"global:\n  name: consul\nserver:\n  updatePartition: {partition}\n  extraConfig: |\n    {{}}\n";
+
+        Assert.Equal(isGiven, GossipConfiguration.Read(values).Proof.IsGiven);
+    }
 }

@@ -73,4 +73,21 @@ public sealed class IneffectiveSettingTests
 
     private static bool Passes(string text) => GossipConfiguration.Read(text)
         is { Proof.IsGiven: true, Unread: [], Detector: null or { IsComplete: true } };
+
+    // Consul 1.7.3 prints "WAN: -1" for the second, and has no line of that pool.
+    [Theory]
+    [InlineData("server = true", true)]
+    [InlineData("server = true\nports { serf_wan = -1 }", false)]
+    [InlineData("server = false", false)]
+    public void The_WAN_pool_is_not_checked_for_an_agent_that_has_none(string role, bool canBeChecked)
+    {
+        var read = GossipConfiguration.Read($"{role}\ngossip_wan {{ suspicion_mult = 6 }}\n", GossipPool.Wan);
+
+        Assert.Equal(canBeChecked, read.CanBeChecked);
+    }
+
+    [Fact]
+    public void Akka_is_not_judged_if_no_member_watches_another() => Assert.Contains(
+        "monitored-by-nr-of-members",
+        GossipConfiguration.Read("akka.cluster.failure-detector.monitored-by-nr-of-members = 0\n").Detector?.Error);
 }
