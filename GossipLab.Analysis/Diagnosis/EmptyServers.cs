@@ -230,7 +230,8 @@ internal static class EmptyServers
     private static IEnumerable<LogEvent> FindStartsAsOnlyVoter(LogFacts facts) =>
         from start in facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
         where start.Number == 1 && facts.Servers.Count >= RaftServers.UsualMinimum
-        where !facts.Log.Side.Of(LogEventKind.ElectedAlone).Any(found => found.At > start.At)
+        where !facts.Log.Side.Of(LogEventKind.ElectedAlone)
+            .Any(found => found.At > start.At && !LoneLeaders.IsOverturned(facts, found))
         where !facts.Log.Side.Of(LogEventKind.PeersRecovered)
             .Any(found => found.Author == start.Author && (found.At - start.At).Duration() <= StartDuration)
         select start;

@@ -41,16 +41,16 @@ internal static class FailedStores
             return [];
         }
 
-        // A server that has left, or that a leader has removed, is not needed for a majority.
+        // If only one server is missing, the others lack a majority with its removal as well as without it.
         var missing =
             from cause in causes
-            where cause.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.FrozenProcess
+            where Consistency.IsEnd(cause) || cause.Kind == FaultKind.FrozenProcess
             where cause.Members is [var server] && facts.Servers.Contains(server)
             let member = cause.Members[0]
-            let removal = facts.About(member, cause.Period.From, facts.End)
-                .FirstOf(found => found is { Kind: LogEventKind.Left, IsSecondPool: false })
             let end = cause.Period.Until ?? cause.Period.LastSeen ?? facts.End
-            select new Inability(member, cause.Period.From, removal?.At < end ? removal.Value.At : end, IsDisk: false);
+            let vote = RaftMembers.FindTimesOutside(facts, member)
+                .Where(time => time.From >= cause.Period.From && time.From <= end + MaxPause).Select(time => time.To)
+            select new Inability(member, cause.Period.From, vote.Append(end).Max(), IsDisk: false);
         var all = disks.Select(disk => new Inability(disk.Members[0], disk.From, disk.To, IsDisk: true))
             .Concat(missing).ToList();
         var lasting = FindLasting(disks).SelectMany(disk => disk.Members).ToList();
@@ -60,6 +60,7 @@ internal static class FailedStores
                 .DistinctBy(one => one.Server).ToList()
             let since = same.Max(one => one.From)
             where 2 * same.Count > facts.Servers.Count && same.Exists(one => one.IsDisk)
+            where same.Count(one => !one.IsDisk) <= 1
             where first.To - since >= MinOutage && !(lasting.Count > 0 && facts.End - first.To <= MaxPause)
             select DescribeOutage(facts, same, since, first.To);
         return outages.TakeLast(1);

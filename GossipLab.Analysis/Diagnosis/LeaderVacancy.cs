@@ -34,7 +34,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
     /// <summary>Returns the vacancies that follow the leaders whose own logs have their election.</summary>
     public static List<LeaderVacancy> Find(LogFacts facts)
     {
-        LogEvent[] lines = [.. facts.Log.Elections];
+        var lines = LoneLeaders.WithoutOverturnedTerms(facts);
         var vacancies = new List<LeaderVacancy>();
         var terms = lines.Where(found => found.Kind == LogEventKind.LeadershipAcquired).TakeLast(MaxTerms);
         foreach (var won in terms.Where(won => !LoneLeaders.IsLone(facts, won) || HaveOthersLeft(facts, won)))

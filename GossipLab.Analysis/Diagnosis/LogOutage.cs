@@ -113,7 +113,7 @@ public sealed class LogOutage
             {
                 case var kind when kind == LogEventKind.Suspicion || found.IsFailure:
                     var current = latest[place];
-                    if (current is null || current.IsOver(found.At)
+                    if (current is null || (current.IsOver(found.At) && !current.IsEndOfLoneSuspicion(found))
                         || (current.IsOfOtherSide(found, authors, wakings[found.Author])
                             && !current.SharesVerdict(verdicts, found))
                         || current.TryEndByStart(freshStarts, found.At)
@@ -312,6 +312,10 @@ public sealed class LogOutage
     // A probe that was under way can fail just after the return. That suspicion lapses like any other.
     private bool IsOver(TimeSpan now) => ReturnedAt is { } back && back > To
         ? now - back > Moment : !IsOpen && now - To > LongestPause;
+
+    // Without a confirmation, the verdict on a member that hangs comes only after the longest time of a suspicion.
+    private bool IsEndOfLoneSuspicion(LogEvent verdict) => verdict is { Kind: LogEventKind.DeclaredFailed, Number: 0 }
+        && IsListening && ReturnedAt is null && _accusers.Contains(verdict.Author) && verdict.At - To <= 2 * MaxPause;
 
     // A verdict reaches all members of one side at once. One that probes the member later is on another side, and
     // reports another fault. That needs a sign of a partition: the member ran on, or only a few missed it.

@@ -20,6 +20,19 @@ internal static class LoneLeaders
     public static bool IsLone(LogFacts facts, LogEvent won) => FindElections(facts)
         .Any(alone => alone.Author == won.Author && (won.At - alone.At).Duration() <= Moment);
 
+    /// <summary>Returns whether such a server steps down at once, as the first that it adds has a newer term.</summary>
+    public static bool IsOverturned(LogFacts facts, LogEvent alone) => FindEnd(facts, alone) - alone.At <= Moment;
+
+    /// <summary>Returns the lines about elections, without those of such a moment as the only voter.</summary>
+    public static LogEvent[] WithoutOverturnedTerms(LogFacts facts)
+    {
+        var terms = FindElections(facts).Where(alone => IsOverturned(facts, alone)).ToList();
+        return [.. facts.Log.Elections.Where(found => !terms.Exists(alone => IsOfTerm(found, alone)))];
+
+        static bool IsOfTerm(LogEvent line, LogEvent alone) => line.At >= alone.At && line.At - alone.At <= Moment
+            && (line.IsElection || (line.Kind == LogEventKind.LeadershipLost && line.Author == alone.Author));
+    }
+
     /// <summary>Returns whether a server has ended its search for a leader by becoming the only voter.</summary>
     public static bool HasElectedItself(ClusterLog log, Interruption gap) => gap.Members is [var server]
         && log.Side.Of(LogEventKind.ElectedAlone)
@@ -173,7 +186,8 @@ internal static class LoneLeaders
     // The first server of a new cluster can elect itself too, and then adds the others.
     private static IEnumerable<LogEvent> FindElections(LogFacts facts) => facts.Log.Side.Of(LogEventKind.ElectedAlone)
         .TakeLast(MaxElections).Where(alone => FindOthers(facts, alone).Length > 1)
-        .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting) || HasRival(facts, alone));
+        .Where(alone => !(FindAddition(facts, alone)?.At - alone.At <= Starting) || HasRival(facts, alone)
+            || IsOverturned(facts, alone));
 
     // A leader has run on beside its new process, so it has not begun a new cluster. That one can be quiet since.
     private static bool HasRival(LogFacts facts, LogEvent alone) => !IsRecovery(facts, alone)

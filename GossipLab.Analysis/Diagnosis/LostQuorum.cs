@@ -102,7 +102,12 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         var gone = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Removed).Select(one => one.Member)
             .Intersect(facts.Servers).Except(unable).ToLookup(server => WasRemovedBy(facts, server, since));
         var left = state.Absent.Where(one => one.Kind == Absence.Left).Select(one => one.Member);
-        int[] former = [.. left.Intersect(facts.Servers).Concat(gone[true]).Order()];
+
+        // A removal takes effect before it is stored. A server that has returned meanwhile then waits for its vote.
+        var waiting = facts.Servers.Except(state.Absent.Select(one => one.Member)).Except(unable).Except(stalled)
+            .Where(server => RaftMembers.FindTimesOutside(facts, server)
+                .Any(time => time.From > since && time.To == facts.End));
+        int[] former = [.. left.Intersect(facts.Servers).Concat(gone[true]).Concat(waiting).Order()];
         var voters = facts.Servers.Count - former.Length;
         int[] down = [.. gone[false].Order()];
         if (facts.Servers.Count < RaftServers.UsualMinimum

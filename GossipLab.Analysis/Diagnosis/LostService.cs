@@ -372,10 +372,15 @@ internal static class LostService
             _ when hasServer && FindNonVoter(facts, cause) is { } waiting => "Even if you planned the shutdown, "
                 + $"{facts.NameOf(waiting)} had no vote when another server was stopped, so no majority was left. "
                 + "Check that all other servers vote before you stop one.",
+            _ when hasServer && causes.Exists(IsFullDiskOfOther) => "Even if you planned the shutdown, another server "
+                + "could not write then. Check that all other servers store entries before you stop one.",
             _ when hasServer && reported.Exists(IsDuringTwoEnds) => "Even if you planned the shutdown, another server "
                 + "was down too, and members found no leader then. Stop one server at a time, and see it vote again.",
             _ => cause.Advice,
         };
+
+        bool IsFullDiskOfOther(LikelyCause disk) => disk.Kind == FaultKind.DiskWriteFailed
+            && !disk.Members.Any(cause.Members.Contains) && disk.From <= cause.Period.Until && disk.To >= cause.From;
 
         bool IsDuringTwoEnds(Interruption gap) => gap.IsOwnView && Covers(cause, gap) && causes
             .Where(other => Consistency.IsEnd(other) && Covers(other, gap))

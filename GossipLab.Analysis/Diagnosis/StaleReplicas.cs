@@ -173,7 +173,8 @@ internal static class StaleReplicas
         if (FailedHandovers.FindLag(facts, won) is { } lag)
         {
             var primary = facts.NameOf(lag.Author);
-            return Warn(facts, won, $"was behind {primary} when that one shut down at {facts.TimeOf(lag.At)}");
+            return Warn(facts, won, $"was behind {primary} when that one shut down at {facts.TimeOf(lag.At)}",
+                "had writes that were not yet on their way");
         }
 
         if (ReplacedPrimaries.FindRival(facts, won) is not null)
@@ -289,7 +290,7 @@ internal static class StaleReplicas
         && facts.By(primary, won.At, facts.End).LastOf(OwnLines.IsStartOrStop) is { Kind: LogEventKind.Started } start
             ? start : null;
 
-    private static DataWarning Warn(LogFacts facts, LogEvent won, string reason)
+    private static DataWarning Warn(LogFacts facts, LogEvent won, string reason, string condition = "still took writes")
     {
         var name = facts.NameOf(won.Author);
         var waiting = CopyRequests.FindWaiting(facts, won.Author, won.At);
@@ -311,6 +312,6 @@ internal static class StaleReplicas
                 + $"files before it runs again: it then drops its data. {RescueOfHung}",
         };
         return new DataWarning(won.At, $"Data may be lost: {name} took over at {facts.TimeOf(won.At)}, but {reason}. "
-            + $"If that one still took writes, {writes}.") { HasRescue = connection is null || waiting is not null };
+            + $"If that one {condition}, {writes}.") { HasRescue = connection is null || waiting is not null };
     }
 }

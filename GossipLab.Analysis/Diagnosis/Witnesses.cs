@@ -61,6 +61,7 @@ internal static class Witnesses
         {
             FaultKind.Partition => absence is not (null or Absence.Down or Absence.Left),
             FaultKind.Unknown => absence is not null,
+            FaultKind.OldAddresses => absence is not (Absence.Down or Absence.Left),
 
             // Only the replica itself reports these, so nothing shows them once it is gone.
             FaultKind.FailoverBlocked or FaultKind.ReplicationBroken =>

@@ -146,4 +146,36 @@ public sealed class StackedFaultTests
     [Fact]
     public void A_later_failure_in_another_shard_does_not_make_lost_keys_recoverable() => Assert.DoesNotContain(
         "still down", Assert.Single(Of("redis-freeze-after-a-loss-in-another-shard").DataWarnings));
+
+    // The disk of n2 is full from 19:27:41 on. n3 is stopped at 19:28:02, and removed just after its start at 19:31:55.
+    [Fact]
+    public void A_server_that_returns_without_its_vote_does_not_end_the_outage_beside_a_full_disk()
+    {
+        const string Recording = "consul-server-returns-beside-a-full-disk";
+
+        Assert.StartsWith("Too few servers can store new entries", CopiedAt(Recording, "19:32:20").State?.Text);
+        Assert.Contains(Of(Recording).Interruptions, one => one.Text.Contains("between 19:28:02 and 19:33:29"));
+        Assert.DoesNotContain(Of(Recording).Causes, cause => cause.Advice.Contains("nothing is wrong"));
+    }
+
+    // The leader n2 is killed, wiped and started in bootstrap mode. It leads only itself, for 38 ms.
+    [Fact]
+    public void A_moment_as_the_only_voter_is_no_term_of_the_cluster()
+    {
+        var diagnosis = Of("consul-wiped-leader-elects-itself-for-a-moment");
+
+        Assert.Contains("n1 was elected at 19:27:19", Assert.Single(
+            diagnosis.Interruptions, one => one.Text.Contains("had ended by 19:27:09")).Text);
+        Assert.Contains(diagnosis.Notes, note => note.Contains("Turn that mode off"));
+    }
+
+    // n1 and n2 are frozen from 19:24:20 to 19:25:08. n3 alone suspects them.
+    [Fact]
+    public void A_verdict_without_confirmations_belongs_to_the_suspicion_before_it() => Assert.Contains(
+        Of("consul-two-frozen-servers-have-one-accuser").Causes,
+        cause => cause.Title.StartsWith("The process of n1 was frozen for at least 44 seconds"));
+
+    [Fact]
+    public void The_old_addresses_of_a_node_that_is_down_do_not_stand_before_its_end() => Assert.Equal(
+        FaultKind.StoppedProcess, Of("redis-primary-is-killed-after-a-swap-of-addresses").OngoingFirst[0].Kind);
 }
