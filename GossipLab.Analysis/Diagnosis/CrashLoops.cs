@@ -40,6 +40,7 @@ internal static class CrashLoops
             outages.RemoveAll(outage => outage.IsOpen);
         }
 
+        outages.RemoveAll(outage => IsOfOtherSide(facts, outage));
         var from = outages.Select(outage => outage.From).Append(first.At).Min();
         var isTooFast = outages.Count == 0 && facts.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
             && found.At >= first.At - notice && found.At <= last.At
@@ -76,6 +77,12 @@ internal static class CrashLoops
     /// <summary>Returns whether an incident is such a loop, and its process says that the disk is the reason.</summary>
     public static bool IsOfDisk(LogFacts facts, LikelyCause cause) =>
         cause.Kind == FaultKind.CrashLoop && CannotWrite(facts, cause.Members[0], cause.From, cause.To);
+
+    // The last process outlives the verdict of a few, whom the others list as failed.
+    private static bool IsOfOtherSide(LogFacts facts, LogOutage outage) => outage.IsOpen
+        && facts.Log.Members[outage.Member].Last - outage.FirstFailure?.At > StoppedProcesses.Ending
+        && facts.Authors.Except(outage.Listers).Count() > outage.Listers.Count
+        && outage.Listers.All(lister => facts.OutagesOf(lister).Any(own => own.IsOpen));
 
     // A process that accepts connections has not ended again.
     private static LogEvent? FindHang(LogFacts facts, LogEvent start) => facts.About(start.Author, start.At, facts.End)

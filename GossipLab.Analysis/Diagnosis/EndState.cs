@@ -23,6 +23,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     /// <summary>Whether the text says that too few servers run to elect a leader.</summary>
     public bool HasLostQuorum { get; private init; }
 
+    /// <summary>Whether that loss leaves the servers without a leader, and not only without writes.</summary>
+    internal bool LacksLeader { get; private init; }
+
     /// <summary>The times at which data was lost, or may have been.</summary>
     public IReadOnlyList<TimeSpan> TimesOfDataLoss { get; internal init; } = [];
 
@@ -172,6 +175,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     {
         VotersWithoutQuorum = voters,
         HasLostQuorum = quorum.IsCertain,
+        LacksLeader = quorum is { IsCertain: true, MayKeepLeader: false },
         Headline = $"{quorum.Headline} {Headline}",
         Text = $"{quorum.Headline} {Headline} {quorum.Reason} {Details}".TrimEnd(),
     };

@@ -124,6 +124,9 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         var silence = facts.End - Attempts[^1].At;
         var since = silence > MaxStall ? $" No such failure follows in the last {LogFacts.Duration(silence)}." : "";
         var further = DescribeFirstTarget(facts).Length > 0 ? ", and of the other servers" : "";
+        var isOneClient = Authors is [var author] && Servers is [_] && !facts.Servers.Contains(author);
+        var first = !isOneClient || further.Length > 0 ? ""
+            : $" Begin with {facts.NamesOf(Authors)}: a client asks one server at a time, so it may reach no other.";
         return new LikelyCause(FaultKind.Unknown, members)
         {
             Title = $"Requests of {facts.NamesOf(Authors)} failed, because connections to {NameTargets(facts)} "
@@ -131,8 +134,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 + "blocked."
                 + DescribeFirstTarget(facts) + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}{further}: the port in the quoted lines has to "
-                + "be open for TCP at both ends. Check also that the servers run. A test write through each agent "
-                + "shows whether it works.",
+                + $"be open for TCP at both ends.{first} Check also that the servers run. A test write through each "
+                + "agent shows whether it works.",
             Against = FindEnd(facts) is null || repair is not null ? [] : [new(OverBySilence, [])],
             From = From,
             To = Attempts[^1].At,

@@ -212,7 +212,8 @@ internal static class InterruptionSearch
         }
 
         var last = facts.Log.Members[member].Last;
-        var election = facts.Log.Elections.FirstOf(found => found.IsElection && found.At > gap.Last);
+        var election = facts.Log.Elections
+            .FirstOf(found => found.IsElection && found.At > gap.Last && found != facts.Log.DoubtfulElection);
         if (election is not { } later || last < later.At - Moment || MayBeApart(facts, member, later.Author))
         {
             return gap;

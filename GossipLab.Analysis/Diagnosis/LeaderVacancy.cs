@@ -93,7 +93,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
             yield return silence with { Until = FindLaterProof(facts, silence) ?? silence.Until };
         }
 
-        if (state.HasLostQuorum)
+        if (state.LacksLeader)
         {
             yield return new IncidentPeriod(FindLastingStart(facts), Until: null);
         }

@@ -20,6 +20,9 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
     // A leader removes a server from Raft within this time of its leave.
     private static readonly TimeSpan MaxRemoval = TimeSpan.FromSeconds(10);
 
+    /// <summary>Whether the servers only fail to store entries. They still answer a leader, so it can stay.</summary>
+    public bool MayKeepLeader { get; private init; }
+
     /// <summary>Returns the loss of the quorum; null unless the logs show it.</summary>
     public static LostQuorum? Find(LogFacts facts, IReadOnlyList<LikelyCause> causes, EndState state)
     {
@@ -126,7 +129,7 @@ internal sealed record LostQuorum(string Headline, string Reason, bool IsCertain
         return new LostQuorum(
             $"Too few servers can store new entries{ConditionOf(facts)}: writes fail or hang.",
             $"Of {facts.Servers.Count} servers, {string.Join(", and ", reasons)}.",
-            IsCertain: true);
+            IsCertain: true) { MayKeepLeader = true };
 
         string[] Tell(int[] servers, string what) => servers.Length == 0 ? [] : [$"{facts.NamesOf(servers)} {what}"];
     }

@@ -218,7 +218,8 @@ public sealed record OutageBar(
                 or FaultKind.LargePackets or FaultKind.FaultyLink or FaultKind.TlsMismatch
                 or FaultKind.DiskWriteFailed or FaultKind.OpenFileLimit
         let end = incident.Period.LastSeen ?? incident.Period.Until ?? state.At
-        let to = incident.Period.MayEndEarlier && incident.To > incident.Period.From ? incident.To : end
+        let mayBeOver = incident.Period is { MayEndEarlier: true, Status: not IncidentStatus.Ongoing }
+        let to = mayBeOver && incident.To > incident.Period.From ? incident.To : end
         from member in incident.Members
         let bar = new OutageBar(member, OutageBarKind.Impaired, incident.Period.From, to, [])
         let isOpen = incident.Period.Until is null && to < state.At && !incident.Returned.Contains(member)

@@ -46,8 +46,11 @@ internal static class ConsulChart
             from name in deployed
             where !byGroup.Contains(name)
             let at = (values.Named(name).FirstOrDefault() ?? values).KeyAt
-            select Warn(whole.PlaceOf(at).Line, name, "would keep the default gossip settings. Give servers and "
-                + $"clients the same ones, each in its {Extra}");
+            let extra = values.Named(name).LastOrDefault()?.ValueOf(Extra) ?? ""
+            select Warn(whole.PlaceOf(at).Line, name, extra.Contains("gossip_lan", StringComparison.Ordinal)
+                ? $"has gossip settings in a form that is not read. Put them on lines of their own after \"{Extra}: |\""
+                : "would keep the default gossip settings. Give servers and clients the same ones, each in its "
+                    + Extra);
     }
 
     /// <summary>Returns what a text proves as the values of the chart; null if it has none.</summary>

@@ -69,7 +69,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override string RollOut(string value, string text) => ConfigRenamed().IsMatch(text)
         ? $"CONFIG is renamed or turned off here. {base.RollOut(value, text)} Let a primary hand over first."
         : $"No restart is needed: run CONFIG SET {Key} {value} on every node. For the next start, the file must have "
-            + "the value too.";
+            + "the value too. If no user may run CONFIG, restart the nodes in turn.";
 
     public override bool RefusesByteOrderMark(ConfigurationSyntax syntax) => syntax == ConfigurationSyntax.Lines;
 

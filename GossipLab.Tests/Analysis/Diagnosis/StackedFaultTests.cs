@@ -178,4 +178,28 @@ public sealed class StackedFaultTests
     [Fact]
     public void The_old_addresses_of_a_node_that_is_down_do_not_stand_before_its_end() => Assert.Equal(
         FaultKind.StoppedProcess, Of("redis-primary-is-killed-after-a-swap-of-addresses").OngoingFirst[0].Kind);
+
+    // n3 is killed three times until 19:28:50. n1 and n5 are cut off from 19:28:38 on, and so go on to miss it.
+    [Fact]
+    public void A_verdict_behind_a_cut_does_not_keep_a_crash_loop_going() => Assert.Contains(
+        Of("consul-crash-loop-ends-during-a-partition").Causes,
+        cause => cause is { Kind: FaultKind.CrashLoop, Period.Status: IncidentStatus.Over });
+
+    // The disk of n2 is full, and n3 is killed at 19:50:38. n1 leads throughout, and writes hang.
+    [Fact]
+    public void A_leader_that_cannot_commit_is_not_drawn_as_no_leader()
+    {
+        var diagnosis = Of("consul-leader-stays-beside-a-full-disk-and-a-kill");
+        var full = diagnosis.Log.Members.Index().Single(one => one.Item.Name == "n2").Index;
+        var bars = OutageBar.Of(diagnosis).Where(bar => bar.Member == full).ToList();
+
+        Assert.True(diagnosis.State?.HasLostQuorum);
+        Assert.Empty(diagnosis.TimesWithoutLeader);
+        Assert.Equal(TimelineEnding.Lasting, TimelineEndings.OfMember(diagnosis, full, bars));
+    }
+
+    // No server leads from 19:47:16 on. At 19:48:28, n5 reports the election of 19:46:37.
+    [Fact]
+    public void A_report_of_an_election_that_may_be_old_ends_the_search_of_no_other_member() => Assert.DoesNotContain(
+        Of("consul-tails-with-an-old-election-after-a-cut").Interruptions, one => one.Text.Contains("knew a new one"));
 }

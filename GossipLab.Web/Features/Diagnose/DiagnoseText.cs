@@ -64,7 +64,7 @@ internal static class DiagnoseText
     public const string Present = "read";
     public const string Missing = "missing";
     public const string Suspected = "suspected";
-    public const string Failed = "listed as failed";
+    public const string Failed = "listed as failed, or removed for that";
     public const string DataLoss = "Data loss?";
     public const string DataMayBeLost = "data may be lost";
     public const string NoLeader = "No leader";
