@@ -61,7 +61,8 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
             yield break;
         }
 
-        var isTempo = members[0].Rules == DskitFormat.Tempo || DskitFormat.Which(values.Entries) == DskitFormat.Tempo;
+        var isTempo = members[0].Rules == DskitFormat.Tempo
+            || DskitFormat.Which(whole, values.Entries) == DskitFormat.Tempo;
         var chart = new DskitChart(values, isTempo);
         if (chart.FindOtherObject() is { } name)
         {

@@ -33,7 +33,9 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
 
     private static readonly string[] OnlyTempos =
     [
-        "metrics_generator", "stream_over_http_enabled",
+        "metrics_generator", "stream_over_http_enabled", "storage.trace", "distributor.receivers",
+        "compactor.compaction", "querier.frontend_worker", "ingester.max_block_duration", "ingester.max_block_bytes",
+        "ingester.trace_idle_period", "ingester.complete_block_timeout",
         "metricsGenerator", "traces", "tempo", // In the values of its Helm charts.
     ];
 
@@ -141,7 +143,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         var parent = root.FindParent(IsMemberlist);
         if (parent is not null)
         {
-            yield return Of(parent, Which([.. parent.Entries, .. root.Entries]), null);
+            yield return Of(parent, Which(text, [.. parent.Entries, .. root.Entries]), null);
         }
 
         // In Loki's chart, memberlistConfig replaces the block, and extraMemberlistConfig adds to it.
@@ -154,7 +156,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         }
         else if (parent is null && root.FindParent(HasFlags) is { } component)
         {
-            var found = Of(component, Which(root.Entries), component.Entries.First(HasFlags).Key);
+            var found = Of(component, Which(text, root.Entries), component.Entries.First(HasFlags).Key);
             yield return found with { Names = ConfigurationSyntax.Flags };
         }
         else if (parent is null && loki is { Entries.Count: > 0 } && root.Named("deploymentMode").Any())
@@ -164,7 +166,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
         else if (parent is null && !text.Text.Contains("memberlist", StringComparison.Ordinal)
             && root.Entries.LastOrDefault(DskitChart.IsMain)?.Named("structuredConfig").LastOrDefault() is { } file)
         {
-            yield return Of(file, Which(root.Entries), null);
+            yield return Of(file, Which(text, root.Entries), null);
         }
 
         FoundConfiguration Of(ConfigurationEntry entry, DskitFormat format, string? section) =>
@@ -179,7 +181,7 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
     {
         var count = yaml?.Entries.Count(entry => Blocks.Contains(entry.Key));
         return yaml is not null && count >= 2 && 2 * count >= yaml.Entries.Count
-            ? new(text, ConfigurationSyntax.Yaml, yaml, Which(yaml.Entries)) : null;
+            ? new(text, ConfigurationSyntax.Yaml, yaml, Which(text, yaml.Entries)) : null;
     }
 
     public override FoundConfiguration? FindInCode(EmbeddedText text, string plain)
@@ -199,15 +201,20 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
     public override FoundConfiguration? ReadWhole(EmbeddedText text) =>
         new(text, ConfigurationSyntax.Yaml, YamlReader.Read(text.Text), this);
 
-    /// <summary>Returns the format of a file or a chart with some top-level keys.</summary>
-    public static DskitFormat Which(IReadOnlyList<ConfigurationEntry> keys)
+    /// <summary>Returns the format of a file or a chart, by its top-level keys and the programs started.</summary>
+    public static DskitFormat Which(EmbeddedText text, IReadOnlyList<ConfigurationEntry> keys)
     {
         var isOfOther = keys.Any(entry => NeverTempos.Contains(entry.Key));
-        return keys.Any(entry => OnlyTempos.Contains(entry.Key)
+        var hasKey = keys.Any(entry => OnlyTempos.Contains(entry.Key)
             || (entry.Key == "query_frontend" && !isOfOther && !entry.Named("replicas").Any())
-            || (entry.Key == "storage" && entry.Named("trace").Any())
-            || (entry.Key == "distributor" && entry.Named("receivers").Any())) ? Tempo : Loki;
+            || entry.Entries.Any(inner => OnlyTempos.Contains($"{entry.Key}.{inner.Key}")));
+        var isStarted = !isOfOther && ProgramsIn(CommentMask.Apply(text.Whole)) is ["tempo"];
+        return hasKey || isStarted ? Tempo : Loki;
     }
+
+    /// <summary>Returns the programs that a text without comments starts, by image or command, in lower case.</summary>
+    public static List<string> ProgramsIn(string plain) =>
+        [.. AnyStart().Matches(plain).Select(start => start.Groups["name"].Value).Distinct()];
 
     /// <summary>Returns whether a top-level entry beside the gossip settings shows the program's own file.</summary>
     public static bool IsOfOwnFile(ConfigurationEntry entry) =>
@@ -240,6 +247,11 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
     private static bool HasFlags(ConfigurationEntry map) => map.Key.Length > 0 && map.Entries.Any(IsFlag);
 
     private static bool IsFlag(ConfigurationEntry flag) => flag.Key.StartsWith("memberlist.", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"(?:\bgrafana/|\bcortexproject/)(?<name>loki|mimir|tempo|cortex)(?:[:@\s""']|$)"
+        + @"|^(?:[\w./]*/)?(?<name>loki|mimir|tempo|cortex)[\s\\]+-",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex AnyStart();
 
     [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
     private static partial Regex Jsonnet();

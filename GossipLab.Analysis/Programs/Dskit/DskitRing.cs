@@ -84,21 +84,49 @@ internal static partial class DskitRing
             + "ingesters can be kept without gossip, and these settings then do not affect it");
     }
 
-    /// <summary>Returns a warning if Cortex is left with its default store, Consul; otherwise null.</summary>
+    /// <summary>Returns a warning if Cortex or Loki is left with its default store, Consul; otherwise null.</summary>
     /// <param name="members">The configurations that are judged; at least one.</param>
     public static ConfigurationNote? FindMissingStore(List<SettingReading> members)
     {
-        // Cortex's chart sets the store itself, and code can import it.
+        // The charts set the store themselves, and code can import it.
         var found = members[0].Found;
-        if (found.Root.Key.Length > 0 || found.Syntax == ConfigurationSyntax.Code || !IsCortex(found)
-            || HaveStores(members))
+        if (found.Root.Key.Length > 0 || found.Syntax == ConfigurationSyntax.Code)
         {
             return null;
         }
 
-        return new(found.Line, 1, ConfigurationNoteKind.Warning, "", "no store was read for the ring of the "
-            + "ingesters. Cortex then keeps it in Consul, so these settings do not affect it. Set "
-            + "ingester.lifecycler.ring.kvstore.store or -ring.store to memberlist");
+        if (IsCortex(found) && !HaveStores(members))
+        {
+            return Warn("Cortex then keeps it in Consul, so these settings do not affect it. Set "
+                + "ingester.lifecycler.ring.kvstore.store or -ring.store to memberlist");
+        }
+
+        var hasStore = VariantsOf(members).Any(settings => StoreOf(settings) is not null);
+        if (!hasStore && members.Exists(member => IsLokiFile(member.Found) && !ImpliesMemberlist(member.Found)))
+        {
+            return Warn("Loki chooses memberlist by itself only with join_members, and with no setting of common.ring "
+                + "or of a common address. Otherwise the ring is in Consul, and these settings do not affect it. Set "
+                + "common.ring.kvstore.store to memberlist");
+        }
+
+        return null;
+
+        ConfigurationNote Warn(string effect) => new(found.Line, 1, ConfigurationNoteKind.Warning, "",
+            $"no store was read for the ring of the ingesters. {effect}");
+    }
+
+    // Loki does not start without schema_config, so a file without it is only a part, or that of another program.
+    private static bool IsLokiFile(FoundConfiguration found) =>
+        found.Syntax == ConfigurationSyntax.Yaml && found.Root.Named("schema_config").Any();
+
+    // Source: applyDynamicRingConfigs and applyInstanceConfigs in pkg/loki/config_wrapper.go of Loki.
+    private static bool ImpliesMemberlist(FoundConfiguration found)
+    {
+        var joins = found.Format.AddressListsIn(CommentMask.Apply(found.Text.Whole))
+            .Any(list => list.Trim(' ', '[').Length > 0);
+        var hasCommonRing = found.Root.ItemsOf(Common).Any(entry =>
+            entry is { Key: "ring", Entries.Count: > 0 } or { Key: "instance_addr" or "instance_interface_names" });
+        return joins && !hasCommonRing;
     }
 
     // Without a store in a file, each command needs the flag.
@@ -137,7 +165,8 @@ internal static partial class DskitRing
             return (MinDefaultPeriod, null);
         }
 
-        var name = found.Choice.Key?.ToLowerInvariant() ?? (ProgramsIn(plain) is [var only] ? only : null);
+        var name = found.Choice.Key?.ToLowerInvariant()
+            ?? (DskitFormat.ProgramsIn(plain) is [var only] ? only : null);
         var period = name == "mimir" ? MimirPeriod : MinDefaultPeriod;
         if (found.Root.Key.Length > 0 || DskitChart.FindMain(found) is not null)
         {
@@ -150,18 +179,16 @@ internal static partial class DskitRing
         return (period, isNotTempo && found.Format != DskitFormat.Tempo ? UsualTimeout : TempoTimeout);
     }
 
-    // Loki has no blocks_storage, and Mimir has neither auth_enabled nor a lifecycler.
+    // Loki has no blocks_storage, and Mimir has dropped these keys of Cortex.
     private static bool IsCortex(FoundConfiguration found)
     {
         var root = found.Root;
-        var isNotMimir = root.Named("auth_enabled").Any() || root.ItemsOf(Ingester).Any(one => one.Key == "lifecycler");
+        var isNotMimir = root.Named("auth_enabled").Any() || root.Entries.SelectMany(block => block.Entries)
+            .Any(one => one.Key is "lifecycler" or "shard_by_all_labels" or "sharding_enabled" or "sharding_strategy");
         return "cortex".Equals(found.Choice.Key, StringComparison.OrdinalIgnoreCase)
             || (isNotMimir && root.Named("blocks_storage").Any())
-            || ProgramsIn(CommentMask.Apply(found.Text.Whole)).Contains("cortex");
+            || DskitFormat.ProgramsIn(CommentMask.Apply(found.Text.Whole)).Contains("cortex");
     }
-
-    private static List<string> ProgramsIn(string plain) =>
-        [.. AnyStart().Matches(plain).Select(start => start.Groups["name"].Value).Distinct()];
 
     // A flag can be given to only some members, so the settings of each file count with the flags and without them.
     private static IEnumerable<ILookup<(string Ring, string Key), Setting>> VariantsOf(List<SettingReading> members)
@@ -280,11 +307,6 @@ internal static partial class DskitRing
 
     private static TimeSpan? DurationOf(Setting? setting) =>
         setting is not null && GoDuration.TryParse(setting.Value, out var span) ? span : null;
-
-    [GeneratedRegex(@"(?:\bgrafana/|\bcortexproject/)(?<name>loki|mimir|tempo|cortex)(?:[:@\s""']|$)"
-        + @"|^(?:[\w./]*/)?(?<name>loki|mimir|tempo|cortex)[\s\\]+-",
-        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
-    private static partial Regex AnyStart();
 
     [GeneratedRegex(@"\.heartbeat-(?:period|timeout)\b|(?:<<|ring|lifecycler): +\[?\*", RegexOptions.NonBacktracking)]
     private static partial Regex FlagOrAlias();

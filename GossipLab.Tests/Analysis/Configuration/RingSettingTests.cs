@@ -64,6 +64,7 @@ public sealed class RingSettingTests
     [InlineData($"{Gossip}blocks_storage:\n  backend: s3\n", null, false)]
     [InlineData(Gossip + "ingester:\n  lifecycler:\n    ring: {kvstore: {store: memberlist}}\n", "cortex", false)]
     [InlineData("config:\n  memberlist: {gossip_nodes: 4}\ningester:\n  replicas: 6\n", "cortex", false)]
+    [InlineData($"{Gossip}blocks_storage: {{}}\nstore_gateway:\n  sharding_enabled: true\n", null, true)]
     [InlineData("cortex -memberlist.join=a", null, true)]
     [InlineData("cortex -memberlist.join=a -ring.store=memberlist", null, false)]
     public void Cortex_keeps_its_ring_elsewhere_by_default(string text, string? key, bool isOut) =>
@@ -154,5 +155,40 @@ public sealed class RingSettingTests
 
         Assert.Equal(isOut, GossipConfiguration.Read(file).Unread.Count > 0);
         Assert.Equal(isOut, GossipConfiguration.Read(command).Unread.Count > 0);
+    }
+
+    // Source: applyDynamicRingConfigs and applyInstanceConfigs in pkg/loki/config_wrapper.go of Loki.
+    [Theory]
+    [InlineData(Gossip, false)]
+    [InlineData($"{Gossip}common:\n  replication_factor: 3\n", false)]
+    [InlineData("memberlist:\n  gossip_nodes: 4\n", true)]
+    [InlineData("memberlist:\n  join_members: []\n", true)]
+    [InlineData($"{Gossip}common:\n  ring:\n    heartbeat_timeout: 10m\n", true)]
+    [InlineData($"{Gossip}common:\n  instance_addr: 10.0.0.1\n", true)]
+    [InlineData($"{Gossip}common:\n  instance_addr: 10.0.0.1\n  ring:\n    kvstore: {{store: memberlist}}\n", false)]
+    public void Loki_chooses_gossip_by_itself_only_with_contacts_and_no_common_ring(string text, bool isOut) =>
+        Assert.Equal(isOut, GossipConfiguration.Read($"schema_config: {{}}\n{text}").Unread.Count > 0);
+
+    [Theory]
+    [InlineData("grafana/tempo:2.5.0", "server: {http_listen_port: 3200}", 2)]
+    [InlineData("grafana/mimir:2.14.0", "server: {http_listen_port: 3200}", 3)]
+    [InlineData("example/traces:1", "compactor: {compaction: {block_retention: 48h}}", 2)]
+    public void The_image_or_an_inner_key_shows_that_the_defaults_of_Tempo_count(string image, string key, int nodes)
+    {
+        var compose = $"""
+            services:
+              a:
+                image: {image}
+                command: -config.file=/etc/a.yaml
+                configs: [{"{source: a, target: /etc/a.yaml}"}]
+            configs:
+              a:
+                content: |
+                  {key}
+                  memberlist:
+                    join_members: [a]
+            """;
+
+        Assert.Equal(nodes, GossipConfiguration.Read(compose).Options.GossipNodes);
     }
 }
