@@ -16,7 +16,7 @@ internal static class BlockedBusPorts
     public static List<LikelyCause> Find(LogFacts facts, List<LikelyCause> causes) =>
     [
         .. facts.Log.MissingLinks.GroupBy(found => found.Author).SelectMany(own => LogFacts.Split(own, MaxPause))
-            .Select(lines => lines.SkipWhile(line => IsAnyAway(facts, line.At, line.At)).ToList())
+            .Select(lines => lines.SkipWhile(line => IsAnyAway(facts, line, line.At)).ToList())
             .Where(lines => lines.Count >= MinLines || HasJustBegun(facts, lines))
             .Where(lines => !IsExplained(facts, causes, lines[0], lines[MinLines / 2].At))
             .OrderBy(lines => lines[^1].At).TakeLast(MaxIncidents).Select(lines => Describe(facts, lines)),
@@ -62,12 +62,15 @@ internal static class BlockedBusPorts
         lines.Count > MinLines / 2 && facts.End - lines[0].At <= MaxPause / 3
         && !facts.Log.ForgetRequests.Any(found => found.Subject == lines[0].Author);
 
-    private static bool IsAnyAway(LogFacts facts, TimeSpan from, TimeSpan until) =>
-        facts.AllOutages.Any(outage => outage.From <= until && (outage.IsOpen || outage.End >= from));
+    // The author itself stays flagged after a restart if nobody reaches it.
+    private static bool IsAnyAway(LogFacts facts, LogEvent line, TimeSpan until) => facts.AllOutages
+        .Where(outage => outage.From <= until && (outage.IsOpen || outage.End >= line.At))
+        .Any(outage => outage.Member != line.Author
+            || !facts.By(line.Author, outage.From, line.At).Any(found => found.Kind == LogEventKind.Resumed));
 
     // A node that is away makes no connection either, nor does one that has forgotten the author.
     private static bool IsExplained(LogFacts facts, List<LikelyCause> causes, LogEvent first, TimeSpan until) =>
-        IsAnyAway(facts, first.At, until)
+        IsAnyAway(facts, first, until)
         || facts.Log.ForgetRequests.Any(found => found.At <= until && found.At >= first.At - MaxPause)
         || causes.Exists(cause => CanBeAbout(facts, cause, first.Author) && cause.From <= until
             && !(cause.Period.Until < first.At))
@@ -88,7 +91,7 @@ internal static class BlockedBusPorts
             Title = $"{facts.NameOf(member)} reached other nodes that did not connect to it, so its port of the "
                 + "cluster bus seems to have been blocked. A primary then cannot vote in a failover.",
             Advice = "Open the port of its cluster bus for incoming connections: by default the client port plus "
-                + "10000. Check also its cluster-announce-ip, and that the others have not forgotten it.",
+                + "10000. Check also its bind and cluster-announce-ip, and that the others have not forgotten it.",
             IsStated = true,
             From = lines[0].At,
             To = last,

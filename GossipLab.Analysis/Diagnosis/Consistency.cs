@@ -56,8 +56,11 @@ internal static class Consistency
             return null;
         }
 
-        var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal).Kind);
-        var needed = refusals.Contains(LogEventKind.Unavailable) ? 1 : MinMissingOfMajority;
+        // A node that goes on to refuse writes no new reason. So one that has met others again may have a majority.
+        var refusals = refusing.ConvertAll(member => facts.By(member).Last(MajorityLosses.IsRefusal));
+        var mayLackSlots = refusals.Exists(refusal => refusal.Kind == LogEventKind.Unavailable
+            || facts.Next(refusal.Author, LogEventKind.Synchronized, refusal.At) is not null);
+        var needed = mayLackSlots ? 1 : MinMissingOfMajority;
         if (state.Absent.Count >= needed)
         {
             return null;

@@ -13,6 +13,12 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
     private static readonly TimeSpan Restart = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Start = TimeSpan.FromSeconds(2);
 
+    /// <summary>
+    /// Time of a start after the last such line, whose process has not joined at once; null if there is none. It can
+    /// have other settings, so its problems need a cause of their own.
+    /// </summary>
+    public TimeSpan? RestartedAt { get; private init; }
+
     /// <summary>Returns the time of some lines about a member.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="member">Index of the member.</param>
@@ -25,7 +31,11 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
             && found.Author != found.Subject && OwnSideReturns.IsBack(facts, member, found.At)
             && !(lines[0].Kind == LogEventKind.SameId && LacksServer(facts, member, found.At))
             && ((isMutual && found.Author == member) || (found.Subject == member && !IsOfNewcomer(found))));
-        return new Exclusion(member, lines[0].At, join?.At ?? FindCorrection(facts, member, lines));
+        var accepted = join?.At ?? FindCorrection(facts, member, lines);
+        var restart = facts.Next(member, LogEventKind.Started, lines[^1].At)?.At;
+        var isKeptOut = restart is { } at && (accepted is null || facts.By(member, at, accepted.Value - Start)
+            .Any(found => found.IsJoin));
+        return new Exclusion(member, lines[0].At, accepted) { RestartedAt = isKeptOut ? restart : null };
 
         // A process that starts copies the list of another, also while the member is not accepted.
         bool IsOfNewcomer(LogEvent found) => facts.By(found.Author, found.At - Start, found.At + Start)
@@ -57,7 +67,7 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
 
     /// <summary>Returns whether a problem concerns the member in this time.</summary>
     public bool Contains(LogEvent found) => found.Concerns(Member) && !(found.At > AcceptedAt)
-        && found.At >= (IsMissOfMember(found) ? From - Restart : From);
+        && !(found.At >= RestartedAt) && found.At >= (IsMissOfMember(found) ? From - Restart : From);
 
     // A member with a wrong key names all others as senders, whatever becomes of these later.
     private bool IsMissOfMember(LogEvent found) =>

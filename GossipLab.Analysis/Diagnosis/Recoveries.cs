@@ -220,7 +220,8 @@ internal static class Recoveries
             sentences.Add("A primary that has just regained the majority waits for up to 5 s before it serves again.");
         }
 
-        sentences.Add("If the refusal lasts longer, copy the logs again.");
+        var check = held.Count > 0 ? "check the cluster bus port of the flagged node, and " : "";
+        sentences.Add($"If the refusal lasts longer, {check}copy the logs again.");
         return string.Join(' ', sentences);
     }
 

@@ -44,7 +44,7 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
     public LikelyCause Apply(LogFacts facts, LikelyCause cause, List<LogOutage> outages)
     {
         var isRecent = facts.End - LastSignOf(facts, cause) <= MaxPauseOf(facts, cause)
-            && !HasFailedSinceAnswer(facts, cause, outages)
+            && !HasFailedSinceAnswer(facts, cause, outages) && !HasRestartedSince(facts, cause)
             && !MayHaveJoined(facts, cause) && !RenamedAgents.HasNewNameInItsLog(facts, cause);
         var period = cause.Period == default ? PeriodOf(facts, cause, outages, isRecent) : cause.Period;
 
@@ -54,6 +54,11 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
             || (back > 0 && back < cause.Members.Count);
         return cause with { Period = period, Title = isPast ? PastTitle : cause.Title };
     }
+
+    // The lines of a rejection tell of the settings of one process.
+    private static bool HasRestartedSince(LogFacts facts, LikelyCause cause) =>
+        cause is { IsRejection: true, Members: [var member] }
+        && facts.Next(member, LogEventKind.Started, cause.To)?.At > cause.To;
 
     // A member that answers over TCP is not declared failed.
     private static bool HasFailedSinceAnswer(LogFacts facts, LikelyCause cause, List<LogOutage> outages) =>

@@ -48,6 +48,23 @@ internal sealed class ReplacedConnections
         return log with { Events = events.ToArray() };
     }
 
+    /// <summary>Returns a further sentence if a loss can be of a connection from before the log; or empty.</summary>
+    public static string DescribeDoubt(LogFacts facts, LogEvent loss)
+    {
+        var primary = new ReplacedConnections();
+        foreach (var found in facts.By(loss.Author).TakeWhile(found => found != loss))
+        {
+            primary.Add(found);
+        }
+
+        return primary.FindPossibleReplacement(loss) is not { } first ? ""
+            : $" It can be an older connection than that of {facts.TimeOf(first.At)}: check master_link_status.";
+    }
+
+    private LogEvent? FindPossibleReplacement(LogEvent loss) => _first is { } first
+        && loss.Kind == LogEventKind.ReplicaLost && loss.Address == first.Address && loss.At - first.At <= UntilTimeout
+        ? first : null;
+
     // A primary that wakes up finds the connection that its replica closed as it took over, and then follows that one.
     private static bool IsOfSuccessor(ClusterLog log, LogEvent loss) => loss.Kind == LogEventKind.ReplicaLost
         && loss.Address >= 0 && log.Members[loss.Author].FindSilenceBefore(loss.At - Moment)?.To > loss.At - Moment
@@ -57,8 +74,7 @@ internal sealed class ReplacedConnections
     // The log lacks the old connection. But the replica that has just connected writes on, and reports no loss.
     private bool IsUnnoticedByReplica(ClusterLog log, LogEvent loss)
     {
-        if (loss.Kind != LogEventKind.ReplicaLost || _first is not { } first || loss.Address != first.Address
-            || loss.At - first.At > UntilTimeout)
+        if (FindPossibleReplacement(loss) is not { } first)
         {
             return false;
         }

@@ -196,7 +196,7 @@ internal static class ReplicaCauses
         .Select(primary => facts.By(primary).Last(found => found.Kind == LogEventKind.ReplicaLost))
         .Where(loss => facts.End - loss.At <= Together && !ReplicationPeers.IsDropped(facts.Log, loss)).Take(MaxIdle)
         .Select(loss => $"{facts.NameOf(loss.Author)} lost the connection to a replica at {facts.TimeOf(loss.At)}, "
-            + "and no known line shows that it returned.");
+            + $"and no known line shows that it returned.{ReplacedConnections.DescribeDoubt(facts, loss)}");
 
     /// <summary>Returns the line with which a replica lost its primary, if that is its last word on it.</summary>
     public static LogEvent? FindLastingLoss(LogFacts facts, int member)

@@ -130,12 +130,19 @@ internal static class RestartedPrimaries
         }
 
         var lines = facts.Log.StandaloneStarts.Where(found => found.Author == first.Author && found.At >= first.At);
-        var (result, condition) = missed.IsOpen ? ("miss", "") : ("missed", "If it recurs: ");
+        var condition = missed.IsOpen ? "" : "If it recurs: ";
+        var result = (WasMissedBefore: missed.From <= first.At + Settling, missed.IsOpen) switch
+        {
+            (true, true) => "it does not rejoin",
+            (true, false) => "it did not rejoin then",
+            (false, true) => "the others miss it",
+            (false, false) => "the others missed it",
+        };
         var from = missed.From < first.At ? missed.From : first.At;
         var cause = new LikelyCause(FaultKind.NeverJoined, [first.Author])
         {
-            Title = $"{facts.AuthorOf(first)} was started without cluster mode at {facts.TimeOf(first.At)}, so the "
-                + $"others {result} it.",
+            Title = $"{facts.AuthorOf(first)} was started without cluster mode at {facts.TimeOf(first.At)}, so "
+                + $"{result}.",
             Advice = $"{condition}Turn cluster-enabled on, and restart it.",
             IsStated = true,
             Period = new IncidentPeriod(from, missed.IsOpen ? null : missed.End),
@@ -303,8 +310,15 @@ internal static class RestartedPrimaries
     {
         null => false,
         LogEventKind.AppendFileLoaded => !IgnoredFiles.HasNewerSnapshot(facts, run[0]),
-        _ => !facts.Starts.IsAfterCrash(run[0]) || BeginsLog(facts, run[0]),
+        _ => !(facts.Starts.IsAfterCrash(run[0]) || FollowsUntoldLoss(facts, run[0])) || BeginsLog(facts, run[0]),
     };
+
+    // A process that never takes part, for example one without cluster mode, saves only what was left after a crash.
+    private static bool FollowsUntoldLoss(LogFacts facts, LogEvent start) => facts.Restarts
+        .Where(one => one.Author == start.Author && one.At < start.At).TakeLast(MaxTold).Reverse()
+        .Select(one => RunOf(facts, one))
+        .TakeWhile(run => !StaysPrimary(facts, run) && !run.Exists(found => found.Kind == LogEventKind.Following))
+        .Any(run => facts.Starts.IsAfterCrash(run[0]) && LoadOf(facts, run) != LogEventKind.AppendFileLoaded);
 
     // The last line of a shutdown is the one before the next start.
     private static bool BeginsLog(LogFacts facts, LogEvent start) =>

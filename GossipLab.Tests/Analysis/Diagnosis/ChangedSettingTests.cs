@@ -48,7 +48,8 @@ public sealed class ChangedSettingTests
         var diagnosis = Of("valkey-replica-returns-behind-a-firewall");
 
         Assert.Contains("Check that the port of its cluster bus is open.", diagnosis.State?.Headline);
-        Assert.Contains("Do not stop its primary until then", Assert.Single(diagnosis.Incidents).Advice);
+        Assert.Equal([FaultKind.Shutdown, FaultKind.BlockedTcp], diagnosis.Incidents.Select(one => one.Kind));
+        Assert.Contains("Do not stop its primary until then", diagnosis.Incidents[0].Advice);
     }
 
     [Fact]
