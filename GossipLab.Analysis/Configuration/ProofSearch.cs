@@ -61,6 +61,12 @@ internal sealed partial class ProofSearch(
             return SettingsProof.Missing($"Line {line} repeats a key, which YAML forbids", "Keep one of them");
         }
 
+        if (members.Select(FurtherDocuments.Find).FirstOrDefault(one => one is not null) is { } later)
+        {
+            var reason = $"Line {later} {FurtherDocuments.Warning}";
+            return SettingsProof.Missing(reason, "Merge the two") with { LacksMember = true };
+        }
+
         if (Manifests.FindReplacement(members) is { } place)
         {
             var reason = $"Line {EmbeddedText.Of(whole).PlaceOf(place).Line} begins a second copy of a key or an "

@@ -157,7 +157,9 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         const string Why = "appears twice, and the program does not start with such a file. Merge the two into one";
         if (Section is not null)
         {
-            AddNote(section, ConfigurationNoteKind.Error, Why);
+            var isLater = LineOf(section) >= FurtherDocuments.Find(Found);
+            var why = isLater ? $"{FurtherDocuments.Warning}. Merge the two into one" : Why;
+            AddNote(section, ConfigurationNoteKind.Error, why);
         }
 
         foreach (var entry in section.Settings.GroupBy(one => one.Key).SelectMany(same => same.Skip(1)))

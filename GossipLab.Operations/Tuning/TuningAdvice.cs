@@ -69,10 +69,12 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             advice = advice with { Reason = $"{advice.Reason} {other}{DescribeExchanges(given, best)}" };
         }
 
+        var rises = best.SlowDeathsPerDay.Low > given.SlowDeathsPerDay.High;
+        var often = rises ? "then declared dead more often," : "still declared dead";
         return best.SlowDeathsPerDay.Value < MinOverloadedRate ? advice : advice with
         {
-            Reason = $"{advice.Reason} Overloaded nodes are still declared dead {About(best.SlowDeathsPerDay)} times "
-                + "a day: reduce their load.",
+            Reason = $"{advice.Reason} Overloaded nodes are {often} {About(best.SlowDeathsPerDay)} times a day: "
+                + "reduce their load.",
         };
     }
 

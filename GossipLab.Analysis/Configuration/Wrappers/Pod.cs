@@ -15,6 +15,9 @@ internal sealed record Pod(int Place)
     /// <summary>The files of the text on its volumes. A path begins with the name of the volume.</summary>
     public List<(string Path, TextFile File)> Files { get; init; } = [];
 
+    /// <summary>The keys of the objects of its volumes that a list of items leaves out.</summary>
+    public List<TextFile> LeftOut { get; init; } = [];
+
     /// <summary>Whether it needs the settings only if it is seen to start the program, as a job does.</summary>
     public bool IsOptional { get; init; }
 
@@ -43,6 +46,11 @@ internal sealed record Pod(int Place)
             from key in source.Keys
             from path in PathsOf(source.Entry, key.Key)
             select (Mount.Normalize($"{source.Volume}/{path}"), key.File);
+        var leftOut =
+            from source in sources
+            from key in source.Keys
+            where !PathsOf(source.Entry, key.Key).Any()
+            select key.File;
         var shown = sources.GroupBy(source => source.Volume).Where(volume => volume.All(source => source.Keys.Any()))
             .Select(volume => volume.Key).ToHashSet();
         return new(offset + pod.KeyAt)
@@ -50,6 +58,7 @@ internal sealed record Pod(int Place)
             InitContainers = [.. pod.ItemsOf("initContainers").Select(ContainerOf)],
             Containers = [.. pod.ItemsOf("containers").Select(ContainerOf)],
             Files = [.. files.Take(ContainerFiles.MaxFiles + 1)],
+            LeftOut = [.. leftOut],
             IsOptional = pod.ValueOf("restartPolicy") is "Never" or "OnFailure",
             IsInOtherNamespace = sources.Exists(source => !source.Keys.Any(HasSettings)
                 && source.Named.Any(file => HasSettings(file) && !file.IsIn(space))),

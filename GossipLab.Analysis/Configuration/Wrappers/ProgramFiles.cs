@@ -150,9 +150,10 @@ internal sealed partial class ProgramFiles
         // If members can get further files, only those of the servers outside of the cluster are left out.
         var hasChoice = _hasChoice || !_rules.KnowsArguments
             || starts.Exists(start => Counts(start) && start.Read.Contains(TextFile.Unseen));
-        var others = hasChoice ? starts.SelectMany(start => start.Read)
-            : pods.SelectMany(pod => pod.Files).Select(file => file.File);
-        var unread = others.SelectMany(file => file.Members).Except(read).ToHashSet();
+        var mounted = pods.SelectMany(pod => pod.Files).Select(file => file.File).ToList();
+        var others = hasChoice ? starts.SelectMany(start => start.Read) : mounted;
+        var leftOut = pods.SelectMany(pod => pod.LeftOut).Except(mounted);
+        var unread = others.Concat(leftOut).SelectMany(file => file.Members).Except(read).ToHashSet();
         return new FileUse
         {
             IsProven = true,

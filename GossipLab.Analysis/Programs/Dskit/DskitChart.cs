@@ -185,8 +185,9 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
 
     private ConfigurationEntry? FindOtherObject()
     {
-        var generated = _main?.Named("generatedConfigObjectName").LastOrDefault()?.Value ?? "loki";
-        return _main?.Named("configObjectName").LastOrDefault(name => name.Value != generated);
+        var generated = _main?.Named("generatedConfigObjectName").LastOrDefault();
+        var mounted = _main?.Named("configObjectName").LastOrDefault();
+        return (generated?.Value ?? "loki") == (mounted?.Value ?? "loki") ? null : mounted ?? generated;
     }
 
     // A whole file that stands in the values as a text is taken as it is.

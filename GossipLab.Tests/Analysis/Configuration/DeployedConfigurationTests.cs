@@ -192,6 +192,7 @@ public sealed class DeployedConfigurationTests
     [InlineData("useExternalConfig: true\nmimir:\n  structuredConfig:\n    memberlist:\n      gossip_nodes: 4\n")]
     [InlineData("loki:\n  existingSecretForConfig: mine\n  extraMemberlistConfig:\n    gossip_nodes: 4\n")]
     [InlineData("deploymentMode: SingleBinary\nloki:\n  generatedConfigObjectName: \"\"\n")]
+    [InlineData("deploymentMode: SingleBinary\nloki:\n  generatedConfigObjectName: mine\n")]
     [InlineData("deploymentMode: SingleBinary\nloki:\n  memberlist:\n    gossip_nodes: 4\n")]
     [InlineData("loki:\n  memberlist:\n    gossip_nodes: 4\nsingleBinary:\n  replicas: 3\n")]
     [InlineData("write:\n  extraArgs:\n    - -memberlist.gossip-nodes=4\nread:\n  replicas: 3\n")]
