@@ -228,13 +228,15 @@ internal static class FrozenProcesses
         if (!LogCoverage.BeginsLate(facts, outage) && SilenceAround(facts.Log.Members[member], outage) is { } silence)
         {
             evidence.Insert(0, facts.Cite($"{name} wrote nothing to its log until {facts.TimeOf(silence.To)}, and "
-                + "then continued without a restart.", found => found.Author == member && found.At >= silence.To));
+                + "then continued without a restart.",
+                found => found.Author == member && found.At >= silence.To && found.At <= silence.To + Settling));
         }
 
         if (outage.IsListening)
         {
             evidence.Add(facts.Cite("Its machine accepted connections, but the process did not answer.",
-                found => found.Subject == member && found.Kind == LogEventKind.ConnectionSilent));
+                found => found.Subject == member && found.Kind == LogEventKind.ConnectionSilent
+                    && outage.Contains(found.At)));
         }
 
         return new LikelyCause(FaultKind.FrozenProcess, [member])

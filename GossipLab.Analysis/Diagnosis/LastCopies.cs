@@ -134,5 +134,5 @@ internal static class LastCopies
 
     // Its primary refused connections in between, and has answered again since.
     private static bool HasSeenRestart(LogFacts facts, LikelyCause cause) => cause.Members.Any(member =>
-        facts.Next(member, LogEventKind.PrimaryRefused, cause.From) is not null);
+        facts.Next(member, LogEventKind.PrimaryRefused, cause.From - ProblemPeriod.Pause) is not null);
 }

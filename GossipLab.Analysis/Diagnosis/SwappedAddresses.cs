@@ -86,6 +86,16 @@ internal static class SwappedAddresses
             return cause;
         }
 
+        if (facts.Log.Side.Of(LogEventKind.ReachedItself).Any(found => cause.Members.Contains(found.Subject)))
+        {
+            return cause with
+            {
+                Title = $"{facts.NamesOf(cause.Members)} restarted, and was flagged at once: the others found "
+                    + "themselves at the address that it announced.",
+                Advice = "See the incident of that address.",
+            };
+        }
+
         return cause with
         {
             Title = $"{facts.NamesOf(cause.Members)} restarted, and came back where another node had been. A node "

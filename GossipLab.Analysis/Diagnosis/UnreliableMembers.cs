@@ -56,9 +56,13 @@ internal static class UnreliableMembers
     private static bool CanCause(LikelyCause incident, LogEvent miss) =>
         (incident.Members.Count == 0 || incident.Members.Any(miss.Concerns))
         && incident is not { Kind: FaultKind.Unknown, IsStated: false, Outages: [], Period.LastSeen: not null }
-        && miss.At >= incident.Period.From - Aftermath && !(incident.Period.Until < miss.At - Aftermath)
+        && miss.At >= incident.Period.From - LeadOf(incident) && !(incident.Period.Until < miss.At - Aftermath)
         && !(incident is { Problems: [], Outages: [] } && incident.Period.LastSeen < miss.At - MinSpan)
         && !(incident.Kind == FaultKind.Unknown && incident.Period.Until - incident.Period.From < Aftermath / 2);
+
+    // Several members miss a frozen process within seconds, and that dates its incident.
+    private static TimeSpan LeadOf(LikelyCause incident) =>
+        incident.Kind == FaultKind.FrozenProcess ? StoppedProcesses.Ending : Aftermath;
 
     private static LikelyCause Describe(LogFacts facts, int member, int[] peers, List<LogEvent> misses) =>
         new(FaultKind.Unknown, [member])

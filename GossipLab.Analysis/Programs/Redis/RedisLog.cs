@@ -260,7 +260,8 @@ internal static class RedisLog
             + "one is the last resort. That needs the votes of a majority of the primaries: if it cannot get them, use "
             + "TAKEOVER. What it has not replicated is lost.",
         [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
-            + "Until then it gets no data, so a failover either does not come, or loses writes.",
+            + "Until then it gets no data, so a failover either does not come, or loses writes. Compare INFO keyspace "
+            + "on both before: the replica then drops its keys, also if its primary has restarted with fewer.",
         [FaultKind.PlannedFailover] =
             "If nobody of you ran CLUSTER FAILOVER, or a shutdown with a failover, look for an operator or a "
             + "maintenance job that does.",

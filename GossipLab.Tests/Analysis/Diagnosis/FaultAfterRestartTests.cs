@@ -52,4 +52,13 @@ public sealed class FaultAfterRestartTests
     public void A_lost_connection_in_a_tail_can_be_an_older_one() => Assert.Contains(
         "It can be an older connection than that of 21:18:47",
         Of("redis-tails-with-a-late-end-of-a-connection").State?.Text);
+
+    // The primary n3, whose log is missing, is killed and returns without keys and with a password.
+    [Fact]
+    public void A_replica_with_the_last_keys_is_saved_before_it_gets_the_password() => Assert.StartsWith(
+        "First save the data", Assert.Single(Of("redis-empty-primary-with-a-password-has-no-log").Causes).Advice);
+
+    [Fact]
+    public void A_node_that_announces_a_loopback_address_has_taken_the_place_of_no_other() => Assert.DoesNotContain(
+        Of("valkey-restart-with-a-loopback-address").Incidents, one => one.Title.Contains("where another node"));
 }

@@ -202,4 +202,16 @@ public sealed class StackedFaultTests
     [Fact]
     public void A_report_of_an_election_that_may_be_old_ends_the_search_of_no_other_member() => Assert.DoesNotContain(
         Of("consul-tails-with-an-old-election-after-a-cut").Interruptions, one => one.Text.Contains("knew a new one"));
+
+    // n6 loses half of its packets from 21:41:10 to 21:41:57. The three servers are then frozen for 20 s.
+    [Fact]
+    public void Lost_packets_just_before_a_freeze_are_no_evidence_of_it()
+    {
+        var incidents = Of("consul-lost-packets-then-frozen-servers").Incidents;
+
+        Assert.Contains(incidents, one => one.Title.StartsWith("Probes between n6 and other members"));
+        Assert.DoesNotContain(
+            incidents.Where(one => one.Kind == FaultKind.FrozenProcess).SelectMany(one => one.For),
+            evidence => evidence.Lines.Any(line => line.Contains("T21:41:3")));
+    }
 }
