@@ -202,7 +202,11 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     {
         var allowsNumbers = Rules.UsesNanoseconds || Syntax == ConfigurationSyntax.Yaml;
         string? why;
-        if (key.IsDuration)
+        if (EntryValue.IsOctal(entry))
+        {
+            why = "begins with 0, so the program reads it as an octal number. Write it without that 0";
+        }
+        else if (key.IsDuration)
         {
             if (EntryValue.TryReadDuration(entry, Syntax, allowsNumbers, out var span, out why))
             {

@@ -12,6 +12,11 @@ internal static class EntryValue
 {
     private const long MinNanoseconds = 1_000_000;
 
+    /// <summary>Returns whether Go's flags, YAML and HCL take a value for a number to the base 8.</summary>
+    /// <remarks>Consul 1.7.3 reports 8 for <c>retransmit_mult = 010</c>.</remarks>
+    public static bool IsOctal(ConfigurationEntry entry) =>
+        entry is { Kind: not ConfigurationKind.Text, Value: ['0', _, ..] } && entry.Value.All(char.IsAsciiDigit);
+
     public static bool TryReadDuration(
         ConfigurationEntry entry, ConfigurationSyntax syntax, bool allowsNumbers, out TimeSpan span,
         [NotNullWhen(false)] out string? why)

@@ -128,7 +128,15 @@ internal sealed class ConfigurationParser
 
         _scan.SkipBlank();
         var entry = new ConfigurationEntry(key, keyAt) { Start = _scan.At };
-        ReadValue(entry, depth);
+        if (_syntax == ConfigurationSyntax.Yaml && (_scan.Next is '}' or ','))
+        {
+            (entry.Kind, entry.Value) = Classify("null"); // YAML allows a key without a value.
+        }
+        else
+        {
+            ReadValue(entry, depth);
+        }
+
         parent.Add(entry);
     }
 

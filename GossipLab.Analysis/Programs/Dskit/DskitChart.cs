@@ -234,8 +234,7 @@ internal sealed partial class DskitChart(ConfigurationEntry values, bool isTempo
         return flags.Count == 0 || reachesAll ? null : flags[0].Index;
     }
 
-    [GeneratedRegex("""useExternalConfig: +true|existingSecretForConfig: +["']?[\w{]|"""
-        + """generatedConfigObjectName: +(?:""|'')""", RegexOptions.NonBacktracking)]
+    [GeneratedRegex("""useExternalConfig: +true|existingSecretForConfig: +["']?[\w{]""", RegexOptions.NonBacktracking)]
     private static partial Regex ExternalFile();
 
     [GeneratedRegex(@"\bmemberlist\.[a-z]+[-=:]", RegexOptions.NonBacktracking)]

@@ -130,12 +130,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override string? FindDoubt(IReadOnlyList<FoundConfiguration> members)
     {
         var plain = CommentMask.Apply(members[0].Text.Whole);
-        if (FindIgnoredVariable(plain) is { } ignored)
+        if (RedisServices.FindIgnoredVariable(plain) is { } ignored)
         {
             return $"The image here does not read the variable {ignored}. Put its flags into the command.";
         }
 
-        if (RedisServices.HasImageWithoutFlags(plain) && FlagsInVariable().IsMatch(plain))
+        if (RedisServices.HasImageWithoutFlags(plain))
         {
             return "Bitnami's images of Redis Cluster up to 7.0 ignore REDIS_EXTRA_FLAGS, and those of 7.2 were not "
                 + "checked. Use an image from 7.4 on, or put the flags into the command.";
@@ -326,29 +326,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
             .SelectMany(block => block.Named("additionalRedisConfig")).LastOrDefault()?.Value;
     }
 
-    // A variable with flags counts if the text uses it, or if the entrypoint of its image does.
-    private static string? FindIgnoredVariable(string plain)
-    {
-        var images = Image().Matches(plain).Select(found => found.Groups["name"].Value).ToList();
-        var names = FlagsInVariable().Matches(plain).Select(found => found.Groups["name"].Value);
-        return names.FirstOrDefault(name => images.Exists(image => Ignores(image, name))
-            && !VariableInUse().Matches(plain).Any(use => use.Groups["name"].Value == name));
-
-        static bool Ignores(string image, string name) => image switch
-        {
-            "redis" or "library/redis" => true,
-            "valkey/valkey" => name != "VALKEY_EXTRA_FLAGS",
-            "bitnami/redis" or "bitnami/redis-cluster" => name != "REDIS_EXTRA_FLAGS",
-            _ => false,
-        };
-    }
-
     private int? FindSecondValue(IReadOnlyList<FoundConfiguration> members)
     {
         var whole = EmbeddedText.Of(members[0].Text.Whole);
         var containers = MemberParts.Services(whole.Text) is [_, ..] services ? services : [whole];
         return containers.Find(container => CommentMask.Apply(container.Text) is var plain
-            && Image().Count(plain) == 1 && FlagsInVariable().Count(plain) == 1
+            && RedisServices.HasOneVariable(plain)
             && plain.AsSpan().Count($"--{Key}") > 1)?.PlaceOf(0).Line;
     }
 
@@ -412,21 +395,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
     [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?:library/)?redis[:\s"']""", RegexOptions.NonBacktracking)]
     private static partial Regex OfficialImage();
 
-    [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?<name>[\w./-]+)""", RegexOptions.NonBacktracking)]
-    private static partial Regex Image();
-
     [GeneratedRegex(@"image:.*(redis|valkey)-cluster([:@\s""']|$)",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex ClusterImage();
-
-    // The value is in the same line, in a block text, or under the key that Kubernetes has for it.
-    [GeneratedRegex(@"\b(?<name>[A-Z][A-Z_]+)[""']?(=|:|\s+value:)[\s""'>|]*-?\s*(--.*\s+)*(--.*)?--"
-        + "cluster-node-timeout",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
-    private static partial Regex FlagsInVariable();
-
-    [GeneratedRegex(@"\$[{(]?(?<name>\w+)", RegexOptions.NonBacktracking)]
-    private static partial Regex VariableInUse();
 
     // A whole line of a template, or another file that a script appends.
     [GeneratedRegex(@"^ *\{\{[^}\n]*(config|extra)[^}\n]*\}\}\s*$|\bcat +[^<>\s]+ *>> *\S*\.conf\b",

@@ -44,9 +44,34 @@ internal static partial class RedisServices
         return services.Where(service => named.Contains(service) || !IsStandalone(CommentMask.Apply(service.Text)));
     }
 
-    /// <summary>Returns whether a text has an image that is not known to read its variable for further flags.</summary>
+    /// <summary>Returns whether a text has a variable with flags, and an image that is not known to read it.</summary>
     /// <remarks>Source: run.sh of redis-cluster in bitnami/containers, for 6.2, 7.0 and 7.4.</remarks>
-    public static bool HasImageWithoutFlags(string plain) => OldBitnamiImage().IsMatch(plain);
+    public static bool HasImageWithoutFlags(string plain) =>
+        OldBitnamiImage().IsMatch(plain) && FlagsInVariable().IsMatch(plain);
+
+    /// <summary>Returns a variable with flags that neither the text nor its own image uses; or null.</summary>
+    public static string? FindIgnoredVariable(string plain)
+    {
+        var services = MemberParts.Services(plain).Select(service => service.Text).Where(text => Image().IsMatch(text));
+        var parts = ComposeAliases.AreResolved(plain) ? [plain] : services.DefaultIfEmpty(plain);
+        return parts.SelectMany(part => NamesIn(FlagsInVariable(), part)
+                .Where(name => NamesIn(Image(), part).Any(image => Ignores(image, name))))
+            .Except(NamesIn(VariableInUse(), plain)).FirstOrDefault();
+
+        static IEnumerable<string> NamesIn(Regex pattern, string text) =>
+            pattern.Matches(text).Select(found => found.Groups["name"].Value);
+
+        static bool Ignores(string image, string name) => image switch
+        {
+            "redis" or "library/redis" => true,
+            "valkey/valkey" => name != "VALKEY_EXTRA_FLAGS",
+            "bitnami/redis" or "bitnami/redis-cluster" => name != "REDIS_EXTRA_FLAGS",
+            _ => false,
+        };
+    }
+
+    /// <summary>Returns whether a text has one image, and one variable with flags that set the timeout.</summary>
+    public static bool HasOneVariable(string plain) => Image().Count(plain) == 1 && FlagsInVariable().Count(plain) == 1;
 
     // Without arguments, the official images read no file, so the server is not in cluster mode.
     private static bool IsStandalone(string service) => OfficialImage().IsMatch(service) && !Source().IsMatch(service);
@@ -70,4 +95,16 @@ internal static partial class RedisServices
         + @"|_(?:FLAGS|ARGS|OVERRIDES_FILE|CONF_DIR|CONF_FILE|NODE_TIMEOUT|CLUSTER_ENABLED)\b"
         + @"|\.(?:conf|sh)\b|/opt/bitnami|/etc/(?:redis|valkey)|/usr/local|\{[{%]", RegexOptions.NonBacktracking)]
     private static partial Regex Source();
+
+    [GeneratedRegex("""image: *["']?(?:docker\.io/)?(?<name>[\w./-]+)""", RegexOptions.NonBacktracking)]
+    private static partial Regex Image();
+
+    // The value is in the same line, in a block text, or under the key that Kubernetes has for it.
+    [GeneratedRegex(@"\b(?<name>[A-Z][A-Z_]+)[""']?(=|:|\s+value:)[\s""'>|]*-?\s*(--.*\s+)*(--.*)?--"
+        + "cluster-node-timeout",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex FlagsInVariable();
+
+    [GeneratedRegex(@"\$[{(]?(?<name>\w+)", RegexOptions.NonBacktracking)]
+    private static partial Regex VariableInUse();
 }

@@ -51,4 +51,38 @@ public sealed class IgnoredPartTests
         var alone = GossipConfiguration.Read("cluster-enabled yes\ncluster-node-timeout 30000\n");
         Assert.Equal(alone.Detector!.Node, judged.Detector?.Node);
     }
+
+    [Theory]
+    [InlineData("redis/redis-stack-server:7.2.0-v10", false)]
+    [InlineData("redis:7.2", true)]
+    public void Only_the_image_of_its_own_service_decides_whether_a_variable_is_read(string image, bool isIgnored)
+    {
+        var compose = $"""
+            services:
+              node:
+                image: {image}
+                environment:
+                  REDIS_ARGS: --cluster-enabled yes --cluster-node-timeout 30000
+              init:
+                image: redis:7.2
+                command: redis-cli ping
+            """;
+
+        var caveats = GossipConfiguration.Read(compose).Detector!.Caveats;
+
+        Assert.Equal(isIgnored, caveats.Any(caveat => caveat.Contains("does not read the variable")));
+    }
+
+    [Fact]
+    public void A_key_without_a_value_in_braces_is_valid_YAML() => Assert.Equal(6, GossipConfiguration
+        .Read($"distributor:\n  receivers: {{otlp: {{protocols: {{grpc: , http: }}}}}}\n{Gossip}")
+        .Options.RetransmitMultiplier);
+
+    // Consul 1.7.3 reports 8 for the first.
+    [Theory]
+    [InlineData("gossip_lan {\n  retransmit_mult = 010\n}\n")]
+    [InlineData("auth_enabled: false\nmemberlist:\n  retransmit_factor: 010\n")]
+    [InlineData("mimir -memberlist.retransmit-factor=010")]
+    public void A_number_with_a_leading_zero_is_not_read_as_a_decimal_one(string text) =>
+        Assert.Contains(GossipConfiguration.Read(text).Notes, note => note.Text.Contains("octal"));
 }
