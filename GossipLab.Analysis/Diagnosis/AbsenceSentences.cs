@@ -52,18 +52,23 @@ internal static class AbsenceSentences
     /// <summary>Says which members ran after the last line against them, unless another sentence does.</summary>
     public static IEnumerable<string> DescribeRunning(LogFacts facts, List<AbsentMember> absent)
     {
-        int[] running =
+        AbsentMember[] running =
         [
             .. absent.Where(one => one is { AsOf: null, RanUntil: not null })
                 .Where(one => one.Kind == Absence.FailedEarlier
                     || (one.Kind == Absence.ListedAsFailed && !facts.Log.Program.ReportsProbes))
-                .Select(one => one.Member).Order(),
+                .OrderBy(one => one.Member),
         ];
-        if (running.Length > 0)
+        foreach (var same in running.GroupBy(HasRestarted, one => one.Member))
         {
-            yield return $"{facts.NamesOf(running)} still ran after being {facts.Log.Program.FailedWord}"
-                + $"{LastLines.AsOf(facts, running)}.";
+            var ran = same.Key ? "ran again" : "still ran";
+            yield return $"{facts.NamesOf([.. same])} {ran} after being {facts.Log.Program.FailedWord}"
+                + $"{LastLines.AsOf(facts, [.. same])}.";
         }
+
+        // The flag can then be about the end of the old process.
+        bool HasRestarted(AbsentMember one) => facts.Next(one.Member, LogEventKind.Started, one.Since.At) is { } start
+            && !facts.By(one.Member, one.Since.At, start.At).Any(found => found.IsFailure);
     }
 
     private static string DescribeEarlier(LogFacts facts, List<AbsentMember> same)

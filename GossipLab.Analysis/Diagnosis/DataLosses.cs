@@ -22,7 +22,7 @@ internal static class DataLosses
         var loads = Find(facts).ToList();
         if (loads.Count > 0)
         {
-            var what = "dropped all keys and copied a primary that had none, so the primary has lost them too."
+            var what = "dropped all keys and copied a primary that had none, so neither has them in memory."
                 + $"{NamePrimaries(facts, loads)} Check INFO keyspace, and keep backups from being overwritten."
                 + DescribeRestore(facts, loads);
             warnings.Add(WarnOfEmptyShard(facts, loads, what));

@@ -102,6 +102,14 @@ internal static class EndRemarks
 
     private static IEnumerable<string> FindSignsOfHang(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {
+        // The title says that of a single member.
+        var hung = ends.FindAll(end => end is { Kind: EndKind.Restarted, HasHung: true }).ConvertAll(end => end.Member);
+        if (hung.Count > 0 && ends.Exists(end => end.Member != ends[0].Member))
+        {
+            yield return $"{facts.NamesOf([.. hung.Distinct().Order()])} hung first: connections were accepted, and "
+                + "got no answer. A kill may have been the repair.";
+        }
+
         if (ends is [{ Kind: EndKind.Stopped } late]
             && RefusingPrimaries.FindLateClose(facts, late.Member, late.From) is { } refusal)
         {

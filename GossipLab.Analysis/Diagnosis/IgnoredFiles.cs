@@ -24,6 +24,13 @@ internal static class IgnoredFiles
                 + "but CONFIG SET appendonly yes overwrites it.";
         }
 
+        if (starts.FindAll(start => MissesSnapshot(facts, start)) is [_, ..] elsewhere)
+        {
+            yield return $"{NamesOf(elsewhere)} had saved a snapshot, and found none at the next start. If the folder "
+                + "or the volume has changed, the old dump.rdb may still have the keys. Copy it before a start with "
+                + "that folder: a node that turns into a replica overwrites it.";
+        }
+
         string NamesOf(List<LogEvent> lines) => facts.NamesOf(lines.ConvertAll(start => start.Author));
     }
 
@@ -35,7 +42,8 @@ internal static class IgnoredFiles
 
     /// <summary>Returns the restarts after which the keys can still be in a file.</summary>
     public static IEnumerable<LogEvent> FindStarts(LogFacts facts) => RestartedPrimaries.FindLatest(facts)
-        .Where(start => IgnoresAppendFile(facts, start) || IgnoresSnapshot(facts, start));
+        .Where(start =>
+            IgnoresAppendFile(facts, start) || IgnoresSnapshot(facts, start) || MissesSnapshot(facts, start));
 
     // A tail can begin between the first line of a primary and that on its new append-only file.
     private static IEnumerable<LogEvent> FindCutStarts(LogFacts facts) =>
@@ -49,12 +57,21 @@ internal static class IgnoredFiles
         Has(facts, start, LogEventKind.AppendFileCreated, start.At, start.At + StoppedProcesses.Ending)
         || (HasNewerSnapshot(facts, start) && Has(facts, start, LogEventKind.AppendFileLoaded, start.At, facts.End));
 
+    // A later start may have used the old folder again.
+    private static bool MissesSnapshot(LogFacts facts, LogEvent start) =>
+        Has(facts, start, LogEventKind.Saved, PreviousStartOf(facts, start), start.At)
+        && !facts.Log.DiskLoads.Any(found => found.Author == start.Author && found.At >= start.At)
+        && !IgnoresSnapshot(facts, start) && !IgnoresAppendFile(facts, start);
+
+    private static TimeSpan PreviousStartOf(LogFacts facts, LogEvent start) => facts
+        .By(start.Author, TimeSpan.MinValue, start.At)
+        .LastOf(found => found.Kind == LogEventKind.Started && found != start)?.At ?? TimeSpan.MinValue;
+
     private static bool IgnoresAppendFile(LogFacts facts, LogEvent start)
     {
         LogEventKind[] signs =
             [LogEventKind.AppendFileWritten, LogEventKind.AppendFileLoaded, LogEventKind.AppendFileCreated];
-        var previous = facts.By(start.Author, TimeSpan.MinValue, start.At)
-            .LastOf(found => found.Kind == LogEventKind.Started && found != start)?.At ?? TimeSpan.MinValue;
+        var previous = PreviousStartOf(facts, start);
         return signs.Any(kind => Has(facts, start, kind, previous, start.At))
             && !signs.Any(kind => Has(facts, start, kind, start.At, facts.End));
     }

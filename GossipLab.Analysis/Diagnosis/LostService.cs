@@ -394,7 +394,7 @@ internal static class LostService
             && gap.From <= cause.Period.Until && gap.LastMiss >= cause.Period.From + MaxElection;
     }
 
-    // Of three servers, one that got its vote only after the shutdown of another had begun.
+    // Of three servers, one that had no vote when the shutdown of another began. A leader's log tells of a promotion.
     private static int? FindNonVoter(LogFacts facts, LikelyCause shutdown) => (
         from down in shutdown.Downtimes
         where facts.AreAllServersKnown && facts.Servers.Count == RaftServers.UsualMinimum
@@ -402,7 +402,8 @@ internal static class LostService
         from server in facts.Servers.Except([down.Member])
         let changes = facts.Log.VoteChanges.Where(found => found.Subject == server).ToList()
         where changes.LastOf(found => found.At < down.From) is { Kind: LogEventKind.NonVoterAdded }
-            && changes.Exists(found => found.At > down.From && found.Kind == LogEventKind.VoterAdded)
+            && (changes.Exists(found => found.At > down.From && found.Kind == LogEventKind.VoterAdded)
+                || facts.Servers.All(one => facts.Log.Members[one].HasLog))
         select (int?)server).FirstOrDefault();
 
     private static string? AdviseAfterRecovery(LogFacts facts, List<LikelyCause> causes, LikelyCause cause)

@@ -138,14 +138,17 @@ internal static class RestartedPrimaries
             (false, true) => "the others miss it",
             (false, false) => "the others missed it",
         };
-        var from = missed.From < first.At ? missed.From : first.At;
+        var failure = facts.By(first.Author, missed.From, first.At)
+            .LastOf(found => found.Kind == LogEventKind.StartFailed);
+        var before = failure is { } failed && missed.IsOpen
+            ? $" Correct also the error with which its start at {facts.TimeOf(failed.At)} failed." : "";
         var cause = new LikelyCause(FaultKind.NeverJoined, [first.Author])
         {
             Title = $"{facts.AuthorOf(first)} was started without cluster mode at {facts.TimeOf(first.At)}, so "
                 + $"{result}.",
-            Advice = $"{condition}Turn cluster-enabled on, and restart it.",
+            Advice = $"{condition}Turn cluster-enabled on, and restart it.{before}",
             IsStated = true,
-            Period = new IncidentPeriod(from, missed.IsOpen ? null : missed.End),
+            Period = new IncidentPeriod(first.At, missed.IsOpen ? null : missed.End),
             For = [new("That start reports the mode.", facts.LinesOf(lines.Take(1)))],
         };
         return new Explanation(cause, found => found.Subject == first.Author && found.IsFailure

@@ -100,7 +100,7 @@ public sealed class AdministrationTests
 
         var shutdown = Assert.Single(incidents, one => one.Kind == FaultKind.Shutdown);
         Assert.StartsWith("Start c1 again once its old process has ended", shutdown.Advice);
-        Assert.DoesNotContain("nothing is wrong", shutdown.Advice);
+        Assert.DoesNotContain("that explains this", shutdown.Advice);
     }
 
     [Fact]

@@ -118,7 +118,7 @@ public sealed class AftermathTests
 
     [Fact]
     public void A_shutdown_with_a_failover_needs_no_other_procedure() => Assert.EndsWith(
-        "If you planned it, nothing is wrong.",
+        "If you planned it, that explains this.",
         Assert.Single(Of("valkey-shutdown-with-failover").Causes, one => one.Kind == FaultKind.Shutdown).Advice);
 
     [Fact]

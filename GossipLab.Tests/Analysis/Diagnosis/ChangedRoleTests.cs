@@ -46,7 +46,7 @@ public sealed class ChangedRoleTests
 
         Assert.Equal(FaultKind.DemotedServer, diagnosis.OngoingFirst[0].Kind);
         Assert.EndsWith("s2 is no longer a server.", diagnosis.State?.Headline);
-        Assert.DoesNotContain(diagnosis.Incidents, one => one.Advice.Contains("nothing is wrong"));
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Advice.Contains("that explains this"));
     }
 
     [Fact]

@@ -84,7 +84,7 @@ public sealed class ConsistentAnswerTests
         var restart = Of("consul-leader-restarts-beside-a-cut-off-client").Incidents[^1];
 
         Assert.Equal("n1 was shut down and restarted, and missed some pings.", restart.Title);
-        Assert.StartsWith("If you planned it, nothing is wrong.", restart.Advice);
+        Assert.StartsWith("If you planned it, that explains this.", restart.Advice);
     }
 
     [Fact]

@@ -61,4 +61,37 @@ public sealed class FaultAfterRestartTests
     [Fact]
     public void A_node_that_announces_a_loopback_address_has_taken_the_place_of_no_other() => Assert.DoesNotContain(
         Of("valkey-restart-with-a-loopback-address").Incidents, one => one.Title.Contains("where another node"));
+
+    // The servers restart in turn. n2 is back at 21:54:33 without a vote, and n3 is stopped 15 s later.
+    [Fact]
+    public void A_rolling_restart_names_the_server_that_still_has_no_vote() => Assert.Contains(
+        "n2 had no vote when another server was stopped",
+        Assert.Single(Of("consul-rolling-restart-ends-before-a-promotion").Causes).Advice);
+
+    // n1 is frozen and n2 is killed at 21:53:54. n1 is killed and started 93 s later.
+    [Fact]
+    public void A_hang_is_told_also_if_its_restart_is_one_of_several() => Assert.Contains(
+        Of("consul-hung-server-and-killed-server-restart").Causes, cause => cause.Title.Contains("n1 hung first"));
+
+    // The primary n2 saves 10 keys at its shutdown, and starts in another folder and without cluster mode.
+    [Fact]
+    public void A_snapshot_that_a_start_has_not_found_is_copied_before_the_repair()
+    {
+        var diagnosis = Of("redis-primary-starts-without-its-configuration");
+
+        Assert.Contains(diagnosis.Cautions, caution => caution.Contains("the old dump.rdb may still have the keys"));
+        Assert.StartsWith("First save the data", Assert.Single(diagnosis.Causes).Advice);
+    }
+
+    // n2 crashes, cannot start with its damaged nodes.conf, and is started without cluster mode at 21:57:30.
+    [Fact]
+    public void The_flag_of_a_crashed_node_is_not_told_as_one_of_its_next_process()
+    {
+        var diagnosis = Of("redis-damaged-node-starts-without-cluster-mode");
+
+        Assert.Contains("n2 ran again after being flagged", diagnosis.State?.Text);
+        var start = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.NeverJoined);
+        Assert.StartsWith("noticed at 21:57:30", diagnosis.Describe(start), StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("its start at 21:57:26 failed", start.Advice);
+    }
 }

@@ -104,7 +104,7 @@ public sealed class HiddenEffectTests
 
     [Theory]
     [InlineData("s2 was shut down", "Correct the configuration with which s2 cannot start. Even if you planned")]
-    [InlineData("c1 was shut down", "If you planned it, nothing is wrong.")]
+    [InlineData("c1 was shut down", "If you planned it, that explains this.")]
     public void Only_the_shutdown_of_a_server_endangers_the_quorum(string title, string advice) => Assert.StartsWith(
         advice, Of("consul-leave-wrong-key-and-wrong-configuration").Causes
             .Single(cause => cause.Title.StartsWith(title)).Advice);

@@ -44,7 +44,7 @@ public sealed class NextStepTests
 
     [Fact]
     public void A_shutdown_that_is_over_is_not_blamed_for_a_later_loss_of_the_leader() => Assert.StartsWith(
-        "If you planned it, nothing is wrong.",
+        "If you planned it, that explains this.",
         Assert.Single(Of("consul-tls-turned-on-at-one-server").Causes, one => one.Kind == FaultKind.Shutdown).Advice);
 
     [Fact]

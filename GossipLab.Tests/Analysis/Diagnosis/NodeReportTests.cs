@@ -44,7 +44,7 @@ public sealed class NodeReportTests
         var diagnosis = Diagnose(Read("sequences/redis-empty-primary"));
 
         Assert.StartsWith("No known line shows a suspicion, but", diagnosis.Summary);
-        Assert.Contains("so the primary has lost them too. That points to n2, which", diagnosis.Notes[0]);
+        Assert.Contains("so neither has them in memory. That points to n2, which", diagnosis.Notes[0]);
     }
 
     [Fact]

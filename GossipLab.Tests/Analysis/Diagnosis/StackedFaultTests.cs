@@ -155,7 +155,7 @@ public sealed class StackedFaultTests
 
         Assert.StartsWith("Too few servers can store new entries", CopiedAt(Recording, "19:32:20").State?.Text);
         Assert.Contains(Of(Recording).Interruptions, one => one.Text.Contains("between 19:28:02 and 19:33:29"));
-        Assert.DoesNotContain(Of(Recording).Causes, cause => cause.Advice.Contains("nothing is wrong"));
+        Assert.DoesNotContain(Of(Recording).Causes, cause => cause.Advice.Contains("that explains this"));
     }
 
     // The leader n2 is killed, wiped and started in bootstrap mode. It leads only itself, for 38 ms.

@@ -14,7 +14,7 @@ public sealed class UnderstatementTests
     [Fact]
     public void A_planned_restart_that_leaves_a_server_without_a_vote_is_not_called_harmless() => Assert.DoesNotContain(
         Of("consul-kill-while-a-restarted-server-has-no-vote").Incidents,
-        one => one.Advice.Contains("nothing is wrong", StringComparison.Ordinal));
+        one => one.Advice.Contains("that explains this", StringComparison.Ordinal));
 
     // n2 cannot start with its damaged raft.db. Then all are killed, and only n1 is started.
     [Fact]
