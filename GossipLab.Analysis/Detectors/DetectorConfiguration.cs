@@ -443,7 +443,10 @@ public sealed partial class DetectorConfiguration
         var key = ((TimeoutFormat)members[0].Format).Key;
         var read = members.SelectMany(found => found.Root.Named(key)
             .Select(entry => found.Text.PlaceOf(entry.KeyAt).Line)).ToHashSet();
-        var lines = CommentMask.Apply(members[0].Text.Whole).Split('\n');
+
+        // A substitution only reads the timeout.
+        var lines = CommentMask.Apply(members[0].Text.Whole).Replace($"${{{key}}}", "", StringComparison.Ordinal)
+            .Split('\n');
         return Enumerable.Range(1, lines.Length)
             .Where(line => lines[line - 1].Contains(key, StringComparison.OrdinalIgnoreCase) && !read.Contains(line))
             .Select(line => (int?)line).FirstOrDefault();

@@ -151,8 +151,16 @@ internal sealed partial class AkkaFormat(string root) : TimeoutFormat
 
         var variable = Settings.Skip(1).SelectMany(setting => found.Root.Named(setting.Key))
             .FirstOrDefault(entry => entry.Value.Contains("${", StringComparison.Ordinal));
-        return variable is null ? SettingsProof.OwnFile
-            : SettingsProof.Missing($"A variable can replace {variable.Key}", "Check a copy with its value");
+        if (variable is not null)
+        {
+            return SettingsProof.Missing($"A variable can replace {variable.Key}", "Check a copy with its value");
+        }
+
+        return found.Root.Named($"{root}.actor.provider").Any() ? SettingsProof.OwnFile : SettingsProof.OwnFile with
+        {
+            Text = $"{SettingsProof.OwnFile.Text} {root}.actor.provider has to be set to cluster elsewhere: its "
+                + "default starts none.",
+        };
     }
 
     // Pekko can take the name of Akka's protocol, to join a cluster of Akka.

@@ -26,7 +26,7 @@ internal static class ConsulReader
 
         if (reading.Section is null)
         {
-            var other = reading.Root.Entries.FirstOrDefault(entry => IsPool(entry.Key.ToLowerInvariant()));
+            var other = reading.Root.Entries.FirstOrDefault(one => !one.IsNull && IsPool(one.Key.ToLowerInvariant()));
             reading.AddNote(ConfigurationNoteKind.Warning,
                 $"{reading.SectionName} is missing: the defaults of Consul are used"
                 + (other is null ? "" : $". Choose the other pool to tune {other.Key}"));

@@ -85,4 +85,15 @@ public sealed class IgnoredPartTests
     [InlineData("mimir -memberlist.retransmit-factor=010")]
     public void A_number_with_a_leading_zero_is_not_read_as_a_decimal_one(string text) =>
         Assert.Contains(GossipConfiguration.Read(text).Notes, note => note.Text.Contains("octal"));
+
+    [Fact]
+    public void A_line_that_only_reads_the_timeout_cannot_set_another()
+    {
+        const string Key = "akka.cluster.failure-detector.acceptable-heartbeat-pause";
+
+        var read = GossipConfiguration.Read($"{Key} = 5s\nmy-service.timeout = ${{{Key}}}\n");
+
+        Assert.True(read.CanBeChecked);
+        Assert.Contains("akka.actor.provider has to be set to cluster elsewhere", read.Proof.Text);
+    }
 }
