@@ -85,7 +85,10 @@ internal static class BlockedBusPorts
     {
         var member = lines[0].Author;
         var last = lines[^1].At;
-        TimeSpan? until = facts.Log.Members[member].Last - last > MaxPause ? last : null;
+
+        // The fault has ended before the next such line was due.
+        var restart = facts.By(member, last, last + MaxPause).FirstOf(found => found.Kind == LogEventKind.Started);
+        TimeSpan? until = facts.Log.Members[member].Last - last > MaxPause ? restart?.At ?? last + MaxPause : null;
         var cause = new LikelyCause(FaultKind.BlockedTcp, [member])
         {
             Title = $"{facts.NameOf(member)} reached other nodes that did not connect to it, so its port of the "
@@ -95,7 +98,7 @@ internal static class BlockedBusPorts
             IsStated = true,
             From = lines[0].At,
             To = last,
-            Period = new IncidentPeriod(lines[0].At, until) { LastSeen = last },
+            Period = new IncidentPeriod(lines[0].At, until) { LastSeen = last, MayEndEarlier = until is not null },
             For = [new($"It says so in {LogFacts.Count(lines.Count, "line")}.", facts.LinesOf(lines))],
         };
         var change = facts.About(member, lines[0].At - MaxPause, lines[0].At)
@@ -104,7 +107,8 @@ internal static class BlockedBusPorts
         {
             Kind = FaultKind.WrongAddress,
             Title = $"{facts.NameOf(member)} announced {facts.AddressOf(moved)}, where the other nodes did not reach "
-                + "it. That address is wrong, or its port of the cluster bus is blocked.",
+                + "it. That address is wrong, or its port of the cluster bus is blocked. A corrected node can go on "
+                + "giving it to clients: see its line \"myself\" in CLUSTER NODES.",
             Advice = facts.Log.Program.Advice.GetValueOrDefault(FaultKind.WrongAddress, cause.Advice),
             For = [new("That address was new.", facts.LinesOf([moved])), .. cause.For],
         };

@@ -55,6 +55,7 @@ internal static class CrashLoops
             Title = $"{facts.NameOf(member)} started {crashes.Count} times without a shutdown"
                 + (isTooFast ? ", too fast for a failover." : $": {what}.")
                 + earlier + DescribeHangs(facts, outages, hang)
+                + (hang is null ? DescribeEnd(facts, outages, last) : "")
                 + (emptied is { } loss ? $" {Consequences.LossOf(facts, loss)}" : ""),
             Advice = hang is null ? StoppedProcesses.Advice : $"{HangAdvice} {StoppedProcesses.Advice}",
             IsStated = true,
@@ -96,6 +97,12 @@ internal static class CrashLoops
         return last is not { } silent ? before : $"{before} Its last process was frozen or hung at "
             + $"{facts.TimeOf(silent.At)}; it may have ended since.";
     }
+
+    // The starts count only the ends before them.
+    private static string DescribeEnd(LogFacts facts, List<LogOutage> outages, LogEvent last) =>
+        outages.LastOrDefault() is { IsOpen: true, FirstFailure: { } verdict }
+        && verdict.At > last.At + StoppedProcesses.Ending && facts.Log.Members[last.Author].Last < verdict.At
+            ? $" After its last start, at {facts.TimeOf(last.At)}, it was missed again, and seems to be down." : "";
 
     private static bool CannotWrite(LogFacts facts, int member, TimeSpan from, TimeSpan to) =>
         facts.By(member, from, to).Any(found => found.Kind == LogEventKind.WriteFailed);

@@ -47,6 +47,12 @@ internal static class EndRemarks
             yield return "A running primary that the others were told to forget looks the same.";
         }
 
+        if (!facts.Log.Program.ReportsProbes && ends.TrueForAll(end => MayHaveFlaggedItsListers(facts, end)))
+        {
+            yield return "The ids that were flagged from there can be of the nodes that still write. Then the network "
+                + "is divided, and both sides run: check that first.";
+        }
+
         if (ends is [{ MayHang: true, Outage: { } outage }] && FindReopening(facts, outage) is { } probe)
         {
             yield return $"Its port was closed, and open again at {facts.TimeOf(probe.At)}: a new process seems to "
@@ -99,6 +105,13 @@ internal static class EndRemarks
             yield return $"They ended at different times, {facts.Between(times.Min(), times.Max())}.";
         }
     }
+
+    // The id that it has flagged can be that of a node which flags it in turn.
+    private static bool MayHaveFlaggedItsListers(LogFacts facts, ProcessEnd end) =>
+        end is { MayHang: true, Until: null, Outage: { Listers.Count: > 0 } own }
+        && own.Listers.All(lister => facts.Log.Members[lister].IsAnonymous)
+        && facts.AllOutages.Any(other => other.IsOpen && !facts.Log.Members[other.Member].HasFile
+            && other.Listers.Contains(end.Member) && !own.Listers.Overlaps(other.Listers));
 
     private static IEnumerable<string> FindSignsOfHang(LogFacts facts, List<ProcessEnd> ends, LostConnections lost)
     {

@@ -126,7 +126,7 @@ internal static class ConsulLog
             OfAuthor("New leader elected", LogEventKind.LeaderElected),
             OfAuthor("election won", LogEventKind.ElectedAlone) with { Condition = HasOneVote },
             OfAuthor("failed to leave raft configuration gracefully", LogEventKind.LeaveTimedOut),
-            OfAuthor("found peers.json file", LogEventKind.PeersRecovered),
+            OfAuthor("peers.json file after successful recovery", LogEventKind.PeersRecovered),
             OfAuthor("restored user snapshot", LogEventKind.SnapshotRestored),
             OfAuthor("Installed remote snapshot", LogEventKind.SnapshotInstalled),
             OfAuthor("attempting bootstrap", LogEventKind.Bootstrapped),

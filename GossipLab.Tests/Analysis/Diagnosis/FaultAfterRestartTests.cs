@@ -94,4 +94,25 @@ public sealed class FaultAfterRestartTests
         Assert.StartsWith("noticed at 21:57:30", diagnosis.Describe(start), StringComparison.OrdinalIgnoreCase);
         Assert.Contains("its start at 21:57:26 failed", start.Advice);
     }
+
+    // n5 announces a wrong address from 22:15:40 on, and starts without it at 22:16:20.
+    [Fact]
+    public void A_wrong_address_lasts_beyond_its_last_line()
+    {
+        var diagnosis = Of("valkey-wrong-address-is-corrected-by-a-restart");
+
+        var address = Assert.Single(diagnosis.Incidents, one => one.Kind == FaultKind.WrongAddress);
+        Assert.Contains("until 22:16:20 at the latest", diagnosis.Describe(address));
+    }
+
+    // n1 cannot parse the file and exits. All three servers then start with their data.
+    [Fact]
+    public void A_file_of_peers_that_was_refused_is_no_recovery() =>
+        Assert.DoesNotContain(Of("consul-file-of-peers-is-refused").Notes, note => note.Contains("took the peers"));
+
+    // n3 is killed at 22:18:46, :52 and :58, and started after the first two.
+    [Fact]
+    public void A_crash_loop_says_that_its_last_process_is_missed_too() => Assert.Contains(
+        Of("consul-crash-loop-ends-with-a-third-kill").Causes,
+        cause => cause.Title.EndsWith("at 22:18:54, it was missed again, and seems to be down."));
 }

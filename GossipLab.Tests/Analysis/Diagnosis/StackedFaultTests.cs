@@ -214,4 +214,9 @@ public sealed class StackedFaultTests
             incidents.Where(one => one.Kind == FaultKind.FrozenProcess).SelectMany(one => one.For),
             evidence => evidence.Lines.Any(line => line.Contains("T21:41:3")));
     }
+
+    // n1, n2 and n4 are cut off and serve on. n5 and n6 take over without votes. Each log has its last 10 lines.
+    [Fact]
+    public void Silent_nodes_that_have_flagged_unknown_ids_can_be_a_side_of_a_cut() => Assert.Contains(
+        Of("redis-short-tails-of-a-split-brain").Causes, cause => cause.Title.Contains("the network is divided"));
 }
