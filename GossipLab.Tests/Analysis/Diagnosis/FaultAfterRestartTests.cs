@@ -3,116 +3,112 @@ using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>A restart can replace one fault by another. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+/// <summary>What happens to a new process is not told of the old one. Consul 1.7.3 and Valkey 9.1.0.</summary>
 public sealed class FaultAfterRestartTests
 {
-    // The primary n2 has no replica. It is killed at 21:21:14, runs without cluster mode at 21:21:36, saves its empty
-    // data at its shutdown, and then starts as it should.
-    private const string Standalone = "valkey-crash-then-a-run-without-cluster-mode";
-
-    // n6 starts in another data center, and at 21:10:16 in the right one, but with a key that the others lack.
+    // c3 is killed, started at 04:55:38, and frozen from 04:55:41 to 04:56:16.
     [Fact]
-    public void A_wrong_key_is_found_after_the_data_center_was_corrected()
+    public void A_freeze_seconds_after_a_restart_is_no_hang_before_it()
     {
-        var causes = Of("consul-wrong-data-center-then-a-wrong-key").Causes;
+        var diagnosis = Of("consul-client-freezes-after-its-restart");
 
-        Assert.Equal(FaultKind.KeyMismatch,
-            Assert.Single(causes, cause => cause.Period.Status == IncidentStatus.Ongoing).Kind);
-        Assert.Contains(causes, cause => cause.Title.StartsWith("n6 was rejected"));
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.Contains("after a hang"));
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("The process of c3 was frozen"));
     }
 
-    // n5 and n6 restart with the right data center and key at 21:18:03, behind a firewall for the gossip port.
+    // All three servers are killed, and s1 is started again. The tails lack the verdict on it.
     [Fact]
-    public void A_rejection_is_only_last_seen_once_its_process_has_been_replaced() => Assert.All(
-        Of("consul-corrected-agents-meet-a-firewall").Causes,
-        cause => Assert.Equal(IncidentStatus.Unknown, cause.Period.Status));
-
-    // The primary n2 is shut down, and starts with "bind 127.0.0.1" at 21:21:43.
-    [Fact]
-    public void A_node_that_nobody_reaches_after_its_restart_has_an_open_incident() => Assert.Contains(
-        Of("valkey-primary-returns-bound-to-loopback").Causes,
-        cause => cause is { Kind: FaultKind.BlockedTcp, Period.Until: null } && cause.Advice.Contains("bind"));
-
-    [Fact]
-    public void An_orderly_shutdown_does_not_save_what_a_crash_has_lost_before() =>
-        Assert.Contains(Of(Standalone).Notes, note => note.Contains("n2 at 21:21:40 restarted without saved keys"));
-
-    [Fact]
-    public void A_start_is_not_the_reason_for_a_flag_that_came_with_it() => Assert.EndsWith(
-        "so it did not rejoin then.",
-        Assert.Single(Of(Standalone).Causes, cause => cause.Kind == FaultKind.NeverJoined).Title);
-
-    // n2 loses the majority in a cut. After the repair it refuses on, because it flags the restarted primary n6.
-    [Fact]
-    public void A_node_that_has_rejoined_can_refuse_for_one_flagged_primary() => Assert.DoesNotContain(
-        Of("valkey-replica-refuses-for-an-old-flag").Notes, note => note.Contains("do not explain that"));
-
-    // n4 is restarted while its primary n3 is cut off. n3 notices the end of the old connection 17 s after the new one.
-    [Fact]
-    public void A_lost_connection_in_a_tail_can_be_an_older_one() => Assert.Contains(
-        "It can be an older connection than that of 21:18:47",
-        Of("redis-tails-with-a-late-end-of-a-connection").State?.Text);
-
-    // The primary n3, whose log is missing, is killed and returns without keys and with a password.
-    [Fact]
-    public void A_replica_with_the_last_keys_is_saved_before_it_gets_the_password() => Assert.StartsWith(
-        "First save the data", Assert.Single(Of("redis-empty-primary-with-a-password-has-no-log").Causes).Advice);
-
-    [Fact]
-    public void A_node_that_announces_a_loopback_address_has_taken_the_place_of_no_other() => Assert.DoesNotContain(
-        Of("valkey-restart-with-a-loopback-address").Incidents, one => one.Title.Contains("where another node"));
-
-    // The servers restart in turn. n2 is back at 21:54:33 without a vote, and n3 is stopped 15 s later.
-    [Fact]
-    public void A_rolling_restart_names_the_server_that_still_has_no_vote() => Assert.Contains(
-        "n2 had no vote when another server was stopped",
-        Assert.Single(Of("consul-rolling-restart-ends-before-a-promotion").Causes).Advice);
-
-    // n1 is frozen and n2 is killed at 21:53:54. n1 is killed and started 93 s later.
-    [Fact]
-    public void A_hang_is_told_also_if_its_restart_is_one_of_several() => Assert.Contains(
-        Of("consul-hung-server-and-killed-server-restart").Causes, cause => cause.Title.Contains("n1 hung first"));
-
-    // The primary n2 saves 10 keys at its shutdown, and starts in another folder and without cluster mode.
-    [Fact]
-    public void A_snapshot_that_a_start_has_not_found_is_copied_before_the_repair()
+    public void An_end_does_not_last_for_a_member_that_is_back()
     {
-        var diagnosis = Of("redis-primary-starts-without-its-configuration");
+        var diagnosis = Of("consul-tails-with-one-of-three-servers-back");
 
-        Assert.Contains(diagnosis.Cautions, caution => caution.Contains("the old dump.rdb may still have the keys"));
-        Assert.StartsWith("First save the data", Assert.Single(diagnosis.Causes).Advice);
+        var affected = diagnosis.Causes.SelectMany(one => one.Affected);
+        Assert.Equal(["s2", "s3"], affected.Select(member => diagnosis.Log.Members[member].Name).Order());
     }
 
-    // n2 crashes, cannot start with its damaged nodes.conf, and is started without cluster mode at 21:57:30.
+    // c3, s1 and c2 are killed a minute apart. When c2 starts, no server runs.
     [Fact]
-    public void The_flag_of_a_crashed_node_is_not_told_as_one_of_its_next_process()
-    {
-        var diagnosis = Of("redis-damaged-node-starts-without-cluster-mode");
+    public void A_member_that_has_not_rejoined_is_no_part_of_a_rolling_restart() => Assert.DoesNotContain(
+        Of("consul-three-separate-kills").Incidents, one => one.Title.Contains("one after the other"));
 
-        Assert.Contains("n2 ran again after being flagged", diagnosis.State?.Text);
-        var start = Assert.Single(diagnosis.Causes, cause => cause.Kind == FaultKind.NeverJoined);
-        Assert.StartsWith("noticed at 21:57:30", diagnosis.Describe(start), StringComparison.OrdinalIgnoreCase);
-        Assert.Contains("its start at 21:57:26 failed", start.Advice);
+    [Fact]
+    public void Members_that_restart_in_turn_are_named_in_that_order() => Assert.Contains(
+        Of("consul-rolling-restart-is-too-fast").Causes, one => one.Title.StartsWith("s2, s3 and s1 were shut down"));
+
+    // n1 restarts empty, and freezes in the 5 s before the copy for n5 begins. No acknowledged write was lost.
+    [Fact]
+    public void A_replica_that_takes_over_before_its_copy_has_kept_the_keys() =>
+        Assert.Empty(Of("valkey-empty-primary-freezes-before-the-copy").DataWarnings);
+
+    [Fact]
+    public void Data_is_not_lost_while_the_replica_waits_for_its_copy()
+    {
+        var warnings = CopiedAt("valkey-empty-primary-freezes-before-the-copy", "04:56:20").DataWarnings;
+
+        Assert.DoesNotContain(warnings, text => text.StartsWith("Data is lost"));
+        Assert.Contains(warnings, text => text.Contains("may still be on n5"));
     }
 
-    // n5 announces a wrong address from 22:15:40 on, and starts without it at 22:16:20.
+    // n1 restarts empty and takes 147 writes. Its replica n5 is kept from connecting, and then forced to take over.
     [Fact]
-    public void A_wrong_address_lasts_beyond_its_last_line()
-    {
-        var diagnosis = Of("valkey-wrong-address-is-corrected-by-a-restart");
+    public void A_forced_failover_drops_what_a_running_primary_took_alone() => Assert.Contains(
+        Of("valkey-forced-failover-replaces-a-running-primary").DataWarnings,
+        text => text.Contains("n5 was forced to take over at 04:56:41 while it was not replicating"));
 
-        var address = Assert.Single(diagnosis.Incidents, one => one.Kind == FaultKind.WrongAddress);
-        Assert.Contains("until 22:16:20 at the latest", diagnosis.Describe(address));
+    // n1 has just restarted when its primary n5 is killed, and comes back empty. The log of n5 is missing.
+    [Fact]
+    public void A_replica_without_keys_that_copies_a_restarted_primary_gets_a_warning() => Assert.StartsWith(
+        "Data may be lost: n1 at 05:23:15 had to copy all data from a primary that had just refused connections",
+        Assert.Single(Of("valkey-new-replica-copies-an-unseen-restart").DataWarnings));
+
+    // s2 freezes 3 s after its first start, before s3 is there.
+    [Fact]
+    public void A_server_that_is_missed_before_the_first_election_has_lost_no_data() =>
+        Assert.Empty(Of("consul-server-freezes-before-the-first-election").DataWarnings);
+
+    // s2 is killed three times, the last time while it is frozen. The new process freezes at once.
+    [Fact]
+    public void A_crash_loop_says_that_its_last_process_hangs()
+    {
+        var loop = Assert.Single(Of("consul-freezes-after-three-kills").Causes, one => one.Kind == FaultKind.CrashLoop);
+
+        Assert.Contains("It hung at 05:50:10", loop.Title);
+        Assert.Contains("Its last process was frozen or hung at 05:50:41", loop.Title);
+        Assert.StartsWith("Look first whether the process exists", loop.Advice);
     }
 
-    // n1 cannot parse the file and exits. All three servers then start with their data.
+    // s3 is dead from 05:48:05 to 05:49:33. At 05:48:50, two servers wake up and spread their old lists.
     [Fact]
-    public void A_file_of_peers_that_was_refused_is_no_recovery() =>
-        Assert.DoesNotContain(Of("consul-file-of-peers-is-refused").Notes, note => note.Contains("took the peers"));
+    public void An_old_list_does_not_divide_the_time_before_a_restart()
+    {
+        var diagnosis = Of("consul-old-list-arrives-before-a-restart");
 
-    // n3 is killed at 22:18:46, :52 and :58, and started after the first two.
+        var last = diagnosis.Incidents.Last(one => one.Title.StartsWith("s3 "));
+        Assert.Equal("missed at 05:48:06, until 05:49:33, now over", diagnosis.Describe(last));
+    }
+
+    // n2 takes 8 writes behind a cut, is killed, and starts empty.
     [Fact]
-    public void A_crash_loop_says_that_its_last_process_is_missed_too() => Assert.Contains(
-        Of("consul-crash-loop-ends-with-a-third-kill").Causes,
-        cause => cause.Title.EndsWith("at 22:18:54, it was missed again, and seems to be down."));
+    public void A_primary_that_restarts_behind_a_cut_cannot_save_its_earlier_writes() => Assert.Contains(
+        "It had restarted at 05:54:06, so earlier writes that it had neither saved nor replicated are gone",
+        Assert.Single(Of("redis-primary-restarts-empty-behind-a-cut").DataWarnings));
+
+    // n5 restarts empty at 06:08:18, and is still flagged when all six are killed.
+    [Fact]
+    public void A_primary_that_serves_under_its_old_flag_ends_together_with_the_others()
+    {
+        var diagnosis = Of("redis-replica-with-a-new-id-has-the-last-copy");
+
+        Assert.Contains(diagnosis.Causes, one => one.Title.StartsWith("6 members were down at the same time"));
+        Assert.Contains(diagnosis.DataWarnings, text => text.Contains("n5 at 06:08:18 and n5 at 06:08:34"));
+        Assert.EndsWith(
+            "Data may have been lost between 06:08:18 and 06:08:40. That can be all keys of a shard. No known line "
+                + "tells whether the failovers at 06:07:00 and 06:07:01 lost any.",
+            diagnosis.State?.Headline);
+    }
+
+    // A second process of n1 finds its port in use, and ends. 20 s later, the first is frozen for 40 s.
+    [Fact]
+    public void A_second_start_by_mistake_does_not_hide_a_later_freeze() => Assert.Equal(
+        FaultKind.FrozenProcess, Assert.Single(Of("redis-freeze-after-a-second-start").Causes).Kind);
 }
