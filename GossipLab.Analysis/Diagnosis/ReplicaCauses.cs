@@ -8,12 +8,12 @@ internal static class ReplicaCauses
         + "data and a replica, and look at cluster-replica-validity-factor if the replica should have taken over.";
 
     public const string ShutdownAdvice = "A replica serves no slots, so no failover was needed. If you planned the "
-        + "shutdown, nothing is wrong, but a primary cannot be replaced while it has no replica, and "
+        + "shutdown, that explains this. But a primary cannot be replaced while it has no replica, and "
         + "min-replicas-to-write can make it refuse writes.";
 
     /// <summary>The advice after the shutdown of a primary that has handed over.</summary>
     public const string HandoverAdvice = "A failover was requested with the shutdown, and a replica took over at once. "
-        + "If you planned it, nothing is wrong.";
+        + "If you planned it, that explains this.";
 
     public const string VoteAdvice =
         "Check that a majority of the primaries runs, and that the replica reaches their port of the cluster bus.";
