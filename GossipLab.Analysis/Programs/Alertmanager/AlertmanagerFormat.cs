@@ -102,6 +102,11 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
             ];
         }
 
+        if (members.Select(FindWithoutGossip).FirstOrDefault(note => note is not null) is { } grafana)
+        {
+            return [grafana];
+        }
+
         var services = MemberParts.FindSkipped(members.ConvertAll(one => one.Found))
             .Where(service => service.Text.Contains("--config.file", StringComparison.Ordinal))
             .Select(service => service.PlaceOf(0).Line);
@@ -180,6 +185,23 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
 
     // Its own file has no gossip settings.
     public override FoundConfiguration? ReadWhole(EmbeddedText text) => null;
+
+    // Source: setupClustering in Grafana's multiorg_alertmanager.go.
+    private static ConfigurationNote? FindWithoutGossip(SettingReading member)
+    {
+        var settings = member.Root.ItemsOf(GrafanaSection).ToList();
+        if (settings.FindLast(entry => entry.Key == "ha_redis_address") is { Value.Length: > 0 } redis)
+        {
+            return Warn(redis, "is set, so these members exchange their state through Redis, and do not gossip");
+        }
+
+        return settings.FindLast(entry => entry.Key == "ha_peers") is { Value: "", Entries.Count: 0 } peers
+            ? Warn(peers, "is empty, so this member does not gossip. If a variable sets the peers, remove the line")
+            : null;
+
+        ConfigurationNote Warn(ConfigurationEntry entry, string text) =>
+            new(member.Found.Text.PlaceOf(entry.KeyAt).Line, 1, ConfigurationNoteKind.Warning, entry.Key, text);
+    }
 
     private static bool HasFlags(ConfigurationEntry map) =>
         map.Key.Length > 0 && map.Entries.Any(flag => Flags.Contains(flag.Key));

@@ -72,7 +72,7 @@ internal sealed partial class ConsulFormat : GossipFormat
     {
         var found = members.ConvertAll(one => one.Found);
         return ConsulChart.FindUndeployed(found, members[0].Pool).Concat(ConsulContainer.FindUnread(found))
-            .Concat(ConsulReader.FindMissingPool(members));
+            .Concat(ConsulReader.FindMissingPool(members)).Concat(ConsulReader.FindOtherOwner(found));
     }
 
     public override string? ExplainUnread(string line) => UnquotedPiece().IsMatch(line)

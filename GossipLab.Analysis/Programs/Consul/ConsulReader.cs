@@ -1,6 +1,8 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Programs.Nomad;
 using GossipLab.Core.Membership;
 
 namespace GossipLab.Analysis.Programs.Consul;
@@ -45,6 +47,29 @@ internal static class ConsulReader
 
         static bool StaysOut(SettingReading member) => member.Root.ValueOf("server") == "false"
             || member.Root.Named("ports").Any(ports => ports.ValueOf("serf_wan") == "-1");
+    }
+
+    /// <summary>Returns a warning if a file without gossip settings was only guessed to be one of Consul.</summary>
+    /// <remarks>Nomad, Vault and Consul Template share keys with it. Nomad refuses a gossip block.</remarks>
+    /// <param name="members">The configurations that are judged.</param>
+    public static IEnumerable<ConfigurationNote> FindOtherOwner(List<FoundConfiguration> members)
+    {
+        var consul = ConsulFormat.Instance;
+        if (members is not [{ Text.IsWhole: true, Choice.Format: null } file] || consul.HasSettings(file)
+            || file.Syntax is not (ConfigurationSyntax.Json or ConfigurationSyntax.Hcl))
+        {
+            yield break;
+        }
+
+        var known = consul.CountKeys(file.Root);
+        var isShared = NomadFormat.Instance.CountKeys(file.Root) >= known && !consul.IsNamedIn(file.Text.Text);
+        var hasOtherKey = known < file.Root.Entries.Count;
+        if (isShared || hasOtherKey)
+        {
+            var reason = hasOtherKey ? "Consul does not have all of these keys" : "Nomad has these keys too";
+            yield return new(file.Line, 1, ConfigurationNoteKind.Warning, "",
+                $"{reason}, so the file may be that of another program. Name the program");
+        }
     }
 
     private static void ReadEntry(SettingReading reading, ConfigurationEntry entry, string key)

@@ -127,6 +127,13 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
             yield return other;
         }
 
+        // Source: cmd/tempo/app/config.go of Tempo 3.0, which registers only three other flags of memberlist.
+        if (this == Tempo && members.Find(one => one.Found.Names == ConfigurationSyntax.Flags) is { } command)
+        {
+            yield return new(command.Found.Line, 1, ConfigurationNoteKind.Warning, "", "Tempo has no flags for the "
+                + "timing of gossip, and does not start with one. Give its file, and set them in the block memberlist");
+        }
+
         foreach (var note in DskitChart.FindUndeployed(members))
         {
             yield return note;
@@ -174,8 +181,16 @@ internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFo
     }
 
     public override IEnumerable<FoundConfiguration> FindInCommand(
-        EmbeddedText text, string plain, ConfigurationEntry flags) =>
-        flags.Entries.Any(IsFlag) ? [new(text, ConfigurationSyntax.Flags, flags, Loki)] : [];
+        EmbeddedText text, string plain, ConfigurationEntry flags)
+    {
+        if (!flags.Entries.Any(IsFlag))
+        {
+            return [];
+        }
+
+        var isTempo = flags.Named("memberlist.host-port").Any() || ProgramsIn(plain) is ["tempo"];
+        return [new(text, ConfigurationSyntax.Flags, flags, isTempo ? Tempo : Which(text, []))];
+    }
 
     public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml)
     {

@@ -57,8 +57,16 @@ internal sealed class NomadFormat : GossipFormat
     }
 
     // Consul has a key "server" too, but as a word.
-    public override int CountKeys(ConfigurationEntry root) => root.Entries.Count(entry => Keys.Contains(entry.Key)
-        && (entry.Kind == ConfigurationKind.Block || entry.Key.ToUpperInvariant() is not ("SERVER" or "CLIENT")));
+    public override int CountKeys(ConfigurationEntry root)
+    {
+        var keys = root.Entries.Count(entry => Keys.Contains(entry.Key)
+            && (entry.Kind == ConfigurationKind.Block || entry.Key.ToUpperInvariant() is not ("SERVER" or "CLIENT")));
+
+        // The two programs share many keys. Nomad's usual folder or port then decides.
+        var isUsual = IsNamedIn(root.ValueOf("data_dir") ?? "")
+            || root.ItemsOf("ports").Any(port => port.Value is "4646" or "4647" or "4648");
+        return isUsual ? keys + 1 : keys;
+    }
 
     public override bool KnowsKey(string key) => Keys.Contains(key);
 

@@ -236,6 +236,12 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override IEnumerable<FoundConfiguration> FindInCommand(
         EmbeddedText text, string plain, ConfigurationEntry flags)
     {
+        if (Match(Reply(), text.Text).FindAll(entry => entry.Key == Key) is { Count: > 1 } replies)
+        {
+            // A loop has asked several nodes.
+            return replies.Select(reply => Found(text, ConfigurationSyntax.Reply, [reply]) with { IsMember = true });
+        }
+
         var entries = Match(Flag(), text.Text);
         var timeouts = entries.FindAll(entry => entry.Key == Key);
         if (timeouts.Count > 1)
