@@ -89,10 +89,12 @@ internal static class BlockedBusPorts
         // The fault has ended before the next such line was due.
         var restart = facts.By(member, last, last + MaxPause).FirstOf(found => found.Kind == LogEventKind.Started);
         TimeSpan? until = facts.Log.Members[member].Last - last > MaxPause ? restart?.At ?? last + MaxPause : null;
+        var sequel = restart is { } start && until is null
+            ? $" It was restarted at {facts.TimeOf(start.At)}, and has written no such line since." : "";
         var cause = new LikelyCause(FaultKind.BlockedTcp, [member])
         {
             Title = $"{facts.NameOf(member)} reached other nodes that did not connect to it, so its port of the "
-                + "cluster bus seems to have been blocked. A primary then cannot vote in a failover.",
+                + $"cluster bus seems to have been blocked. A primary then cannot vote in a failover.{sequel}",
             Advice = "Open the port of its cluster bus for incoming connections: by default the client port plus "
                 + "10000. Check also its bind and cluster-announce-ip, and that the others have not forgotten it.",
             IsStated = true,

@@ -204,7 +204,7 @@ internal static class DiagnosisSteps
     [
         .. search.FindUnexplained(causes).Select(one => HeldFlags.Amend(facts, one, state))
             .Select(one => FailedStarts.Amend(facts, StaleVerdicts.Amend(facts, one, state)))
-            .Select(one => MinorityVerdicts.WithDoubt(facts, one, state)),
+            .Select(one => UnjoinedMembers.WithJoinOfItself(facts, MinorityVerdicts.WithDoubt(facts, one, state))),
         .. OwnSideFailures.Find(facts, causes),
         .. JoinDelays.FindIncidents(facts, causes),
         .. UnreachedVoters.FindOthers(facts, causes),
@@ -217,6 +217,8 @@ internal static class DiagnosisSteps
         others.AddRange(LastingFailures.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(HiddenShutdowns.FindUnnamed(facts, state, [.. causes, .. others]));
         others.AddRange(UnjoinedMembers.FindIncidents(facts, state, [.. causes, .. others]));
+        others.AddRange(UnjoinedMembers.FindGroup(facts, state));
+        others.AddRange(NewIdentities.FindIncidents(facts, [.. causes, .. others]));
         others.AddRange(LastEvidence.FindIncidents(facts, state, [.. causes, .. others]));
         others.AddRange(UnreliableMembers.Find(facts, [.. causes, .. others]));
         others.AddRange(LoneSuspicions.Find(facts, [.. causes, .. others]));

@@ -449,4 +449,7 @@ public enum LogEventKind
 
     /// <summary>The author shuts down, and takes no writes while it waits for its replicas.</summary>
     ReplicasAwaited,
+
+    /// <summary>The author starts with keys of a slot for which it knows no owner, and takes that slot.</summary>
+    SlotClaimed,
 }

@@ -203,8 +203,15 @@ internal static class LoneLeaders
 
     private static IEnumerable<LogEvent> FindLasting(LogFacts facts) => FindElections(facts).LatestFirst()
         .DistinctBy(alone => alone.Author)
-        .Where(alone => FindEnd(facts, alone) is null)
+        .Where(alone => FindEnd(facts, alone) is null && !HaveAllLeft(facts, alone))
         .Where(alone => (HasRival(facts, alone) ? FindMerge(facts, alone) : FindAddition(facts, alone)) is null);
+
+    // A server that leaves stores its own removal, so it does not count itself when it returns. A failed one does.
+    private static bool HaveAllLeft(LogFacts facts, LogEvent alone) => FindOthers(facts, alone).All(server =>
+        facts.By(server, TimeSpan.MinValue, alone.At).LastOf(found => found.Subject == server
+            && found.Kind is LogEventKind.Left or LogEventKind.Started) is { Kind: LogEventKind.Left } leave
+        && RaftMembers.FindTimesOutside(facts, server)
+            .Any(time => (time.From - leave.At).Duration() <= Starting / 2 && time.To >= alone.At));
 
     // Servers of another data center have their own leader, and share only the second pool.
     private static int[] FindOthers(LogFacts facts, LogEvent alone) =>

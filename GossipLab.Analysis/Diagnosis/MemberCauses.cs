@@ -100,9 +100,13 @@ internal static class MemberCauses
             ? $"The agent at the address of {facts.NameOf(old)}, which started as {facts.NameOf(member)},"
             : facts.NameOf(member);
         var crash = former is null ? exclusion.DescribeCrash(facts) : "";
+        var isAdmitted = kind == LogEventKind.SameId && former is null && exclusion.IsAdmitted(facts, others, own[^1]);
+        var byWhom = isAdmitted ? $" by {facts.NamesOf(others)}" : "";
+        var admission = isAdmitted
+            ? " A server has admitted it, so the two can replace each other in the catalog." : "";
         return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
         {
-            Title = $"{who} is rejected: {Reason("has", "runs", "is")}.{crash}",
+            Title = $"{who} is rejected{byWhom}: {Reason("has", "runs", "is")}.{admission}{crash}",
             Advice = kind switch
             {
                 _ when former is not null => "If its new name is a mistake, start it under the old one. Otherwise "
@@ -115,7 +119,7 @@ internal static class MemberCauses
             For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
         }, exclusion.Contains)
         {
-            Recurrence = new(Recovery.Join, $"{who} was rejected: {Reason("had", "ran", "was")}.{crash}"),
+            Recurrence = new(Recovery.Join, $"{who} was rejected{byWhom}: {Reason("had", "ran", "was")}.{crash}"),
         };
     }
 

@@ -29,6 +29,43 @@ internal static class NewIdentities
            select new AbsentMember(start.Author, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
     ];
 
+    /// <summary>Returns whether a start is that of a process with a new id which has not joined.</summary>
+    public static bool IsOutside(LogFacts facts, LogEvent start) => FindStarts(facts).Any(own =>
+        own.Author == start.Author && (own.At - start.At).Duration() <= StartDuration && FindJoin(facts, own) is null);
+
+    /// <summary>Returns an incident for each former member that is outside, unless it has one that lasts.</summary>
+    public static List<LikelyCause> FindIncidents(LogFacts facts, List<LikelyCause> incidents) =>
+    [
+        .. from start in FindStarts(facts)
+           where WasMember(facts, start) && FindJoin(facts, start) is null && Resets.FindAt(facts, start) is null
+           where OwnLines.FindFinalShutdown(facts, start.Author) is null
+           where !incidents.Exists(one => one.Period.Until is null && one.Members.Contains(start.Author))
+           select new LikelyCause(FaultKind.Unknown, [start.Author])
+           {
+               Title = $"{DescribeOrigin(facts, [start.Author])} No known line shows that it joined the cluster again.",
+               Advice = AdviseOn(facts, [start]),
+               From = start.At,
+               To = facts.End,
+               Period = new IncidentPeriod(start.At, Until: null),
+               For = [new("It found no saved state of the cluster.", facts.LinesOf([start]))],
+           },
+    ];
+
+    /// <summary>Says which nodes have claimed slots at a start that the logs lack; null if none has.</summary>
+    public static string? DescribeClaims(LogFacts facts)
+    {
+        int[] members =
+        [
+            .. facts.Log.Side.Of(LogEventKind.SlotClaimed).DistinctBy(claim => claim.Author)
+                .Where(claim => !facts.By(claim.Author).Any(found => IsOfMember(found)
+                    || found.Kind is LogEventKind.Identified or LogEventKind.Resumed))
+                .Select(claim => claim.Author).Order(),
+        ];
+        return members.Length == 0 ? null : $"{facts.NamesOf(members)} started with keys of slots without a known "
+            + "owner, as after the loss of nodes.conf, and may be outside the cluster. That shard can be down: check "
+            + "CLUSTER NODES on another node, and save those keys before any repair.";
+    }
+
     /// <summary>Returns the nodes that are outside the cluster, and whose old id may still have slots.</summary>
     public static IEnumerable<int> FindUnreplaced(LogFacts facts) => FindStarts(facts)
         .Where(start => FindJoin(facts, start) is null && MayOwnSlots(facts, start)).Select(start => start.Author);
@@ -170,12 +207,7 @@ internal static class NewIdentities
         }
 
         int[] members = [.. outside.Select(start => start.Author)];
-        var advice = outside.FindAll(start => MayOwnSlots(facts, start)) switch
-        {
-            [] => Advice,
-            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
-            _ => $"{Rescue} {Advice}",
-        };
+        var advice = AdviseOn(facts, outside);
         return cause with
         {
             Title = $"{cause.Title} {facts.NamesOf(members)} came back under a new id, and no known line shows that it "
@@ -203,6 +235,14 @@ internal static class NewIdentities
             Text = $"{facts.NameOf(start.Author)} was a primary, and has had a new id without slots since "
                 + $"{facts.TimeOf(start.At)}. No known line shows a failover, so requests to its slots fail, unless "
                 + "they were assigned again.",
+        };
+
+    private static string AdviseOn(LogFacts facts, List<LogEvent> outside) =>
+        outside.FindAll(start => MayOwnSlots(facts, start)) switch
+        {
+            [] => Advice,
+            var owners when owners.TrueForAll(start => WasCopied(facts, start)) => $"{AfterCopy} {Advice}",
+            _ => $"{Rescue} {Advice}",
         };
 
     private static bool WasCopied(LogFacts facts, LogEvent start) =>

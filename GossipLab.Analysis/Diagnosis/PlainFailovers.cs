@@ -58,8 +58,10 @@ internal static class PlainFailovers
     /// <summary>Returns whether that note says how to save the writes.</summary>
     public static bool HasRescue(LogFacts facts) => Find(facts) is [.., var won] && MayStillRun(facts, won);
 
+    // After a restart from a snapshot, the winner can be behind although it had all writes.
     private static string DescribeLead(LogFacts facts, LogEvent won) => facts.Log.Side
-        .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At)
+        .Of(LogEventKind.ReplicaMayBeAhead).Any(line => line.Author == won.Author && line.At >= won.At
+            && !(facts.Next(won.Author, LogEventKind.Started, won.At)?.At <= line.At))
             ? "The old primary was ahead (\"Requested offset for second ID\"), by writes or only by its pings."
             : "No known line tells whether there were any.";
 

@@ -200,7 +200,7 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         var since = stated > last.At - Aftermath ? stated : last.At - Aftermath;
         if (Recovery == Recovery.NewAddress)
         {
-            return FindMove(facts, member, since);
+            return FindMove(facts, member, since, last.At + Aftermath);
         }
 
         // The others can have listed it before its last error. A contact checks it again at each join.
@@ -226,11 +226,12 @@ internal sealed record Recurrence(Recovery Recovery, string PastTitle)
         return isListed ? facts.Next(member, LogEventKind.JoinSucceeded, lastError) : null;
     }
 
-    private static LogEvent? FindMove(LogFacts facts, int member, TimeSpan since)
+    // A failure after the last report is that of another fault, perhaps at the right address.
+    private static LogEvent? FindMove(LogFacts facts, int member, TimeSpan since, TimeSpan until)
     {
         var lines = facts.About(member)
             .Where(found => found is { IsAnnouncement: true, IsSecondPool: false } && found.Author != member).ToList();
-        if (lines.LastOf(found => found.Kind == LogEventKind.Failed) is not { } failure)
+        if (lines.LastOf(found => found.Kind == LogEventKind.Failed && found.At <= until) is not { } failure)
         {
             return null;
         }

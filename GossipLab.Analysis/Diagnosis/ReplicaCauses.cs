@@ -254,7 +254,7 @@ internal static class ReplicaCauses
         var requests = facts.Log.Events.Where(found => found is { Kind: LogEventKind.Promoted, IsForced: true }
             || IsGrantedRequest(facts, found)).ToList();
         var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !WasMissedAround(facts, one))
-            .Where(start => !NewAddresses.ComesWithUnconfirmed(facts, start))
+            .Where(start => !NewAddresses.ComesWithUnconfirmed(facts, start) && !NewIdentities.IsOutside(facts, start))
             .Except(facts.StartsAfterTotalOutages.SelectMany(starts => starts));
         var planned = requests.Where(found => !found.IsForced).Concat(restarts).OrderBy(found => found.At);
         return LogFacts.Split(planned, MaxPauseOfWork)

@@ -26,7 +26,7 @@ internal sealed class SideEvents(IEnumerable<LogEvent> events)
         LogEventKind.EntriesDropped, LogEventKind.AppendFileTruncated, LogEventKind.VoteRejected,
         LogEventKind.ReplicasCompared, LogEventKind.SnapshotInstalled, LogEventKind.ReplicaAssigned,
         LogEventKind.ReplicaMayBeAhead, LogEventKind.CopyDelayed, LogEventKind.CopySent, LogEventKind.FollowerEmpty,
-        LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited,
+        LogEventKind.HandedOver, LogEventKind.Pruned, LogEventKind.ReplicasAwaited, LogEventKind.SlotClaimed,
     ];
 
     private readonly Dictionary<LogEventKind, LogEvent[]> _byKind =

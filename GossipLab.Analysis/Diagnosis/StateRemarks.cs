@@ -48,6 +48,11 @@ internal static class StateRemarks
             amended = amended.WithHeadline(doubt);
         }
 
+        if (NewIdentities.DescribeClaims(facts) is { } claims)
+        {
+            amended = amended.WithHeadline(claims);
+        }
+
         if (FailedStarts.DescribeLasting(facts) is { } failedStarts)
         {
             amended = amended.WithHeadline(failedStarts);

@@ -10,7 +10,8 @@ internal static class UnjoinedMembers
     /// <summary>Returns those whose attempts to join have failed, unless they are among the known ones.</summary>
     public static List<AbsentMember> Find(LogFacts facts, List<AbsentMember> known) =>
     [
-        .. from member in FindAlone(facts).Union(FindSelfJoined(facts)).Except(known.Select(one => one.Member))
+        .. from member in FindAlone(facts).Union(FindSelfJoined(facts)).Union(FindApart(facts))
+               .Except(known.Select(one => one.Member))
            let start = facts.By(member).Last(found => found.Kind == LogEventKind.Started)
            select new AbsentMember(member, Absence.NotRejoined, new StatedTime(start.At, TimeBasis.Exact)),
     ];
@@ -34,6 +35,51 @@ internal static class UnjoinedMembers
                    .Where(found => found.Kind == LogEventKind.JoinSucceeded).TakeLast(1)))],
            },
     ];
+
+    /// <summary>Returns an incident for members that had left, and have met only each other since.</summary>
+    public static IEnumerable<LikelyCause> FindGroup(LogFacts facts, EndState state)
+    {
+        var apart = state.Absent.IntersectBy(FindApart(facts), one => one.Member)
+            .Where(one => one.Kind == Absence.NotRejoined).ToList();
+        if (apart.Count < 2)
+        {
+            yield break;
+        }
+
+        int[] members = [.. apart.Select(one => one.Member).Order()];
+        var from = apart.Min(one => one.Since.At);
+        var joins = members.Select(member => facts.Next(member, LogEventKind.JoinSucceeded, from)).OfType<LogEvent>();
+        yield return new LikelyCause(FaultKind.Unknown, members)
+        {
+            Title = $"{facts.NamesOf(members)} joined only each other after their start, and then try their contacts "
+                + "no more.",
+            Advice = "Tell them to join one of the other members at its present address, and correct their contacts. "
+                + "If that fails, look at the network.",
+            From = from,
+            To = facts.End,
+            Period = new IncidentPeriod(from, Until: null),
+            For = [new("No other member lists them after these joins.", facts.LinesOf(joins))],
+        };
+    }
+
+    /// <summary>Adds to a failure without a cause that the new process of its member has joined only itself.</summary>
+    public static LikelyCause WithJoinOfItself(LogFacts facts, LikelyCause incident)
+    {
+        if (incident is not { Kind: FaultKind.Unknown, Members: [var member], Period.Until: null }
+            || facts.Restarts.LastOf(found => found.Author == member) is not { } start || start.At < incident.From
+            || FindJoinOfItself(facts, start) is not { } join)
+        {
+            return incident;
+        }
+
+        return incident with
+        {
+            Title = $"{incident.Title} It joined only itself at {facts.TimeOf(join.At)}, and then tries its contacts "
+                + "no more, so it stays out also after a repair.",
+            Advice = $"Tell {facts.NameOf(member)} to join another member, or restart it. If that fails, look at its "
+                + "network.",
+        };
+    }
 
     /// <summary>Returns the successful join of a process that has met nobody since its start; otherwise null.</summary>
     /// <remarks>
@@ -111,6 +157,33 @@ internal static class UnjoinedMembers
     private static IEnumerable<int> FindAlone(LogFacts facts) => facts.Joins.All
         .Where(attempts => attempts is { IsAlone: true, IsFromStart: true } && !facts.Log.Program.HidesJoinSuccess)
         .Select(attempts => attempts.Last.Author).Distinct();
+
+    // Nobody tries to reconnect to a member that has left. A server that ran all the time would report its join.
+    private static List<int> FindApart(LogFacts facts)
+    {
+        var starts = facts.Restarts.LatestFirst().DistinctBy(start => start.Author)
+            .Where(start => facts.Log.Program.ReportsProbes && !facts.Log.IsFiltered && HadLeft(start))
+            .Where(start => facts.Next(start.Author, LogEventKind.JoinSucceeded, start.At) is not null)
+            .ToDictionary(start => start.Author);
+        var isApart = starts.Count > 1 && starts.Values.All(MeetsOnlyThese)
+            && facts.Servers.Except(starts.Keys).Any(server => starts.Values.All(start => RunsBeyond(server, start)));
+        return isApart ? [.. starts.Keys.Order()] : [];
+
+        bool HadLeft(LogEvent start) => facts.About(start.Author, TimeSpan.MinValue, start.At)
+            .LastOf(found => found.Author != start.Author && found is { IsAnnouncement: true, IsSecondPool: false })
+            is { Kind: LogEventKind.Left } && IsUnlisted(start);
+
+        bool IsUnlisted(LogEvent start) => !facts.About(start.Author, start.At, facts.End)
+            .Any(found => found.Kind == LogEventKind.Joined && !facts.Restarts.Any(other =>
+                other.Author == found.Author && (other.At - start.At).Duration() <= MaxPause));
+
+        bool MeetsOnlyThese(LogEvent start) => facts.By(start.Author, start.At, facts.End)
+            .Where(found => found.Kind == LogEventKind.Joined).Select(found => found.Subject).Append(start.Author)
+            .ToHashSet().SetEquals(starts.Keys);
+
+        bool RunsBeyond(int server, LogEvent start) => facts.Log.Members[server].First < start.At
+            && facts.Log.Members[server].Last > start.At + StoppedProcesses.Ending;
+    }
 
     // One that joins only itself at once has no other contacts.
     private static IEnumerable<int> FindSelfJoined(LogFacts facts) =>

@@ -161,6 +161,7 @@ internal static class RedisLog
             OfAuthor("there is no inbound link for it", LogEventKind.NoInboundLink),
             OfAuthor("I am part of a minority partition", LogEventKind.InMinority),
             OfAuthor("At least one hash slot is not served", LogEventKind.SlotsUnserved),
+            OfAuthor("I have keys for unassigned slot", LogEventKind.SlotClaimed),
             OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
             OfAuthor("Cluster reset (user request", LogEventKind.Reset) with { Read = ReadOwnHost },
             OfAuthor("Forced failover user request", LogEventKind.FailoverRequested) with { IsForced = true },

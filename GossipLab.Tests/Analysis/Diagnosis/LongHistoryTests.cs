@@ -1,0 +1,64 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>One cluster has many faults and repairs in turn. Consul 1.7.3, Redis 8.8.0 and Valkey 9.1.0.</summary>
+public sealed class LongHistoryTests
+{
+    // s2 restarts behind a cut at 05:56:48. Later s1 moves, and s2 and s3 leave. They return at 06:02:50, with the old
+    // address of s1 among their contacts.
+    private const string Leaves = "consul-servers-leave-and-join-only-each-other";
+
+    // The primary n2 is shut down, and starts with its keys but without nodes.conf at 05:59:00.
+    private const string LostState = "redis-planned-restart-without-its-state";
+
+    [Fact]
+    public void Servers_that_have_left_in_order_elect_no_second_leader() =>
+        Assert.DoesNotContain(Of(Leaves).Cautions, caution => caution.Contains("second leader"));
+
+    [Fact]
+    public void Members_that_meet_only_each_other_have_not_rejoined()
+    {
+        var diagnosis = Of(Leaves);
+
+        Assert.Contains("s2 and s3 were started again, but have not rejoined", diagnosis.State?.Headline);
+        Assert.StartsWith("s2 and s3 joined only each other", diagnosis.OngoingFirst[0].Title);
+    }
+
+    [Fact]
+    public void A_server_that_joins_only_itself_behind_a_cut_needs_a_join_after_the_repair() =>
+        Assert.StartsWith("Tell s2 to join another member", CopiedAt(Leaves, "05:57:57").OngoingFirst[0].Advice);
+
+    // c1 gets its right address back at 06:00:17, and is cut off at 06:01:32.
+    [Fact]
+    public void A_later_failure_does_not_reopen_a_wrong_address() => Assert.Equal(IncidentStatus.Over, Assert.Single(
+        Of("consul-corrected-address-then-a-cut").Causes, one => one.Kind == FaultKind.WrongAddress).Period.Status);
+
+    [Fact]
+    public void A_clone_that_has_registered_is_rejected_only_by_its_original() => Assert.Contains(
+        Of("consul-servers-admit-a-clone").Causes,
+        one => one.Title.StartsWith("c3 is rejected by c1") && one.Title.Contains("replace each other in the catalog"));
+
+    [Fact]
+    public void A_restart_that_loses_the_id_is_no_harmless_planned_work()
+    {
+        var diagnosis = Of(LostState);
+
+        Assert.DoesNotContain(diagnosis.Incidents, one => one.Title.Contains("planned restart"));
+        Assert.StartsWith("n2 started without the saved state", diagnosis.OngoingFirst[0].Title);
+    }
+
+    [Fact]
+    public void Claims_of_slots_show_such_a_start_in_tails() =>
+        Assert.Contains("n2 started with keys of slots without a known owner", TailsOf(LostState, 25).State?.Headline);
+
+    // n1 takes over at 05:57:15 with all writes, and starts from an older snapshot at 05:57:50.
+    [Fact]
+    public void An_offset_after_a_restart_tells_nothing_about_the_failover_before() => Assert.DoesNotContain(
+        Of("redis-winner-restarts-from-a-snapshot").Notes, note => note.Contains("The old primary was ahead"));
+
+    [Fact]
+    public void The_restart_after_the_last_sign_of_a_blocked_port_is_told() => Assert.Contains(
+        Of("valkey-loopback-binding-is-corrected").Causes, one => one.Title.Contains("was restarted at 05:54:20"));
+}
