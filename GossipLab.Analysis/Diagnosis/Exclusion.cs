@@ -57,13 +57,14 @@ internal sealed record Exclusion(int Member, TimeSpan From, TimeSpan? AcceptedAt
         facts.Log.Members[member].Last >= at - Start && facts.Log.ServerSearches
             .LastOf(found => found.Author == member && found.At <= at + Start)?.Kind == LogEventKind.ServerMissing;
 
-    /// <summary>Returns whether the member has registered with a server while only one other rejected it.</summary>
+    /// <summary>Returns whether the last rejected process has registered, and only one member rejects it.</summary>
     /// <param name="facts">The log.</param>
     /// <param name="others">The further members that the lines name.</param>
     /// <param name="last">The last of those lines.</param>
     public bool IsAdmitted(LogFacts facts, int[] others, LogEvent last) => others.Length == 1
         && EventIndex.Within(facts.Log.Side.Of(LogEventKind.Registered), From, last.At)
-            .Any(found => found.Author == Member);
+            .Any(found => found.Author == Member
+                && !(facts.Next(Member, LogEventKind.Started, found.At)?.At < last.At));
 
     /// <summary>Returns a further sentence if it began with a start after a crash; otherwise empty.</summary>
     public string DescribeCrash(LogFacts facts)

@@ -15,7 +15,7 @@ public sealed class GossipSnippetTests
 
     public static TheoryData<string> Texts =>
     [
-        "datacenter = \"fra1\"",
+        "node_name = \"fra1\"",
         "# ours\ngossip_lan {\n  probe_interval = \"2s\" # slow\n}\n",
         "gossip_lan { probe_interval = \"2s\" }",
         "gossip_lan {}",
