@@ -131,7 +131,12 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     public void Take(GossipKey key, ConfigurationEntry entry)
     {
         ReadLines.Add(LineOf(entry));
-        if (Find(key) is { } earlier && !RefusesRepeatedKeys)
+        if (Find(key) is { } first && Rules.RefusesRepeatedFlags && Syntax == ConfigurationSyntax.Flags)
+        {
+            AddNote(entry, ConfigurationNoteKind.Error,
+                $"is already set in line {LineOf(first.Entry)}, and the program does not start with both. Keep one");
+        }
+        else if (Find(key) is { } earlier && !RefusesRepeatedKeys)
         {
             AddNote(entry, ConfigurationNoteKind.Warning,
                 $"is already set in line {LineOf(earlier.Entry)}; the later value is used");
@@ -205,6 +210,10 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         if (EntryValue.IsOctal(entry))
         {
             why = "begins with 0, so the program reads it as an octal number. Write it without that 0";
+        }
+        else if (key.RefusesFractions && entry.Value.AsSpan().ContainsAny(".unµ"))
+        {
+            why = "must have whole numbers of h, m, s or ms, such as 7500ms: Kubernetes refuses other values";
         }
         else if (key.IsDuration)
         {

@@ -29,6 +29,9 @@ internal abstract class GossipFormat : ConfigurationFormat
     /// <summary>Whether it does not start if its YAML has a key twice.</summary>
     public virtual bool RefusesRepeatedKeys => false;
 
+    /// <summary>Whether the program does not start with a flag for a setting that is given twice.</summary>
+    public virtual bool RefusesRepeatedFlags => false;
+
     /// <summary>Whether a duration needs quotes on the command line too.</summary>
     public virtual bool QuotesFlags => false;
 

@@ -40,7 +40,15 @@ internal sealed record GossipKey(RunSetting<MembershipOptions> Setting, string N
     /// <summary>Whether the setting is a duration; otherwise it is a whole number.</summary>
     public bool IsDuration => Setting.Unit == SettingUnit.Milliseconds;
 
+    /// <summary>Whether a duration must consist of whole hours, minutes, seconds and milliseconds.</summary>
+    public bool RefusesFractions { get; init; }
+
     /// <summary>Returns the value of the setting as text, durations in Go's format.</summary>
-    public string ValueIn(MembershipOptions options) => Setting.Get(options) is TimeSpan span
-        ? GoDuration.Write(span) : Convert.ToString(Setting.Get(options), CultureInfo.InvariantCulture) ?? "";
+    public string ValueIn(MembershipOptions options) => Setting.Get(options) switch
+    {
+        TimeSpan { Milliseconds: > 0 } span when RefusesFractions =>
+            string.Create(CultureInfo.InvariantCulture, $"{Math.Round(span.TotalMilliseconds)}ms"),
+        TimeSpan span => GoDuration.Write(span),
+        var value => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
+    };
 }

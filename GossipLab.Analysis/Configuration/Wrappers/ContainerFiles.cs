@@ -154,7 +154,7 @@ internal sealed class ContainerFiles
                 _tested.UnionWith(operands.Select(Locate));
                 break;
             case "cp" or "mv" or "ln" when operands is [.. var sources, var target]:
-                var keeps = command.Words.Exists(word => word is ['-', not '-', ..] && word.AsSpan().ContainsAny("nu"));
+                var keeps = command.Words.Exists(KeepsTarget);
                 sources.ForEach(source => Copy(source, target, keeps));
                 break;
             case "rm":
@@ -284,4 +284,12 @@ internal sealed class ContainerFiles
             Write($"{target}/{file[folder.Length..]}", keepsOld ? [TextFile.Unseen] : parts);
         }
     }
+
+    // Nobody answers the question of -i in a container.
+    private static bool KeepsTarget(string option) => option switch
+    {
+        "--no-clobber" or "--interactive" or "--update" or "--update=none" or "--update=older" => true,
+        ['-', not '-', ..] => option.AsSpan().ContainsAny("inu"),
+        _ => false,
+    };
 }

@@ -274,7 +274,7 @@ internal sealed partial class ProgramFiles
         var mayGetThem = run.Files.Commands.Count > 2 || _hasInclude
             || (start.IsOnOtherVolume && (isShared || _rules.CanInclude));
         return run.Image.Length == 0 || run.HasScript || (mayGetThem && start.Paths.Count > 0)
-            ? Unproven(run.Place, "the program is told to read another path, and no command here puts them there")
+            ? Unproven(run.Place, "the program is told to read another path, and they may not be copied there")
             : new Doubt(_whole.PlaceOf(run.Place).Line,
                 $"the program of the container does not read the settings. {_rules.Advice}");
 

@@ -35,6 +35,9 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
     // As the operator, its chart and Grafana do.
     public override bool TakesEmptyText => true;
 
+    // Seen with Alertmanager 0.25.0.
+    public override bool RefusesRepeatedFlags => true;
+
     public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new()
     {
         Defaults = ProgramFormat.Library with
@@ -53,8 +56,8 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
             ],
             ConfigurationSyntax.Yaml =>
             [
-                ProgramFormat.Key(nameof(MembershipOptions.GossipInterval), "clusterGossipInterval"),
-                ProgramFormat.Key(nameof(MembershipOptions.SyncInterval), "clusterPushpullInterval"),
+                KeyOfOperator(nameof(MembershipOptions.GossipInterval), "clusterGossipInterval"),
+                KeyOfOperator(nameof(MembershipOptions.SyncInterval), "clusterPushpullInterval"),
             ],
             _ =>
             [
@@ -81,6 +84,8 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
         ProgramReader.ReadFlagsOrBlock(reading);
         if (reading.Syntax == ConfigurationSyntax.Flags)
         {
+            CheckSpelling(reading);
+
             // Alertmanager gossips to half of the peers of its command line, and to at least 3 (cluster.Create).
             var peers = reading.Root.Entries.Count(flag => flag.Key == "cluster.peer");
             reading.Imply(options => options with { GossipNodes = Math.Clamp(peers / 2, MinGossipNodes, 16) });
@@ -186,6 +191,21 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
     // Its own file has no gossip settings.
     public override FoundConfiguration? ReadWhole(EmbeddedText text) => null;
 
+    // Source: the pattern of the type GoDuration in the resources of the Prometheus operator.
+    private static GossipKey KeyOfOperator(string setting, string name) =>
+        ProgramFormat.Key(setting, name) with { RefusesFractions = true };
+
+    private static void CheckSpelling(SettingReading reading)
+    {
+        foreach (var flag in reading.Root.Entries.Where(flag => !Flags.Contains(flag.Key)))
+        {
+            if (reading.Format.Keys.FirstOrDefault(key => MemberlistKeys.Distance(key.Name, flag.Key) <= 2) is { } near)
+            {
+                reading.AddNote(flag, ConfigurationNoteKind.Error, $"is not a known flag; did you mean {near.Name}?");
+            }
+        }
+    }
+
     // Source: setupClustering in Grafana's multiorg_alertmanager.go.
     private static ConfigurationNote? FindWithoutGossip(SettingReading member)
     {
@@ -211,7 +231,7 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
     private static partial Regex Command();
 
     // Source: the README of Alertmanager, "Turn off high availability".
-    [GeneratedRegex("""--cluster\.listen-address(=|[= ]""|[= ]'')["']?([\s,\]]|$)""",
+    [GeneratedRegex("""--cluster\.listen-address(=|([= ]|["']?(,\s*|\s+- +))(""|''))["']?([\s,\]]|$)""",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex NoAddress();
 }

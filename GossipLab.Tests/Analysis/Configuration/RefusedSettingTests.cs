@@ -1,0 +1,65 @@
+using GossipLab.Analysis.Configuration;
+
+namespace GossipLab.Tests.Analysis.Configuration;
+
+/// <summary>Settings that their reader refuses, or never gets, do not pass and are not written.</summary>
+public sealed class RefusedSettingTests
+{
+    private const string Resource = "kind: Alertmanager\nspec:\n  clusterGossipInterval: ";
+
+    // Source: the pattern of the type GoDuration in the resources of the Prometheus operator.
+    [Fact]
+    public void A_resource_of_the_operator_gets_a_duration_without_a_fraction()
+    {
+        var read = GossipConfiguration.Read($"{Resource}1m\n");
+
+        var written = read.Write(read.Options with { GossipInterval = TimeSpan.FromSeconds(7.5) });
+
+        Assert.Equal($"{Resource}7500ms\n", written);
+    }
+
+    [Theory]
+    [InlineData("0.5s", false)]
+    [InlineData("500000us", false)]
+    [InlineData("1s500ms", true)]
+    public void The_operator_takes_only_whole_numbers(string value, bool isValid) =>
+        Assert.Equal(isValid, GossipConfiguration.Read($"{Resource}{value}\n").IsValid);
+
+    // Alertmanager 0.25.0 ends with "cannot be repeated" and "unknown long flag".
+    [Theory]
+    [InlineData("--cluster.probe-interval=1s --cluster.probe-interval=2s", false)]
+    [InlineData("--cluster.probe-intervall=2s", false)]
+    [InlineData("--cluster.peer=b:9094 --cluster.peer-timeout=15s --cluster.tcp-timeout=5s", true)]
+    public void Alertmanager_does_not_start_with_a_repeated_or_misspelled_flag(string flags, bool isValid) =>
+        Assert.Equal(isValid, GossipConfiguration.Read($"alertmanager --cluster.peer=a:9094 {flags}").IsValid);
+
+    [Theory]
+    [InlineData("command: [\"--cluster.listen-address\", \"\", \"--cluster.probe-interval=2s\"]")]
+    [InlineData("command:\n- --cluster.probe-interval=2s\n- --cluster.listen-address\n- \"\"")]
+    public void An_empty_item_of_a_list_turns_the_cluster_of_Alertmanager_off(string text) =>
+        Assert.Contains(GossipConfiguration.Read(text).Unread, note => note.Text.Contains("turns the cluster off"));
+
+    [Theory]
+    [InlineData("-f", true)]
+    [InlineData("-i", false)]
+    [InlineData("--no-clobber", false)]
+    [InlineData("--update=none", false)]
+    public void A_copy_that_keeps_an_old_file_proves_nothing(string option, bool isProven)
+    {
+        var text = $$"""
+            services:
+              r1:
+                image: redis:7
+                command: [sh, -c, "cp {{option}} /conf/redis.conf /data/redis.conf; redis-server /data/redis.conf"]
+                configs: [{source: rc, target: /conf/redis.conf}]
+                volumes: [d:/data]
+            configs:
+              rc:
+                content: |
+                  cluster-enabled yes
+                  cluster-node-timeout 3000
+            """;
+
+        Assert.Equal(isProven, GossipConfiguration.Read(text).Proof.IsGiven);
+    }
+}
