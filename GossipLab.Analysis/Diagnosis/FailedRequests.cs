@@ -169,7 +169,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
         }
 
         var leader = isOngoing ? Servers.Where(server => RaftServers.Leads(facts, server)).ToList() : [];
-        int[] followers = [.. failing.Intersect(facts.Servers).Except(leader)];
+        var unreaching = Attempts.Where(found => leader.Contains(found.Subject)).Select(found => found.Author);
+        int[] followers = [.. failing.Intersect(facts.Servers).Intersect(unreaching).Except(leader)];
         var writes = leader is [var only] && followers.Length > 0
             ? $" If so: {facts.NameOf(only)} is the leader, so writes through {facts.NamesOf(followers)} fail." : "";
         var others = FindStalled(facts) is [_, ..] stalled

@@ -211,7 +211,7 @@ internal static class RefusalPeriods
             Basis = TimeBasis.Exact,
             Text = $"{facts.NameOf(member)} began to refuse commands at {facts.TimeOf(period.Start.At)}, and served "
                 + $"again at {facts.TimeOf(period.End.At)}. It was missed at {facts.TimeOf(silence.From)}, so it may "
-                + "have stood still for a part of that time.",
+                + "have been cut off, or have stood still, for a part of that time.",
         };
 
     private static IEnumerable<(LogEvent Start, LogEvent End)> FindPeriods(LogFacts facts, int member)

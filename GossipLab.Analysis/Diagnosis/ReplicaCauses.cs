@@ -4,8 +4,8 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class ReplicaCauses
 {
     /// <summary>The advice for a replica that no longer has to take over.</summary>
-    public const string PastFailoverAdvice = "That is over, so force no failover now. Check that the shard has its "
-        + "data and a replica, and look at cluster-replica-validity-factor if the replica should have taken over.";
+    public const string PastFailoverAdvice = "That reason is over, so force no failover now. Check that the shard has "
+        + "its data and a replica, and look at cluster-replica-validity-factor if the replica should have taken over.";
 
     public const string ShutdownAdvice = "A replica serves no slots, so no failover was needed. If you planned the "
         + "shutdown, that explains this. But a primary cannot be replaced while it has no replica, and "

@@ -11,7 +11,8 @@ internal static class SendErrors
         ("Operation not permitted",
             "a local firewall rule, a full conntrack table, or a bind address on the wrong interface"),
         ("Invalid argument",
-            "a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3), or a loopback bind address"),
+            "a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3), a loopback bind address, or a "
+            + "blackhole route (ip route get)"),
         ("No buffer space", "a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3)"),
         ("Network is unreachable", "an interface that is down, or a missing route"),
     ];

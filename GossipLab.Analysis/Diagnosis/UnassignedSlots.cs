@@ -2,7 +2,8 @@ namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// Finds slots that belong to no node, as after CLUSTER DELSLOTS, or CLUSTER FORGET of a primary. Valkey 9.1.0 gives
-/// that as its reason to refuse commands. Redis 8.8.0 writes the same line as without a majority.
+/// that as its reason to refuse commands. Redis 8.8.0 writes the same line as without a majority, so there it follows
+/// only from who writes that line.
 /// </summary>
 internal static class UnassignedSlots
 {
@@ -23,7 +24,7 @@ internal static class UnassignedSlots
     {
         if (log.UnservedSlots.Count == 0)
         {
-            return [];
+            return [.. FindWithMajority(log)];
         }
 
         var written = new EventIndex(log, found => found.Author);
@@ -50,8 +51,7 @@ internal static class UnassignedSlots
     public static IEnumerable<LikelyCause> Find(LogFacts facts)
     {
         var times = new List<List<LogEvent>>();
-        var refusals = facts.Log.UnservedSlots.Count == 0 ? [] : facts.Log.Events.Where(found => found.IsForSlots);
-        foreach (var refusal in refusals)
+        foreach (var refusal in facts.Log.Events.Where(found => found.IsForSlots))
         {
             if (times.Count == 0 || FindEnd(facts, times[^1]) < refusal.At)
             {
@@ -86,11 +86,8 @@ internal static class UnassignedSlots
     }
 
     /// <summary>Returns whether no line from shortly before a time on points to a node or to the network.</summary>
-    public static bool CanExplain(LogFacts facts, TimeSpan from) => !facts
-        .Within(from - MajorityLosses.Together, facts.End).Any(found => found.Kind is LogEventKind.Failed
-            or LogEventKind.DeclaredFailed or LogEventKind.PossiblyFailing or LogEventKind.PrimaryRefused
-            or LogEventKind.PrimaryUnreachable or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost
-            or LogEventKind.Stopped or LogEventKind.Reset);
+    public static bool CanExplain(LogFacts facts, TimeSpan from) =>
+        !facts.Within(from - MajorityLosses.Together, facts.End).Any(IsOfFault);
 
     /// <summary>Warns of failed primaries without which the others serve again, although nobody took over.</summary>
     public static IEnumerable<DataWarning> DescribeLoss(LogFacts facts) =>
@@ -101,6 +98,48 @@ internal static class UnassignedSlots
     /// <summary>Returns whether the others serve without a failed primary, which they may have forgotten.</summary>
     public static bool IsLeftOut(LogFacts facts, int member) => !facts.Log.Program.ReportsProbes
         && facts.OutagesOf(member).LastOrDefault() is { IsOpen: true } last && DescribeLoss(facts, last) is not null;
+
+    // All nodes but one shard refuse at once, and flag nobody. Their primaries are a majority, which would do that.
+    private static IEnumerable<LogEvent> FindWithMajority(ClusterLog log)
+    {
+        var refusals = log.Events.Where(found => found.Kind == LogEventKind.Unavailable).TakeLast(MaxOutages).ToList();
+        if (refusals.Count == 0 || log.IsFiltered || log.Members.Take(log.MemberCount).Any(member => !member.HasLog))
+        {
+            return [];
+        }
+
+        var written = new EventIndex(log, found => found.Author);
+        var outages = LogOutage.Find(log);
+        return LogFacts.Split(refusals, MajorityLosses.Together).Where(LeavesOutOneShard).SelectMany(burst => burst);
+
+        bool LeavesOutOneShard(List<LogEvent> burst)
+        {
+            var from = burst[0].At;
+            var refusing = burst.Select(found => found.Author).ToHashSet();
+            var roles = Enumerable.Range(0, log.MemberCount).ToLookup(refusing.Contains, one => RoleOf(one, from));
+            var near = EventIndex.Within(
+                EventIndex.AsArray(log.Events), from - MajorityLosses.Together, from + MajorityLosses.Together);
+            return burst[^1].At - from <= Moment / 2 && !near.Any(IsOfFault)
+                && !outages.Any(outage => outage.Contains(from))
+                && roles[true].Count(role => role == LogEventKind.ReplicaConnected) > 1
+                && roles[false].Count(role => role == LogEventKind.ReplicaConnected) == 1
+                && roles[false].Count() > 1 && !roles[false].Contains(null);
+        }
+
+        // Only a node that served until then would have reported the change.
+        LogEventKind? RoleOf(int member, TimeSpan at)
+        {
+            var own = written.Of(member, TimeSpan.MinValue, at - SameStep).ToList();
+            var state = own.LastOf(found => OwnLines.IsStartOrStop(found) || found.Kind
+                is LogEventKind.Available or LogEventKind.Unavailable);
+            return state?.Kind != LogEventKind.Available ? null
+                : own.LastOf(found => found.Kind is LogEventKind.Synchronized or LogEventKind.ReplicaConnected)?.Kind;
+        }
+    }
+
+    private static bool IsOfFault(LogEvent found) => found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed
+        or LogEventKind.PossiblyFailing or LogEventKind.PrimaryRefused or LogEventKind.PrimaryUnreachable
+        or LogEventKind.PrimaryLost or LogEventKind.ReplicaLost or LogEventKind.Stopped or LogEventKind.Reset;
 
     private static DataWarning? DescribeLoss(LogFacts facts, LogOutage outage)
     {
@@ -180,7 +219,7 @@ internal static class UnassignedSlots
         var forgotten = facts.Log.ForgetRequests.Where(found => found.At >= from - Moment && found.At <= from)
             .Select(found => $" CLUSTER FORGET had just been run for {facts.NameOf(found.Subject)}.");
         var reasons = facts.Log.UnservedSlots.Where(found => found.At >= from && members.Contains(found.Author));
-        return new LikelyCause(FaultKind.UnassignedSlots, members)
+        var cause = new LikelyCause(FaultKind.UnassignedSlots, members)
         {
             Title = $"{facts.NamesOf(members)} refused commands because some slots had no primary, although no known "
                 + $"line flags a node as failed then.{forgotten.FirstOrDefault()}",
@@ -191,6 +230,21 @@ internal static class UnassignedSlots
             Period = new IncidentPeriod(from, until) { Basis = TimeBasis.Exact },
             Returned = [.. members.Where(one => !MajorityLosses.WasUnavailable(facts.By(one), TimeSpan.MaxValue))],
             For = [new LogEvidence("That is the reason in the logs.", facts.LinesOf(reasons))],
+        };
+        if (reasons.Any())
+        {
+            return cause;
+        }
+
+        var others = facts.NamesOf([.. facts.Authors.Except(members).Order()]);
+        return cause with
+        {
+            Title = $"{facts.NamesOf(members)} refused commands, probably because they knew no primary for the slots "
+                + $"of {others}, as after CLUSTER FORGET. A failure of {others} looks the same if the other primaries "
+                + "missed each other too, or if further ones failed whose logs are missing.",
+            Advice = until is null ? $"Ask {others} with PING. If they answer: {Advice}" : cause.Advice,
+            IsStated = false,
+            For = [new("They flagged nobody, although most of the primaries ran.", facts.LinesOf(refusals))],
         };
     }
 }

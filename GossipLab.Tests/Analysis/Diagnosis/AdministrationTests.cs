@@ -46,10 +46,25 @@ public sealed class AdministrationTests
         Assert.EndsWith("CLUSTER FORGET had just been run for r1.", Assert.Single(diagnosis.Incidents).Title);
     }
 
-    [Fact]
-    public void Redis_writes_the_same_for_a_forgotten_primary_as_without_a_majority_and_the_answer_says_so()
+    [Theory]
+    [InlineData("redis-running-primary-forgotten")]
+    [InlineData("redis-forgotten-primary-returns-after-a-minute")]
+    public void A_majority_that_refuses_and_flags_nobody_has_probably_forgotten_a_primary(string recording)
     {
-        var diagnosis = Of("redis-running-primary-forgotten");
+        var diagnosis = Of(recording);
+
+        var incident = Assert.Single(diagnosis.Incidents);
+        Assert.Equal(FaultKind.UnassignedSlots, incident.Kind);
+        Assert.Contains("looks the same if the other primaries missed each other too", incident.Title);
+        Assert.Empty(diagnosis.State!.Absent);
+    }
+
+    [Fact]
+    public void With_one_refusing_primary_a_forgotten_one_looks_like_a_lost_majority_and_the_answer_says_so()
+    {
+        var lines = LinesOf("sequences/redis-running-primary-forgotten").Where(line => line.Author != "r3");
+
+        var diagnosis = Diagnose(TextOf(lines));
 
         Assert.Contains("were told to forget looks the same", Assert.Single(diagnosis.Incidents).Title);
         Assert.Contains("CLUSTER INFO then shows fewer than 16384 slots assigned", diagnosis.State!.Details);

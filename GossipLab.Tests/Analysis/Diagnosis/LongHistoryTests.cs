@@ -61,4 +61,9 @@ public sealed class LongHistoryTests
     [Fact]
     public void The_restart_after_the_last_sign_of_a_blocked_port_is_told() => Assert.Contains(
         Of("valkey-loopback-binding-is-corrected").Causes, one => one.Title.Contains("was restarted at 05:54:20"));
+
+    // c2 reaches no server. Then nobody reaches the follower s1, and s2 is elected.
+    [Fact]
+    public void A_server_that_missed_only_a_follower_still_passes_writes_on() => Assert.DoesNotContain(
+        Of("consul-two-ports-are-rejected-in-turn").Interruptions, one => one.Text.Contains("writes through s3"));
 }

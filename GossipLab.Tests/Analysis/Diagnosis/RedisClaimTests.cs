@@ -33,7 +33,7 @@ public sealed class RedisClaimTests
         one => Assert.Contains("r2, r3 and r6 could not serve commands for 33.1 s", one.Text),
         one => Assert.Equal(
             "r4 began to refuse commands at 13:41:28, and served again at 13:42:23. It was missed at 13:41:51, so it "
-                + "may have stood still for a part of that time.",
+                + "may have been cut off, or have stood still, for a part of that time.",
             one.Text));
 
     // r3 wakes up at 10:33:26. r5 gets the old verdict of r1 at 10:33:28, and clears it at 10:33:35.
