@@ -97,7 +97,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         else if (Section is { } before)
         {
             AddNote(section, ConfigurationNoteKind.Warning,
-                $"appears twice; its keys override those of the first block (line {LineOf(before)})");
+                $"appears twice; it is read as if its keys overrode those of the first block (line {LineOf(before)})");
         }
 
         Section = section;

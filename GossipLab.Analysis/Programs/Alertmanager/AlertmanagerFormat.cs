@@ -107,9 +107,9 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
             ];
         }
 
-        if (members.Select(FindWithoutGossip).FirstOrDefault(note => note is not null) is { } grafana)
+        if (members.Select(FindWithoutEffect).FirstOrDefault(note => note is not null) is { } idle)
         {
-            return [grafana];
+            return [idle];
         }
 
         var services = MemberParts.FindSkipped(members.ConvertAll(one => one.Found))
@@ -206,9 +206,19 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
         }
     }
 
-    // Source: setupClustering in Grafana's multiorg_alertmanager.go.
-    private static ConfigurationNote? FindWithoutGossip(SettingReading member)
+    // Sources: AlertmanagerSpec of the operator, and setupClustering in Grafana's multiorg_alertmanager.go.
+    private static ConfigurationNote? FindWithoutEffect(SettingReading member)
     {
+        if (member.Root.Named("kind").Where(kind => kind.Value == "Alertmanager").Skip(1).FirstOrDefault() is { } next)
+        {
+            return Warn(next, "begins a second cluster. Give one resource at a time");
+        }
+
+        if (member.Section?.Named("paused").LastOrDefault() is { Value: "true" } paused)
+        {
+            return Warn(paused, "is true, so the operator passes no change on to the members");
+        }
+
         var settings = member.Root.ItemsOf(GrafanaSection).ToList();
         if (settings.FindLast(entry => entry.Key == "ha_redis_address") is { Value.Length: > 0 } redis)
         {

@@ -137,8 +137,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
 
         if (RedisServices.HasImageWithoutFlags(plain))
         {
-            return "Bitnami's images of Redis Cluster up to 7.0 ignore REDIS_EXTRA_FLAGS, and those of 7.2 were not "
-                + "checked. Use an image from 7.4 on, or put the flags into the command.";
+            return "Bitnami's images for a cluster are known to read their variable with flags only from Redis 7.4.3 "
+                + "and Valkey 8.1.2 on. Use such an image, or put the flags into the command.";
         }
 
         if (RedisStarts.FindUnread(plain) is { } unread)

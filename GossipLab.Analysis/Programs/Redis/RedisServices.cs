@@ -45,7 +45,7 @@ internal static partial class RedisServices
     }
 
     /// <summary>Returns whether a text has a variable with flags, and an image that is not known to read it.</summary>
-    /// <remarks>Source: run.sh of redis-cluster in bitnami/containers, for 6.2, 7.0 and 7.4.</remarks>
+    /// <remarks>Source: the files run.sh in bitnami/containers, and its pull requests 78628 and 80655.</remarks>
     public static bool HasImageWithoutFlags(string plain) =>
         OldBitnamiImage().IsMatch(plain) && FlagsInVariable().IsMatch(plain);
 
@@ -61,10 +61,10 @@ internal static partial class RedisServices
         static IEnumerable<string> NamesIn(Regex pattern, string text) =>
             pattern.Matches(text).Select(found => found.Groups["name"].Value);
 
-        static bool Ignores(string image, string name) => image switch
+        static bool Ignores(string image, string name) => image.Replace("legacy/", "/") switch
         {
             "redis" or "library/redis" => true,
-            "valkey/valkey" => name != "VALKEY_EXTRA_FLAGS",
+            "valkey/valkey" or "bitnami/valkey" or "bitnami/valkey-cluster" => name != "VALKEY_EXTRA_FLAGS",
             "bitnami/redis" or "bitnami/redis-cluster" => name != "REDIS_EXTRA_FLAGS",
             _ => false,
         };
@@ -87,7 +87,8 @@ internal static partial class RedisServices
         RegexOptions.NonBacktracking)]
     private static partial Regex BitnamiImage();
 
-    [GeneratedRegex(@"bitnami(?:legacy)?/redis-cluster:(?:[56]|7\.[02])\b", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"bitnami(?:legacy)?/(?:redis-cluster:(?:[56]|7\.[02]|7\.4\.[0-2])"
+        + @"|valkey-cluster:(?:7|8\.0|8\.1\.[01]))\b", RegexOptions.NonBacktracking)]
     private static partial Regex OldBitnamiImage();
 
     // All that can give a server settings: keys of a service, variables, mounted files, and a template.

@@ -62,4 +62,27 @@ public sealed class RefusedSettingTests
 
         Assert.Equal(isProven, GossipConfiguration.Read(text).Proof.IsGiven);
     }
+
+    [Theory]
+    [InlineData("  paused: false\n", true)]
+    [InlineData("  paused: true\n", false)]
+    [InlineData("---\nkind: Alertmanager\nspec:\n  replicas: 3\n", false)]
+    public void Only_a_single_resource_that_is_not_paused_can_be_checked(string rest, bool canBeChecked) =>
+        Assert.Equal(canBeChecked, GossipConfiguration.Read($"{Resource}200ms\n{rest}").CanBeChecked);
+
+    // Source: the files run.sh in bitnami/containers, and its pull requests 78628 and 80655.
+    [Theory]
+    [InlineData("bitnami/valkey-cluster:8.1", "VALKEY", true)]
+    [InlineData("bitnami/valkey-cluster:8.1", "REDIS", false)]
+    [InlineData("bitnamilegacy/valkey-cluster:8.1", "REDIS", false)]
+    [InlineData("bitnami/valkey-cluster:8.0.0", "VALKEY", false)]
+    [InlineData("bitnami/redis-cluster:7.4.0", "REDIS", false)]
+    [InlineData("bitnami/redis-cluster:7.4.3", "REDIS", true)]
+    public void A_recent_image_of_Bitnami_reads_only_its_own_variable(string image, string prefix, bool isRead)
+    {
+        var text = $"services:\n  a:\n    image: {image}\n    environment:\n"
+            + $"      {prefix}_EXTRA_FLAGS: --cluster-node-timeout 30000\n";
+
+        Assert.Equal(isRead, GossipConfiguration.Read(text).Detector?.IsComplete);
+    }
 }
