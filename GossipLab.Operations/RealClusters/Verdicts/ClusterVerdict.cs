@@ -362,6 +362,12 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
 
     private static string? CutOffNote(IReadOnlyList<MemberReading> members)
     {
+        if (LoneMembers.FindUnnoticed(members) is { } stray)
+        {
+            return $"Only {stray.Name} doubts the others. It announces {stray.Zone} as its datacenter or zone, and "
+                + $"they {LoneMembers.FindZoneOfOthers(members, stray)}: check that setting.";
+        }
+
         if (LoneMembers.Find(members) is not { } only)
         {
             return null;

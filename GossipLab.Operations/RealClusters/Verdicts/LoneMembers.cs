@@ -12,6 +12,16 @@ internal static class LoneMembers
             && only.Doubters == others ? only : null;
     }
 
+    /// <summary>Returns the only member of another zone, if it alone doubts all others; otherwise null.</summary>
+    /// <remarks>After a quick restart with a wrong zone, it answers their pings, so nobody doubts it.</remarks>
+    public static MemberReading? FindUnnoticed(IReadOnlyList<MemberReading> members)
+    {
+        var answering = members.Where(member => member.Answers).ToList();
+        var doubtedOnce = answering.FindAll(member => member is { Condition: MemberCondition.Disputed, Doubters: 1 });
+        return doubtedOnce.Count >= 2 && answering.Except(doubtedOnce).ToList() is [{ Doubters: 0 } only]
+            && FindZoneOfOthers(members, only) is not null ? only : null;
+    }
+
     /// <summary>Returns the one zone of all others that answer, if a member announces another; else null.</summary>
     public static string? FindZoneOfOthers(IReadOnlyList<MemberReading> members, MemberReading lone)
     {
@@ -25,7 +35,7 @@ internal static class LoneMembers
     /// </summary>
     public static IEnumerable<(int Index, MemberReading Item)> WithoutStray(IReadOnlyList<MemberReading> members)
     {
-        var stray = Find(members) is { } lone && FindZoneOfOthers(members, lone) is not null
+        var stray = (Find(members) ?? FindUnnoticed(members)) is { } lone && FindZoneOfOthers(members, lone) is not null
             && members.Count(member => member.Zone == lone.Zone) == 1 ? lone : null;
         return members.Index().Where(one => one.Item != stray);
     }

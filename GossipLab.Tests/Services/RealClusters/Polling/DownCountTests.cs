@@ -85,8 +85,21 @@ public sealed class DownCountTests
 
         Assert.Matches(
             "^1 server is missing.*announces dc2.*Servers that answer: 2 of 3", ClusterVerdict.Of(members, facts).Text);
-
-        static PolledMember ServerOf(int number, string zone) =>
-            new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1) { Zone = zone, Servers = new(zone, 3) };
     }
+
+    // After a quick restart, the others still list it as alive.
+    [Fact]
+    public void Nor_is_one_that_the_others_have_not_missed()
+    {
+        var member = new MemberReading("n0", MemberCondition.Disputed) { Doubters = 1, Zone = "dc1" };
+        var stray = new MemberReading("n2", MemberCondition.Healthy) { Zone = "dc2" };
+        MemberReading[] members = [member, member with { Name = "n1" }, stray];
+
+        Assert.Equal([0, 1], LoneMembers.WithoutStray(members).Select(one => one.Index));
+        Assert.Contains(
+            "Only n2 doubts the others. It announces dc2", ClusterVerdict.Of(members, new ClusterFacts()).Text);
+    }
+
+    private static PolledMember ServerOf(int number, string zone) =>
+        new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1) { Zone = zone, Servers = new(zone, 3) };
 }
