@@ -8,7 +8,7 @@ internal static class EmptyServers
         "Check that it is a voter again before you stop another server, and keep its data directory across restarts.";
 
     private const string Rescue =
-        "Bring back the servers that still have their data. If they are no majority, recover with peers.json.";
+        "Bring back the servers that still have their data. If they elect no leader, recover with peers.json.";
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);

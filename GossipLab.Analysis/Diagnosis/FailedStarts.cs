@@ -131,7 +131,7 @@ internal static class FailedStarts
 
     /// <summary>Returns whether a line says that a start has failed because a port or a file is in use.</summary>
     public static bool IsInUse(ClusterLog log, LogEvent line) =>
-        line is { Kind: LogEventKind.StartFailed, Line: >= 0 } && InUse.IsIn(log.Texts[line.Line]);
+        line is { Kind: LogEventKind.StartFailed, Line: >= 0 } && InUse.IsIn(ReasonOf(log, line));
 
     /// <summary>Names the members that a further start will not bring back; null if there are none.</summary>
     public static string? DescribeLasting(LogFacts facts)
@@ -198,7 +198,7 @@ internal static class FailedStarts
         }
 
         return $"Start {facts.NameOf(member)} again once its old process has ended: its start at "
-            + $"{facts.TimeOf(failure.At)} failed, and no later one follows.";
+            + $"{facts.TimeOf(failure.At)} failed, and no later one has succeeded.";
     }
 
     /// <summary>Returns the error of a start with which the log of a member ends; null if there is none.</summary>
@@ -212,6 +212,14 @@ internal static class FailedStarts
         }
 
         var quoted = facts.By(member).LastOf(found => found is { Kind: LogEventKind.StartFailed, Line: >= 0 });
-        return quoted is { Line: var line } && !InUse.IsIn(facts.Log.Texts[line]) ? facts.Log.Texts[line] : null;
+        return quoted is { } failure && !IsInUse(facts.Log, failure) ? ReasonOf(facts.Log, failure) : null;
+    }
+
+    // The line before can have the reason. It also appears alone, for an address that is optional.
+    private static string ReasonOf(ClusterLog log, LogEvent failure)
+    {
+        var reason = EventIndex.Within(log.Side.Of(LogEventKind.BindFailed), failure.At - Moment, failure.At)
+            .LastOf(found => found.Author == failure.Author && found.Line >= 0);
+        return log.Texts[(reason ?? failure).Line];
     }
 }

@@ -74,6 +74,7 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         }
 
         vacancies.RemoveAll(vacancy => !HasLogsOfAllServers(facts, vacancy.From) && vacancy.HasCalmTime(facts, lines));
+        vacancies.RemoveAll(vacancy => LoneLeaders.Outlasts(facts, vacancy.End));
         return vacancies.ConvertAll(vacancy => vacancy.WithSilence(facts).WithMisses(facts));
     }
 
@@ -131,7 +132,8 @@ internal sealed record LeaderVacancy(int Leader, LogEvent End, LogEvent? Electio
         var last = facts.Log.Elections.LastOf(found => found.IsElection || found.Kind == LogEventKind.LeadershipLost);
         if (last is not { Kind: LogEventKind.LeadershipLost } end || facts.Log.IsFiltered
             || facts.Vacancies.Exists(one => one.Election is null) || facts.End - end.At <= UsualElection
-            || facts.Log.KnownLeaders.Any(found => found.At > end.At) || KnewSuccessor(facts, end))
+            || facts.Log.KnownLeaders.Any(found => found.At > end.At) || KnewSuccessor(facts, end)
+            || LoneLeaders.Outlasts(facts, end))
         {
             return null;
         }

@@ -452,4 +452,7 @@ public enum LogEventKind
 
     /// <summary>The author starts with keys of a slot for which it knows no owner, and takes that slot.</summary>
     SlotClaimed,
+
+    /// <summary>The author cannot listen at an address. It goes on if that address is optional.</summary>
+    BindFailed,
 }

@@ -119,7 +119,16 @@ internal static class LoneLeaders
         select new DataWarning(won.At, $"Data may be lost: {facts.NameOf(won.Author)} came back with its old data, and "
             + $"was elected at {facts.TimeOf(won.At)}. It can lack what {name} has taken as the only voter since "
             + $"{facts.TimeOf(alone.At)}, and {name} may no longer replicate. Copy the data folder of {name}, and "
-            + "compare the keys with a stale read there.") { HasRescue = true };
+            + "those of the others, which can lose their writes instead. Compare the keys with a stale read on each.")
+        {
+            HasRescue = true,
+        };
+
+    /// <summary>Returns whether a recovered server goes on to lead after another leader has stepped down.</summary>
+    public static bool Outlasts(LogFacts facts, LogEvent stepDown) => FindRecoveries(facts).Any(alone =>
+        alone.Author != stepDown.Author && alone.At < stepDown.At && !(FindEnd(facts, alone) <= stepDown.At + MaxLease)
+        && facts.Log.VoteChanges.Any(change => change.Author == alone.Author && change.At > stepDown.At
+            && change.At - stepDown.At <= MaxLease));
 
     /// <summary>Returns whether such an election has made a change of the voters void.</summary>
     public static bool IsOverruled(LogFacts facts, LogEvent change) =>
@@ -274,7 +283,7 @@ internal static class LoneLeaders
                 + DescribeElection(facts, alone),
             Advice = $"{Check} If they differ, save a snapshot of each side: both can have taken writes. Then stop the "
                 + "side that you give up, and start it with an empty data folder, and without bootstrap mode "
-                + "(bootstrap, bootstrap_expect = 1).",
+                + "(bootstrap, bootstrap_expect = 1). Servers that name one leader again can still have different keys.",
             IsStated = true,
             From = from,
             To = lastSeen,

@@ -87,6 +87,8 @@ internal static class RaftServers
             && state.Absent.All(one => one.Member != last.Subject) && !LoneLeaders.IsOverruled(facts, last)
             && !facts.Log.Elections.Any(found => found.Kind == LogEventKind.LeadershipAcquired
                 && found.Author == last.Subject && found.At > last.At)
+            && !facts.Log.VoteChanges.Any(found => found.Kind != LogEventKind.PeerRemoved
+                && found.Author == last.Subject && found.At > last.At)
         select last;
 
     private static List<int> FindOutsiders(LogFacts facts, EndState state)

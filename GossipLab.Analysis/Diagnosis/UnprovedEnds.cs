@@ -9,6 +9,14 @@ internal static class UnprovedEnds
     /// <summary>Returns such an incident as "last seen" if all of its members have stayed failed.</summary>
     public static LikelyCause Amend(LogFacts facts, LikelyCause incident, EndState state)
     {
+        // A rejected member can join another one that has the same wrong setting.
+        if (incident is { IsRejection: true, Members: [var rejected], Period.Until: not null }
+            && state.Absent.Any(one => one.Member == rejected && one.Kind == Absence.NotRejoined
+                && one.Since.At <= incident.Period.From + StoppedProcesses.Ending))
+        {
+            return incident with { Period = incident.Period with { Until = null, LastSeen = incident.To } };
+        }
+
         if (incident is not { Kind: FaultKind.Partition or FaultKind.SendRefused, Period.Until: { } until }
             || !facts.Log.Program.ReportsProbes || !incident.Members.All(one => StaysOut(one) || StillMisses(one)))
         {

@@ -66,4 +66,30 @@ public sealed class LongHistoryTests
     [Fact]
     public void A_server_that_missed_only_a_follower_still_passes_writes_on() => Assert.DoesNotContain(
         Of("consul-two-ports-are-rejected-in-turn").Interruptions, one => one.Text.Contains("writes through s3"));
+
+    // A second process of n1 finds its port in use. Then n2 is started with an address that its host does not have.
+    [Fact]
+    public void An_address_that_is_missing_is_told_from_a_port_that_is_in_use()
+    {
+        var diagnosis = Of("valkey-start-with-an-address-that-is-not-there");
+
+        Assert.Contains("Cannot assign requested address", Assert.Single(diagnosis.Causes).Advice);
+        Assert.StartsWith("A start of n1", Assert.Single(diagnosis.Notes, note => note.Contains("another process")));
+    }
+
+    // k2 and s2 restart in dc2, and then k2 joins s2.
+    [Fact]
+    public void A_join_of_another_rejected_member_ends_no_rejection() => Assert.DoesNotContain(
+        Of("consul-two-agents-get-another-data-center").Causes, one => one.Period.Status == IncidentStatus.Over);
+
+    // s2 is recovered with peers.json, and freezes. s1 is elected, and steps down when s2 wakes up and leads on.
+    [Fact]
+    public void The_end_of_one_of_two_leaders_leaves_the_other()
+    {
+        var diagnosis = Of("consul-recovered-leader-wakes-up-and-prevails");
+
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
+        Assert.DoesNotContain("s2 was added to Raft without a vote", diagnosis.State?.Text);
+        Assert.Contains("and those of the others", Assert.Single(diagnosis.DataWarnings));
+    }
 }
