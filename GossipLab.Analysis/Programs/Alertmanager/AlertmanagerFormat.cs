@@ -127,6 +127,24 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
 
     public override SettingsProof? FindProof(List<FoundConfiguration> members)
     {
+        var proof = FindProofOfText(members);
+        var first = members[0];
+        var section = first.Section ?? SectionOf(GossipPool.Lan);
+        var settings = first.Root.ItemsOf(section).Select(entry => entry.Key).ToList();
+        var assumption = first.Names switch
+        {
+            ConfigurationSyntax.Ini when !settings.Contains("ha_peers") =>
+                "Without ha_peers, Grafana does not gossip at all: this holds only if a variable sets them.",
+            ConfigurationSyntax.Yaml when !settings.Contains("replicas") =>
+                "A single replica, the default, does not gossip at all: this holds only if you set more.",
+            _ => null,
+        };
+        return proof is { IsGiven: true } && assumption is not null
+            ? proof with { Text = $"{assumption} {proof.Text}" } : proof;
+    }
+
+    private SettingsProof? FindProofOfText(List<FoundConfiguration> members)
+    {
         if (members is not [{ Syntax: ConfigurationSyntax.Yaml, Text.IsWhole: true } found]
             || ChartValues.RootOf(found) is not { } root)
         {
@@ -219,7 +237,18 @@ internal sealed partial class AlertmanagerFormat : GossipFormat
             return Warn(paused, "is true, so the operator passes no change on to the members");
         }
 
+        if (member.Section?.Named("replicas").LastOrDefault() is { Value: "1" } replicas
+            && member.Section.ValueOf("forceEnableClusterMode") != "true")
+        {
+            return Warn(replicas, "is 1, so the operator turns the cluster off");
+        }
+
         var settings = member.Root.ItemsOf(GrafanaSection).ToList();
+        if (settings.FindLast(entry => entry.Key == "enabled") is { Value: "false" } enabled)
+        {
+            return Warn(enabled, "is false, so Grafana runs no Alertmanager");
+        }
+
         if (settings.FindLast(entry => entry.Key == "ha_redis_address") is { Value.Length: > 0 } redis)
         {
             return Warn(redis, "is set, so these members exchange their state through Redis, and do not gossip");

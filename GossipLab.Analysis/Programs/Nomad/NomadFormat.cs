@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Programs.Consul;
 using GossipLab.Core.Membership;
 
 namespace GossipLab.Analysis.Programs.Nomad;
@@ -50,6 +51,12 @@ internal sealed class NomadFormat : GossipFormat
         {
             yield return new(client.Found.Line, 1, ConfigurationNoteKind.Warning, "", "this is a client, and only the "
                 + "servers of Nomad gossip. They judge a client by its regular reports");
+        }
+
+        if (members.Find(member => ConsulFormat.Instance.HasSettings(member.Found)) is { } copied)
+        {
+            yield return new(copied.Found.Line, 1, ConfigurationNoteKind.Warning, "", "this file has gossip settings "
+                + "of Consul, so the agent does not start. Remove them");
         }
 
         static bool Enables(SettingReading member, string role) =>

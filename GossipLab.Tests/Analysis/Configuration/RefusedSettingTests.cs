@@ -66,9 +66,11 @@ public sealed class RefusedSettingTests
     [Theory]
     [InlineData("  paused: false\n", true)]
     [InlineData("  paused: true\n", false)]
+    [InlineData("  replicas: 1\n", false)]
+    [InlineData("  replicas: 1\n  forceEnableClusterMode: true\n", true)]
     [InlineData("---\nkind: Alertmanager\nspec:\n  replicas: 3\n", false)]
-    public void Only_a_single_resource_that_is_not_paused_can_be_checked(string rest, bool canBeChecked) =>
-        Assert.Equal(canBeChecked, GossipConfiguration.Read($"{Resource}200ms\n{rest}").CanBeChecked);
+    public void Only_one_resource_that_forms_a_cluster_and_is_not_paused_can_be_checked(string rest, bool can) =>
+        Assert.Equal(can, GossipConfiguration.Read($"{Resource}200ms\n{rest}").CanBeChecked);
 
     // Source: the files run.sh in bitnami/containers, and its pull requests 78628 and 80655.
     [Theory]

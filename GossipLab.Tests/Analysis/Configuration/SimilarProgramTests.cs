@@ -44,6 +44,7 @@ public sealed class SimilarProgramTests
     [Theory]
     [InlineData("ha_peers = a:9094\nha_redis_address = redis:6379", false)]
     [InlineData("ha_peers =", false)]
+    [InlineData("ha_peers = a:9094\nenabled = false", false)]
     [InlineData("ha_peers = a:9094\nha_redis_address =", true)]
     public void Grafana_gossips_only_with_peers_and_without_Redis(string lines, bool gossips) =>
         Assert.Equal(gossips, GossipConfiguration.Read($"[unified_alerting]\n{lines}\n").CanBeChecked);
@@ -53,4 +54,14 @@ public sealed class SimilarProgramTests
     [InlineData("1) \"cluster-node-timeout\"\n2) \"3000\"\n1) \"cluster-node-timeout\"\n2) \"30000\"\n")]
     public void The_replies_of_several_nodes_are_judged_one_by_one(string text) =>
         Assert.Equal(2, GossipConfiguration.Read(text).Groups.Count);
+
+    [Theory]
+    [InlineData("[unified_alerting]\n;ha_peers =\nha_gossip_interval = 1s\n", "Without ha_peers")]
+    [InlineData("kind: Alertmanager\nspec:\n  clusterGossipInterval: 1s\n", "A single replica")]
+    public void A_pass_says_first_that_the_text_alone_forms_no_cluster(string text, string assumption) =>
+        Assert.StartsWith(assumption, GossipConfiguration.Read(text).Proof.Text);
+
+    [Fact]
+    public void A_file_of_Nomad_with_a_gossip_block_does_not_pass() => Assert.False(GossipConfiguration
+        .Read("server {\n  enabled = true\n}\ngossip_lan {\n}", program: ProgramCatalog.Find("nomad")).CanBeChecked);
 }
