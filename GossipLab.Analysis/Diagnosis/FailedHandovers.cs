@@ -27,6 +27,15 @@ internal static class FailedHandovers
             ? $" That reason ended with its copy, but it waited for votes until {facts.TimeOf(last.At)} at least." : "";
     }
 
+    /// <summary>Tells of each replica that has waited for votes for long, up to the end of the logs.</summary>
+    public static IEnumerable<string> DescribeWaitsForVotes(LogFacts facts) => (
+        from own in facts.Log.Candidacies.GroupBy(found => found.Author)
+        let wait = LogFacts.Split(own, MaxWait)[^1]
+        where facts.End - wait[^1].At <= MaxWait && wait[^1].At - wait[0].At >= MaxWait
+        where facts.Next(own.Key, LogEventKind.Promoted, wait[0].At) is null
+        select $"{facts.NameOf(own.Key)} has tried to take over since {facts.TimeOf(wait[0].At)}, and has too few "
+            + "votes. It asks again only after a pause, by default a minute after its request.").Take(MaxTold);
+
     /// <summary>Warns of each replica whose requested failover has timed out, and that has not recovered.</summary>
     public static IEnumerable<string> DescribeTimeouts(LogFacts facts) => (
         from timeout in facts.Log.Side.Of(LogEventKind.FailoverTimedOut).LatestFirst().DistinctBy(one => one.Author)

@@ -134,8 +134,8 @@ internal sealed record FailedRequests(List<LogEvent> Attempts, TimeSpan From)
                 + "blocked."
                 + DescribeFirstTarget(facts) + other + since + RaftServers.DescribeSignOfRepair(facts, Attempts[^1].At),
             Advice = $"Look at the firewall of {facts.NamesOf(members)}{further}: the port in the quoted lines has to "
-                + $"be open for TCP at both ends.{first} Check also that the servers run. A test write through each "
-                + "agent shows whether it works.",
+                + $"be open for TCP at both ends, so the rule can also be at the other one.{first} Check also that the "
+                + "servers run. A test write through each agent shows whether it works.",
             Against = FindEnd(facts) is null || repair is not null ? [] : [new(OverBySilence, [])],
             From = From,
             To = Attempts[^1].At,

@@ -283,7 +283,7 @@ internal static class LoneLeaders
                 + DescribeElection(facts, alone),
             Advice = $"{Check} If they differ, save a snapshot of each side: both can have taken writes. Then stop the "
                 + "side that you give up, and start it with an empty data folder, and without bootstrap mode "
-                + "(bootstrap, bootstrap_expect = 1). Servers that name one leader again can still have different keys.",
+                + "(bootstrap, bootstrap_expect = 1). Servers with one leader again can still have different keys.",
             IsStated = true,
             From = from,
             To = lastSeen,

@@ -12,9 +12,9 @@ internal static class LostService
         + "and copy the data files of the whole shard.";
 
     private const string Restart = $"Nodes refuse commands. {Rescue} Then start what is down, first a primary that has "
-        + "its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica that has the keys (INFO "
-        + "keyspace): it can lack the last writes, and the primary then drops them. If most primaries are away, FORCE "
-        + "gets no votes, and only TAKEOVER works.";
+        + "its data. Only if that is lost for good, run CLUSTER FAILOVER FORCE on a replica of it that has the keys "
+        + "(INFO keyspace), if there is one: it can lack the last writes, and the primary then drops them. If most "
+        + "primaries are away, FORCE gets no votes, and only TAKEOVER works.";
 
     private const string WithoutVote = "A leader has removed it from the voters, so its start alone does not restore "
         + "the majority. Bring back the other servers first, or repair their network if they run. Then start it.";

@@ -114,10 +114,15 @@ internal static class RenamedAgents
     {
         var newName = facts.NameOf(start.Subject);
         var address = $"{newName} has had the address of {facts.NameOf(member)} since {facts.TimeOf(start.At)}";
-        return FindLastingRemoval(facts, member, start) is { } removal
-            ? $"{address}, and was removed from Raft with that name, last at {facts.TimeOf(removal.At)}. It has no "
-                + "lasting vote."
-            : $"{address}, and may be the same agent under a new name.";
+        if (FindLastingRemoval(facts, member, start) is not { } removal)
+        {
+            return $"{address}, and may be the same agent under a new name.";
+        }
+
+        var sequel = facts.Log.VoteChanges.LastOf(found => found.Subject == start.Subject && found.At > removal.At)
+            is { Kind: LogEventKind.VoterAdded } vote
+            ? $"It got a vote again at {facts.TimeOf(vote.At)}, which may not last." : "It has no lasting vote.";
+        return $"{address}, and was removed from Raft with that name, last at {facts.TimeOf(removal.At)}. {sequel}";
     }
 
     // The leader removes a name that has left by its node id, each time that it compares Raft with the gossip.

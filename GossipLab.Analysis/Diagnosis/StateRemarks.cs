@@ -93,6 +93,11 @@ internal static class StateRemarks
             .Concat(LostService.DescribeUnknownRoles(facts, state))
             .Concat(DescribeForgotten(facts, state)).Concat(RaftServers.DescribeNonVoters(facts, state))
             .Concat(KnownServers.DescribeMissing(facts, state)).Concat(ShardChanges.DescribeDeserted(facts, state));
+        if (state.Absent.Count > 0 && !causes.Exists(cause => cause.Kind == FaultKind.FailoverBlocked))
+        {
+            remarks = remarks.Concat(FailedHandovers.DescribeWaitsForVotes(facts));
+        }
+
         if (SilentMembers.DescribeSuspected(facts, state) is { } suspected)
         {
             remarks = remarks.Prepend(suspected);

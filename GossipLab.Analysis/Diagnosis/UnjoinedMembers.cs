@@ -72,6 +72,13 @@ internal static class UnjoinedMembers
             return incident;
         }
 
+        // A further join would be rejected too.
+        if (facts.Within(start.At, facts.End).Any(found => found.Concerns(member)
+            && found.Kind is LogEventKind.OtherDatacenter or LogEventKind.SameId or LogEventKind.KeyMismatch))
+        {
+            return incident with { Advice = "Its new process is rejected: correct that first." };
+        }
+
         return incident with
         {
             Title = $"{incident.Title} It joined only itself at {facts.TimeOf(join.At)}, and then tries its contacts "

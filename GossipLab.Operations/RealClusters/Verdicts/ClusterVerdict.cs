@@ -364,8 +364,10 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     {
         if (LoneMembers.FindUnnoticed(members) is { } stray)
         {
-            return $"Only {stray.Name} doubts the others. It announces {stray.Zone} as its datacenter or zone, and "
-                + $"they {LoneMembers.FindZoneOfOthers(members, stray)}: check that setting.";
+            var step = LoneMembers.FindZoneOfOthers(members, stray) is { } usual
+                ? $"It announces {stray.Zone} as its datacenter or zone, and they {usual}: check that setting."
+                : "Look at its log first.";
+            return $"Only {stray.Name} doubts the others. {step}";
         }
 
         if (LoneMembers.Find(members) is not { } only)

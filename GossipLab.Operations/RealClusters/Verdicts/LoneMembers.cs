@@ -12,14 +12,14 @@ internal static class LoneMembers
             && only.Doubters == others ? only : null;
     }
 
-    /// <summary>Returns the only member of another zone, if it alone doubts all others; otherwise null.</summary>
-    /// <remarks>After a quick restart with a wrong zone, it answers their pings, so nobody doubts it.</remarks>
+    /// <summary>Returns the member that alone doubts all others, and that nobody doubts; otherwise null.</summary>
+    /// <remarks>After a quick restart with a wrong setting, it answers their pings, so nobody doubts it.</remarks>
     public static MemberReading? FindUnnoticed(IReadOnlyList<MemberReading> members)
     {
         var answering = members.Where(member => member.Answers).ToList();
         var doubtedOnce = answering.FindAll(member => member is { Condition: MemberCondition.Disputed, Doubters: 1 });
         return doubtedOnce.Count >= 2 && answering.Except(doubtedOnce).ToList() is [{ Doubters: 0 } only]
-            && FindZoneOfOthers(members, only) is not null ? only : null;
+            ? only : null;
     }
 
     /// <summary>Returns the one zone of all others that answer, if a member announces another; else null.</summary>

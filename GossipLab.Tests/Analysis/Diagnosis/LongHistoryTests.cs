@@ -92,4 +92,17 @@ public sealed class LongHistoryTests
         Assert.DoesNotContain("s2 was added to Raft without a vote", diagnosis.State?.Text);
         Assert.Contains("and those of the others", Assert.Single(diagnosis.DataWarnings));
     }
+
+    // The primary of n5 is killed while n5 is cut off. n5 asks for votes as the links come back.
+    [Fact]
+    public void An_election_that_has_not_yet_expired_is_told() => Assert.Contains(
+        "n5 has tried to take over since 06:43:31", Of("valkey-replica-gets-no-votes-after-a-cut").State?.Text);
+
+    [Fact]
+    public void A_new_vote_of_a_renamed_server_is_told() => Assert.Contains(
+        "It got a vote again at 06:46:13", Of("consul-renamed-server-gets-a-vote-again").State?.Headline);
+
+    [Fact]
+    public void A_rejected_server_is_not_told_to_join_again() => Assert.DoesNotContain(
+        Of("consul-crashed-server-returns-in-another-data-center").Incidents, one => one.Advice.Contains("Tell s2"));
 }

@@ -100,6 +100,15 @@ public sealed class DownCountTests
             "Only n2 doubts the others. It announces dc2", ClusterVerdict.Of(members, new ClusterFacts()).Text);
     }
 
+    [Fact]
+    public void The_only_member_that_doubts_the_others_is_named()
+    {
+        var member = new MemberReading("n0", MemberCondition.Disputed) { Doubters = 1 };
+        MemberReading[] members = [member, member with { Name = "n1" }, new("n2", MemberCondition.Healthy)];
+
+        Assert.Contains("Only n2 doubts the others. Look", ClusterVerdict.Of(members, new ClusterFacts()).Text);
+    }
+
     private static PolledMember ServerOf(int number, string zone) =>
         new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1) { Zone = zone, Servers = new(zone, 3) };
 }
