@@ -55,6 +55,16 @@ internal abstract class FileRules
     /// <summary>Returns each path that makes the program read a file.</summary>
     public virtual IEnumerable<string> PathsTo(string file, List<string> arguments) => [file];
 
+    /// <summary>Says why the program does not get to the flag with its file; null if nothing shows that.</summary>
+    /// <param name="arguments">The arguments of the program.</param>
+    public virtual string? FindStray(List<string> arguments) => null;
+
+    /// <summary>Says why Go's package "flag" stops before a later flag; null if nothing shows that.</summary>
+    /// <param name="arguments">The arguments of the program.</param>
+    protected static string? FindSeparateBoolean(List<string> arguments) =>
+        arguments.SkipWhile(word => word is not ("true" or "false")).Any(word => word.StartsWith('-'))
+            ? "the program reads no flag after a separate true or false. Write it as -flag=true" : null;
+
     /// <summary>Says why the program does not start with a configuration at a path; null if it does.</summary>
     /// <param name="file">The path of a file that it reads.</param>
     /// <param name="syntax">The language of that file.</param>

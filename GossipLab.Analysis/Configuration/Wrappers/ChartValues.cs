@@ -94,6 +94,7 @@ internal static partial class ChartValues
     {
         "mountPath" => ConfigurationPath().IsMatch(entry.Value) && !Credentials().IsMatch(entry.Value),
         "name" => FileVariable().IsMatch(entry.Value),
+        "extraArgs" => entry.Entries.Any(flag => flag.Key.TrimStart('-') == "config.file"),
         _ => false,
     };
 

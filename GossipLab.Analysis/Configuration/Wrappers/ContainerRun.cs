@@ -168,6 +168,11 @@ internal sealed partial class ContainerRun(
 
     private string? FindError(List<string> paths, List<string> arguments)
     {
+        if (rules.FindStray(arguments) is { } stray)
+        {
+            return stray;
+        }
+
         var located = paths.Select(files.Locate).ToHashSet();
         return files.Languages.Distinct().Where(file => located.Overlaps(rules.PathsTo(file.Path, arguments)))
             .Select(file => rules.FindError(file.Path, file.Syntax, arguments))

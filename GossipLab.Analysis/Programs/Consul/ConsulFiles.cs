@@ -37,6 +37,8 @@ internal sealed class ConsulFiles : FileRules
         ConsulFolder.IsRead(file) || arguments.Exists(IsFormat) ? [file, FolderOf(file)] : [];
 
     // The parser for HCL reads JSON too.
+    public override string? FindStray(List<string> arguments) => FindSeparateBoolean(arguments);
+
     public override string? FindError(string file, ConfigurationSyntax syntax, List<string> arguments)
     {
         var format = ConsulFormat.Instance.CommandLine.ValuesOf(arguments, "config-format")?.LastOrDefault();

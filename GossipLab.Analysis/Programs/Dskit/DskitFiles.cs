@@ -14,6 +14,8 @@ internal sealed class DskitFiles : FileRules
     public override List<string> Complete(string image, List<string> words) =>
         image == Loki && words is [] ? ["-config.file=/etc/loki/local-config.yaml"] : words;
 
+    public override string? FindStray(List<string> arguments) => FindSeparateBoolean(arguments);
+
     public override List<string>? PathsOf(string image, List<string> arguments) =>
         DskitFormat.Loki.CommandLine.ValuesOf(arguments, "config.file") switch
         {

@@ -87,4 +87,33 @@ public sealed class RefusedSettingTests
 
         Assert.Equal(isRead, GossipConfiguration.Read(text).Detector?.IsComplete);
     }
+
+    // Consul 1.7.3 ends with "Unknown extra arguments".
+    [Theory]
+    [InlineData("-ui=true", true)]
+    [InlineData("-ui true", false)]
+    public void A_separate_boolean_keeps_the_agent_from_its_file(string flag, bool canBeChecked)
+    {
+        var text = $$$"""
+            services:
+              c1:
+                image: hashicorp/consul:1.17
+                command: agent -server {{{flag}}} -config-file=/etc/c.json
+                configs: [{source: c, target: /etc/c.json}]
+            configs:
+              c:
+                content: |
+                  {"gossip_lan":{"retransmit_mult":2}}
+            """;
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+    }
+
+    [Theory]
+    [InlineData("log.level: debug", true)]
+    [InlineData("config.file: /other.yaml", false)]
+    public void Values_prove_nothing_if_a_component_reads_another_file(string flag, bool isProven) => Assert.Equal(
+        isProven,
+        GossipConfiguration.Read("mimir:\n  structuredConfig:\n    memberlist:\n      retransmit_factor: 8\n"
+            + $"ingester:\n  extraArgs:\n    {flag}\n").Proof.IsGiven);
 }
