@@ -423,6 +423,13 @@ internal static class DataLosses
     private static bool HasStartedEmpty(LogFacts facts, LogEvent served) => facts
         .By(served.Author, served.At - MaxReconnect, served.At).LastOf(IsChangeOfData)?.Kind == LogEventKind.Started;
 
+    // A replica that is moved to another shard leaves its keys with a primary that runs.
+    private static bool FollowsMove(LogFacts facts, LogEvent load) =>
+        ShardChanges.FindMove(facts, load.Author) is var (_, move) && move.At <= load.At
+        && load.At - move.At <= MaxReconnect && ShardChanges.FindFormerPrimary(facts, load.Author) is { } former
+        && facts.By(former, move.At - Moment, move.At + Moment).Any(found => found.Kind == LogEventKind.ReplicaLost)
+        && !facts.By(former, move.At - MaxReconnect, load.At).Any(OwnLines.IsStartOrStop);
+
     // A process that starts has nothing to lose until it has loaded keys, or has replicated or been replicated.
     private static IEnumerable<LogEvent> FindCopies(LogFacts facts, int member)
     {
@@ -442,7 +449,8 @@ internal static class DataLosses
                     or LogEventKind.ReplicationResumed when !hasStart:
                     mayHaveKeys = true;
                     break;
-                case LogEventKind.LoadedNothing when mayHaveKeys && !IsFromSuccessor(facts, found):
+                case LogEventKind.LoadedNothing when mayHaveKeys && !IsFromSuccessor(facts, found)
+                    && !FollowsMove(facts, found):
                     yield return found;
                     break;
             }

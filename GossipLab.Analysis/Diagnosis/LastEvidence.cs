@@ -264,6 +264,9 @@ internal static class LastEvidence
             ? facts.NameOf(named.Member) : NameOf(facts, refusal));
         var what = (Lasts(facts, same[0]), same.Count) switch
         {
+            (true, 1) when facts.UnconfirmedAddresses.Exists(one => facts.AddressOf(one) == same[0].Address) =>
+                "refuses connections at this address, which it has newly announced: check that setting before you "
+                + "take it for down",
             (true, 1) when FindLaterLine(facts, same[0]) is { } ran =>
                 $"refuses connections, but still ran at {facts.TimeOf(ran)}: a firewall seems to reject them",
             (true, 1) when IsUnflagged(facts, same[0]) && same[0].Last - same[0].First.At > UsualDetection =>

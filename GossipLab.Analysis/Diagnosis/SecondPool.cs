@@ -174,6 +174,7 @@ internal static class SecondPool
         problems.RemoveAll(found => IsListedInFirst(facts, found));
         problems.RemoveAll(found => IsUnmetInFirst(facts, found));
         problems.RemoveAll(found => IsOfOldName(facts, found));
+        problems.RemoveAll(found => StallsInBoth(facts, found));
 
         // Both pools miss a server that has ended, but a tail can lack the lines of the first.
         var ended = facts.Servers.FindAll(server => facts.Log.Members[server].HasLog
@@ -211,6 +212,13 @@ internal static class SecondPool
     private static bool MissesInFirst(LogFacts facts, int server, List<LogEvent> problems) =>
         problems.FirstOf(found => found.Concerns(server)) is { } first
         && MissesSeveral(facts, first with { Author = server });
+
+    // The connection was made, so the port is open.
+    private static bool StallsInBoth(LogFacts facts, LogEvent problem) =>
+        problem is { Kind: LogEventKind.ConnectionSilent, IsSync: true }
+        && facts.Within(problem.At - After, problem.At + After).Any(found =>
+            found is { Kind: LogEventKind.ConnectionSilent, IsSync: true, IsSecondPool: false }
+            && (found.Concerns(problem.Author) || found.Concerns(problem.Subject)));
 
     // Pings that arrive at an agent with another name show that the port is open.
     private static bool IsOfOldName(LogFacts facts, LogEvent problem) => facts

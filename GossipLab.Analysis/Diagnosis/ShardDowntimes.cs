@@ -35,10 +35,14 @@ internal static class ShardDowntimes
         let hasWaited = EventIndex.Within(facts.Log.Side.Of(LogEventKind.ReplicasAwaited), stop - Moment, start)
             .Any(found => found.Author == downtime.Start.Author)
         let what = hasWaited ? "writes" : "requests"
-        select new Interruption([downtime.Start.Author], stop, start, IsOngoing: false)
+
+        // A primary that has started waits for 2 s before it serves.
+        let end = facts.By(downtime.Start.Author, start, start + MaxSettling)
+            .FirstOf(found => found.Kind == LogEventKind.Available)?.At ?? start
+        select new Interruption([downtime.Start.Author], stop, end, IsOngoing: false)
         {
             Text = $"The slots of {facts.AuthorOf(downtime.Start)} took no {what} for "
-                + $"{LogFacts.Duration(start - stop)}, from {facts.TimeOf(stop)} to {facts.TimeOf(start)}: it was "
+                + $"{LogFacts.Duration(end - stop)}, from {facts.TimeOf(stop)} to {facts.TimeOf(end)}: it was "
                 + "shut down, and no replica took over.",
         };
 

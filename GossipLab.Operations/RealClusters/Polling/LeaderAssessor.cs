@@ -184,7 +184,14 @@ internal sealed class LeaderAssessor
 
     private string? StalledNote() => _stalled.Count == 0 ? null
         : $"The Raft log of {NamesOf(_stalled)} stays behind that of the leader, and does not grow. Check the free "
-            + "disk space there, and the network from the leader.";
+            + "disk space there, and the network from the leader." + DescribeMargin();
+
+    private string DescribeMargin()
+    {
+        var missing = _peers.Count(peer => !_running.Exists(server => server.Address == peer));
+        return missing > 0 && !IsMajorityStalled() && 2 * (missing + _stalled.Count) >= _peers.Count
+            ? " Unless the missing Raft peers run or have no vote, too few store entries, and writes fail." : "";
+    }
 
     private string? VotesNote(LeaderFinding finding) => NonVoters switch
     {

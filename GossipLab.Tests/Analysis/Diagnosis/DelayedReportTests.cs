@@ -25,7 +25,7 @@ public sealed class DelayedReportTests
     [Fact]
     public void A_primary_that_waits_for_its_replica_still_serves_reads() => Assert.Contains(
         Of("valkey-primary-waits-for-a-frozen-replica-and-restarts").Interruptions,
-        one => one.Text.StartsWith("The slots of n1 took no writes for 15.2 s"));
+        one => one.Text.StartsWith("The slots of n1 took no writes for 17.2 s"));
 
     [Fact]
     public void A_verdict_that_is_written_as_a_leave_counts_for_the_cause() => Assert.Contains(

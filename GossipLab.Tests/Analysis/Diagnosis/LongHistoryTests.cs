@@ -105,4 +105,17 @@ public sealed class LongHistoryTests
     [Fact]
     public void A_rejected_server_is_not_told_to_join_again() => Assert.DoesNotContain(
         Of("consul-crashed-server-returns-in-another-data-center").Incidents, one => one.Advice.Contains("Tell s2"));
+
+    [Fact]
+    public void A_replica_that_is_moved_to_a_new_shard_loses_no_data() =>
+        Assert.Empty(Of("redis-replica-moves-to-a-new-empty-primary").DataWarnings);
+
+    [Fact]
+    public void Refusals_at_a_newly_announced_port_point_to_that_setting() =>
+        Assert.Contains("which it has newly announced", Of("redis-primary-announces-a-wrong-port").State?.Headline);
+
+    // s2 drops all packets of 600 bytes or more.
+    [Fact]
+    public void Exchanges_that_stall_in_both_pools_are_no_closed_port_of_the_second() => Assert.DoesNotContain(
+        Of("consul-large-packets-are-lost-in-both-pools").Incidents, one => one.Kind == FaultKind.SecondPool);
 }

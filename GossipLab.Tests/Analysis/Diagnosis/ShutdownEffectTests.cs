@@ -59,7 +59,7 @@ public sealed class ShutdownEffectTests
 
         Assert.Equal(DiagnosisVerdict.Explained, diagnosis.Verdict);
         Assert.Equal(FaultKind.Shutdown, Assert.Single(diagnosis.Causes).Kind);
-        Assert.StartsWith("The slots of n1 took no requests for 22.3 s", Assert.Single(diagnosis.Interruptions).Text);
+        Assert.StartsWith("The slots of n1 took no requests for 24.3 s", Assert.Single(diagnosis.Interruptions).Text);
     }
 
     // r2 is killed and restarted. Later it is shut down, and the logs end before anybody flags it.

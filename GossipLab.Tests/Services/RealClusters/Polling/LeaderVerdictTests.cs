@@ -100,6 +100,14 @@ public sealed class LeaderVerdictTests
         }
     }
 
+    [Fact]
+    public void A_log_that_stands_still_beside_a_dead_peer_can_stop_the_writes()
+    {
+        _members[2] = _members[2] with { State = MemberState.Dead };
+
+        Assert.Contains("too few store entries, and writes fail", Lasting(Stored(13), Stored(11), null));
+    }
+
     // Consul 1.7.3 with full disks at both followers: the leader stays, and each write times out.
     [Fact]
     public void A_majority_whose_logs_stand_still_is_down_and_a_single_check_waits_for_that()
