@@ -41,6 +41,13 @@ internal static partial class ConsulContainer
                 + "the entrypoint of the image, which this text replaces. Use a file or -hcl instead");
         }
 
+        if (members.FirstOrDefault(member => member.Text.IsJsonOnly) is { } saved
+            && ServicesOf(whole.Text).DefaultIfEmpty(whole).Any(CannotSaveVariable))
+        {
+            yield return new(saved.Line, 1, ConfigurationNoteKind.Warning, "CONSUL_LOCAL_CONFIG", "is saved in "
+                + "/consul/config, which is read-only here. Mount a tmpfs there, or use -hcl instead");
+        }
+
         if (plain.Contains("environment", StringComparison.Ordinal)
             && QuotedItem().Match(plain) is { Success: true } item)
         {
@@ -61,6 +68,13 @@ internal static partial class ConsulContainer
     /// <remarks>Each member asks, so the text is parsed only once.</remarks>
     public static bool HasDefaultCommand(string whole) =>
         Answers.GetValue(whole, text => new StrongBox<bool>(LacksAllCommands(text))).Value;
+
+    private static bool CannotSaveVariable(EmbeddedText container)
+    {
+        var plain = CommentMask.Apply(container.Text);
+        return ReadOnlyRoot().IsMatch(plain) && plain.Contains("CONSUL_LOCAL_CONFIG", StringComparison.Ordinal)
+            && !MountedFolder().IsMatch(plain);
+    }
 
     // In Kubernetes, "command" is the entrypoint.
     private static bool ReplacesEntrypoint(EmbeddedText container)
@@ -113,4 +127,12 @@ internal static partial class ConsulContainer
 
     [GeneratedRegex(@"\b(?:env[_-]file|envFrom)\b", RegexOptions.NonBacktracking)]
     private static partial Regex Variables();
+
+    // Deeper in a service, that key belongs to a volume.
+    [GeneratedRegex(@"^ {0,4}read_only: *true|readOnlyRootFilesystem: *true",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex ReadOnlyRoot();
+
+    [GeneratedRegex("""/consul(?:/config)?/?(?:[\s:,"'\]}]|$)""", RegexOptions.NonBacktracking)]
+    private static partial Regex MountedFolder();
 }

@@ -36,9 +36,9 @@ internal sealed class ConsulFiles : FileRules
     public override IEnumerable<string> PathsTo(string file, List<string> arguments) =>
         ConsulFolder.IsRead(file) || arguments.Exists(IsFormat) ? [file, FolderOf(file)] : [];
 
-    // The parser for HCL reads JSON too.
     public override string? FindStray(List<string> arguments) => FindSeparateBoolean(arguments);
 
+    // The parser for HCL reads JSON too.
     public override string? FindError(string file, ConfigurationSyntax syntax, List<string> arguments)
     {
         var format = ConsulFormat.Instance.CommandLine.ValuesOf(arguments, "config-format")?.LastOrDefault();

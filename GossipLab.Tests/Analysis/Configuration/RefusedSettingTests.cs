@@ -116,4 +116,16 @@ public sealed class RefusedSettingTests
         isProven,
         GossipConfiguration.Read("mimir:\n  structuredConfig:\n    memberlist:\n      retransmit_factor: 8\n"
             + $"ingester:\n  extraArgs:\n    {flag}\n").Proof.IsGiven);
+
+    // Source: docker-entrypoint.sh of Consul's image.
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("    tmpfs: [/consul/config]\n", true)]
+    public void A_read_only_container_cannot_save_the_variable_of_Consul(string mount, bool canBeChecked)
+    {
+        var text = "services:\n  a:\n    image: hashicorp/consul:1.17\n    command: agent -server\n    environment:\n"
+            + $"      CONSUL_LOCAL_CONFIG: '{{\"gossip_lan\":{{}}}}'\n    read_only: true\n{mount}";
+
+        Assert.Equal(canBeChecked, GossipConfiguration.Read(text).CanBeChecked);
+    }
 }
